@@ -15,6 +15,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -82,6 +84,25 @@ class CompactionPropertyTest {
         stream.partition.assertRebuilt();
     }
 
+    @Test
+    void aSupersededTombstoneIsRemovedAfterTheValuesThatItDeletes() {
+        stream.partition.checking = false;
+        stream.alter("compact", "true", "compaction-lag", LAG_MS + "ms");
+        List<String> keys = IntStream.range(0, 2_000).mapToObj(i -> "k" + i).toList();
+        append(keys.stream().map(key -> key + "=old").toList());
+        append(keys.stream().flatMap(key -> Stream.of(key, key + "=new")).toList());
+        append(keys);
+        append(keys.stream().map(key -> key + "=newest").toList());
+
+        for (int turn = 0; turn < 2_000; turn++) {
+            stream.partition.nowMs += 30;
+            tick();
+            check();
+        }
+
+        assertThat(stream.read().values()).hasSameSizeAs(keys).allMatch(message -> message.endsWith("=newest"));
+    }
+
     private void tick() {
         if (stream.partition.waitingTasks() > 0 && random.nextBoolean()) {
             stream.partition.runOneTask();
@@ -93,10 +114,16 @@ class CompactionPropertyTest {
         List<String> batch = new ArrayList<>();
         for (int left = 1 + random.nextInt(120); left > 0; left--) {
             String key = "k" + random.nextInt(keys);
-            String message = random.nextInt(6) == 0 ? key : key + "=" + history.size();
+            batch.add(random.nextInt(6) == 0 ? key : key + "=" + (history.size() + batch.size()));
+        }
+        append(batch);
+    }
+
+    private void append(List<String> batch) {
+        for (String message : batch) {
+            String key = message.split("=", 2)[0];
             newest.put(key, history.size());
             history.add(new Sent(key, message, stream.partition.nowMs));
-            batch.add(message);
         }
         stream.client.tell(stream.batch(batch.toArray(String[]::new)));
         while (stream.client.all(ServerFrame.Appended.class).isEmpty()) {
@@ -133,17 +160,20 @@ class CompactionPropertyTest {
             return;
         }
         assertThat(lane.retainedFrom()).isLessThanOrEqualTo(trimmedTo);
-        Set<String> readable = new HashSet<>();
+        Set<String> readableValues = new HashSet<>();
         for (int offset = (int) lane.retainedFrom(); offset < history.size(); offset++) {
             Sent sent = history.get(offset);
             long ageMs = stream.partition.nowMs - sent.timeMs;
             if (lane.isRetained(offset)) {
-                readable.add(sent.key);
+                if (!sent.isTombstone()) {
+                    readableValues.add(sent.key);
+                }
                 continue;
             }
             boolean superseded = newest.getOrDefault(sent.key, 0) > offset;
-            boolean deleted = sent.isTombstone() && ageMs >= LAG_MS + TOMBSTONE_MS && !readable.contains(sent.key);
-            if (ageMs < LAG_MS || !(superseded || deleted)) {
+            boolean deleted = sent.isTombstone() && ageMs >= LAG_MS + TOMBSTONE_MS;
+            boolean uncovers = sent.isTombstone() && readableValues.contains(sent.key);
+            if (ageMs < LAG_MS || uncovers || !(superseded || deleted)) {
                 throw new AssertionError("offset " + offset + " was removed after " + ageMs + " ms: " + sent);
             }
         }

@@ -45,15 +45,15 @@ final class NewestOffsets {
         return full < 0;
     }
 
-    /** Returns an offset that is now known to be superseded, or {@link KeyTable#NONE}. */
-    long add(long high, long low, long offset) {
+    /** Returns a {@linkplain KeyTable#version version} that is now known to be superseded, or {@link KeyTable#NONE}. */
+    long add(long high, long low, long version) {
         int index = (int) (((high >>> 32) * tables.length) >>> 32);
         KeyTable table = tables[index];
         if (table == null) {
             table = new KeyTable(keysPerTable);
             tables[index] = table;
         }
-        long superseded = table.put(high, low, offset);
+        long superseded = table.put(high, low, version);
         full = table.isFull() ? index : -1;
         return superseded;
     }
@@ -69,9 +69,9 @@ final class NewestOffsets {
         }
     }
 
-    /** Whether {@link #add} has missed superseded offsets that {@link #merge} can find. */
-    boolean needsMerge() {
-        return spill.isUsed() && !spill.isLost();
+    /** Whether {@link #add} may miss superseded messages. {@link #merge} finds them unless the spill is lost. */
+    boolean hasSpilled() {
+        return spill.isUsed();
     }
 
     boolean isLost() {
@@ -79,9 +79,9 @@ final class NewestOffsets {
     }
 
     /**
-     * Does a step of the merge, after the last {@link #add}. It may report an offset more than once.
+     * Does a step of the merge, after the last {@link #add}. It may report a version more than once.
      *
-     * @param hasRoom whether {@code superseded} accepts an offset
+     * @param hasRoom whether {@code superseded} accepts a version
      */
     Progress merge(BooleanSupplier hasRoom, LongConsumer superseded) {
         if (flushed < tables.length) {
@@ -104,9 +104,9 @@ final class NewestOffsets {
             }
             long high = block.getLong();
             long low = block.getLong();
-            long offset = block.getLong();
+            long version = block.getLong();
             long older = Integer.remainderUnsigned((int) high, rounds) == round
-                    ? table.put(high, low, offset)
+                    ? table.put(high, low, version)
                     : KeyTable.NONE;
             if (older != KeyTable.NONE) {
                 superseded.accept(older);

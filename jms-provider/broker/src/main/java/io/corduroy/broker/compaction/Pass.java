@@ -13,10 +13,10 @@ import java.util.Optional;
 
 /**
  * One pass over a stream partition. It reads each message once, from the start up to the first one that is not
- * {@linkplain PassSchedule#isEligible eligible}. Any part of its removals leaves every key's newest value in place, so it can
- * be given up at any step.
+ * {@linkplain PassSchedule#isEligible eligible}. It never removes a key's newest value, nor a tombstone before the values
+ * that it deletes, so it can be given up at any step.
  *
- * <p>Phases: {@code SCANNING}; then {@code MERGING} and {@code COLLECTING} if the keys did not fit in memory;
+ * <p>Phases: {@code SCANNING}; then {@code MERGING} and both {@code REMOVING} phases if the keys did not fit in memory;
  * {@code ENDING} until the last removals are applied.
  */
 final class Pass {
@@ -26,7 +26,8 @@ final class Pass {
     private enum Phase {
         SCANNING,
         MERGING,
-        COLLECTING,
+        REMOVING_VALUES,
+        REMOVING_TOMBSTONES,
         ENDING
     }
 
@@ -41,7 +42,8 @@ final class Pass {
     private final BatchSource source;
     private final KeyHash hash;
     private final NewestOffsets newest;
-    private final OffsetRanges superseded;
+    private final OffsetRanges values;
+    private final OffsetRanges tombstones;
     private final Removals removals;
     private final MessageRecord record = new MessageRecord();
     private final EncodedMessage message = new EncodedMessage();
@@ -65,7 +67,8 @@ final class Pass {
         source = workspace.durableSource();
         hash = new KeyHash(31 * workspace.journal().endPosition() + begunMs);
         newest = new NewestOffsets(workspace, messages);
-        superseded = new OffsetRanges(workspace, messages);
+        values = new OffsetRanges(workspace, messages);
+        tombstones = new OffsetRanges(workspace, messages);
         removals = new Removals(workspace, stream, lane, messages);
     }
 
@@ -82,24 +85,26 @@ final class Pass {
         }
         Progress progress = switch (phase) {
             case SCANNING -> scan();
-            case MERGING -> newest.merge(superseded::makeRoom, superseded::add);
-            case COLLECTING -> superseded.moveTo(removals);
+            case MERGING -> newest.merge(() -> values.makeRoom() && tombstones.makeRoom(), this::defer);
+            case REMOVING_VALUES -> values.moveTo(removals);
+            case REMOVING_TOMBSTONES -> tombstones.moveTo(removals);
             case ENDING -> throw new IllegalStateException("the pass is ending");
         };
         if (progress != Progress.DONE) {
             return progress;
         }
         phase = switch (phase) {
-            case SCANNING -> newest.needsMerge() ? Phase.MERGING : Phase.ENDING;
-            case MERGING -> Phase.COLLECTING;
-            case COLLECTING, ENDING -> Phase.ENDING;
+            case SCANNING -> newest.hasSpilled() && !newest.isLost() ? Phase.MERGING : Phase.ENDING;
+            case MERGING -> Phase.REMOVING_VALUES;
+            case REMOVING_VALUES -> lackedSpace() ? Phase.ENDING : Phase.REMOVING_TOMBSTONES;
+            case REMOVING_TOMBSTONES, ENDING -> Phase.ENDING;
         };
         return Progress.MORE;
     }
 
     private Progress scan() {
         for (long work = 0; work < workspace.perStep() && !removals.isFull(); ) {
-            if (!newest.makeRoom()) {
+            if (!newest.makeRoom() || !tombstones.makeRoom()) {
                 return Progress.WAITING;
             }
             long offset = lane.nextRetained(nextOffset);
@@ -125,13 +130,15 @@ final class Pass {
 
     /** Examines the current record, and returns the length of the key that it has hashed. */
     private int examine(long offset) {
-        superseded.onScanned(offset);
+        values.onScanned(offset);
+        tombstones.onScanned(offset);
         scannedBytes += lane.lengthOf(offset);
         Optional<ByteBuffer> key = MessageKey.of(message.wrap(record.message()));
         if (key.isEmpty()) {
             return 0; // it arrived before the stream was compacted
         }
-        if (MessageKey.isTombstone(message)) {
+        boolean isTombstone = MessageKey.isTombstone(message);
+        if (isTombstone) {
             if (removesTombstones && offset < before.tombstonesBelow()) {
                 removals.add(offset); // an earlier pass has removed all older values
                 return 0;
@@ -140,16 +147,26 @@ final class Pass {
         }
         int keyBytes = key.get().remaining();
         hash.of(key.get());
-        long older = newest.add(hash.high(), hash.low(), offset);
-        if (older != KeyTable.NONE) {
-            removals.add(older);
+        long older = newest.add(hash.high(), hash.low(), KeyTable.version(offset, isTombstone));
+        if (older == KeyTable.NONE) {
+            return keyBytes;
+        }
+        if (KeyTable.isTombstone(older) && newest.hasSpilled()) {
+            defer(older); // a spilled table may hold a value that it deletes
+        } else {
+            removals.add(KeyTable.offsetOf(older));
         }
         return keyBytes;
     }
 
+    /** Keeps a superseded message for the phases after the merge. */
+    private void defer(long version) {
+        (KeyTable.isTombstone(version) ? tombstones : values).add(KeyTable.offsetOf(version));
+    }
+
     /** Whether superseded messages may remain because the disk had no room for spilling. */
     boolean lackedSpace() {
-        return newest.isLost() || superseded.isLost();
+        return newest.isLost() || values.isLost() || tombstones.isLost();
     }
 
     /** The mark to log once the pass is done; empty if it has not covered as much as the previous one. */
@@ -171,6 +188,7 @@ final class Pass {
     /** Frees the disk space that the pass has spilled to. */
     void release() {
         newest.release();
-        superseded.release();
+        values.release();
+        tombstones.release();
     }
 }

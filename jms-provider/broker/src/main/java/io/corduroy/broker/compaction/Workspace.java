@@ -79,9 +79,10 @@ record Workspace(
         return buckets(maxOffsets() / OFFSETS_PER_BUCKET);
     }
 
+    /** Values and tombstones each have a block per bucket. */
     int offsetsPerBlock() {
         return (int) Math.min(
-                Math.min(maxOffsets() / offsetBuckets(), 4 * OFFSETS_PER_BUCKET), maxBlockBytes() / Long.BYTES);
+                Math.min(maxOffsets() / offsetBuckets() / 2, 4 * OFFSETS_PER_BUCKET), maxBlockBytes() / Long.BYTES);
     }
 
     private long maxOffsets() {
