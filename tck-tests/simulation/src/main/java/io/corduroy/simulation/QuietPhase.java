@@ -8,8 +8,11 @@ import java.util.function.LongSupplier;
 /** The phase after fault injection, in which all messages are consumed. */
 final class QuietPhase {
     static final long SECOND_US = 1_000_000;
-    /** The quiet period of a run that has only workloads, which know when they are finished. */
-    static final long WITHOUT_APPLICATIONS_US = SECOND_US;
+    /**
+     * The quiet period of a run that has only workloads, which know when they are finished. A coordinator needs a second to
+     * resend their last commit, and another to forget it.
+     */
+    static final long WITHOUT_APPLICATIONS_US = 3 * SECOND_US;
 
     private static final long LONGEST_US = 120 * SECOND_US;
     /** A backlog may be consumed with one commit per message on a slow disk. */
