@@ -1,12 +1,15 @@
 package io.corduroy.server.metrics;
 
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.server.text.Printable;
 import io.micrometer.core.instrument.Tags;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Function;
 
 /**
@@ -22,6 +25,8 @@ record MetricFamily<S>(String type, List<Metric<S>> metrics, Function<NodeSnapsh
             new MetricFamily<>("Replica", MetricDefinitions.OF_REPLICA, MetricFamily::replicas),
             new MetricFamily<>("Group", MetricDefinitions.OF_GROUP, MetricFamily::groups),
             new MetricFamily<>("Certificate", MetricDefinitions.OF_CERTIFICATE, MetricFamily::certificates));
+
+    private static final int SHORTENED_CHARACTERS = 200;
 
     String prefix() {
         return "corduroy." + type.toLowerCase(Locale.ROOT) + ".";
@@ -72,9 +77,13 @@ record MetricFamily<S>(String type, List<Metric<S>> metrics, Function<NodeSnapsh
         return all;
     }
 
-    /** Clients choose these names, and operators read them in terminals and alerts. */
-    private static String label(String name) {
-        return Printable.line(name);
+    /** Clients choose these names, and operators read them in terminals and alerts. Each publisher keeps copies. */
+    static String label(String name) {
+        if (name.length() <= DestinationName.MAX_NAME_LENGTH) {
+            return Printable.line(name);
+        }
+        String start = name.substring(0, name.offsetByCodePoints(0, SHORTENED_CHARACTERS));
+        return Printable.line(start) + "..." + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Tags on(int partition) {

@@ -3,6 +3,7 @@ package io.corduroy.server.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.protocol.DestinationName;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -38,6 +39,18 @@ class PrometheusTextTest {
                 .allMatch(line -> line.matches(".* -?\\d+"))
                 .map(line -> line.split("[ {]", 2)[0])
                 .containsExactlyInAnyOrderElementsOf(names);
+    }
+
+    @Test
+    void aLabelLongerThanADestinationNameIsShortenedAndStaysDistinct() {
+        String longest = "n".repeat(DestinationName.MAX_NAME_LENGTH);
+        String start = "s".repeat(60_000);
+
+        assertThat(MetricFamily.label(longest)).isEqualTo(longest);
+        assertThat(MetricFamily.label(start + 1))
+                .hasSizeLessThanOrEqualTo(longest.length())
+                .startsWith("sss")
+                .isNotEqualTo(MetricFamily.label(start + 2));
     }
 
     @Test
