@@ -1,7 +1,6 @@
 package io.corduroy.protocol;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -182,8 +181,13 @@ public record DestinationSettings(
      * @return a map such that {@code base.with(map)} equals these settings
      */
     public Map<String, String> differencesFrom(DestinationSettings base) {
-        Map<String, String> map = toMap();
-        map.entrySet().removeAll(List.copyOf(base.toMap().entrySet()));
+        Map<String, String> map = new LinkedHashMap<>();
+        for (DestinationSetting setting : DestinationSetting.values()) {
+            String text = setting.textIn(this);
+            if (!text.equals(setting.textIn(base))) {
+                map.put(setting.key(), text);
+            }
+        }
         return map;
     }
 

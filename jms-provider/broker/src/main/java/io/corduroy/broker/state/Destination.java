@@ -30,6 +30,7 @@ public final class Destination {
     private final Traffic traffic = new Traffic();
     private final LaneMemory laneMemory;
     private DestinationSettings settings;
+    private Map<String, String> storedSettings = Map.of();
     private SubscriptionLimits subscriptionLimits = SubscriptionLimits.NONE;
     private boolean dropsOldest;
     private @Nullable StreamIndex streamIndex;
@@ -66,8 +67,14 @@ public final class Destination {
         return settings;
     }
 
+    /** The settings that differ from the defaults. A checkpoint needs those of all destinations in one step. */
+    Map<String, String> storedSettings() {
+        return storedSettings;
+    }
+
     void alter(DestinationSettings newSettings) {
         settings = newSettings;
+        storedSettings = Map.copyOf(settings.differencesFrom(DestinationSettings.DEFAULTS));
         subscriptionLimits = isQueue()
                 ? SubscriptionLimits.NONE
                 : SubscriptionLimits.parse(settings.subscriptionLimits()).orElseThrow();

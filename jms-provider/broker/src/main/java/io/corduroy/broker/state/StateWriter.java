@@ -15,7 +15,6 @@ import io.corduroy.broker.state.checkpoint.LanesPart;
 import io.corduroy.broker.state.checkpoint.ScheduleWriter;
 import io.corduroy.broker.state.checkpoint.SnapshotPart;
 import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.DestinationSettings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -151,7 +150,7 @@ final class StateWriter extends ItemWriter {
         NameFields.put(out, destination.name());
         Varints.put(out, destination.owner());
         Varints.put(out, destination.hasHadGroups() ? 1 : 0);
-        Map<String, String> settings = destination.settings().differencesFrom(DestinationSettings.DEFAULTS);
+        Map<String, String> settings = destination.storedSettings();
         if (!settings.isEmpty()) {
             begin(ItemType.SETTINGS, 3 * SettingsText.characters(settings));
             Varints.put(out, destination.id());
