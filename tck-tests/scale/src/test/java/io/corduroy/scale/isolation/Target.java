@@ -25,6 +25,7 @@ final class Target implements AutoCloseable {
             "-XX:+AlwaysPreTouch",
             "-XX:+UseG1GC",
             "-XX:-ClassUnloadingWithConcurrentMark",
+            "-XX:MetaspaceSize=256m",
             "-XX:SurvivorRatio=2",
             "-XX:TargetSurvivorRatio=90",
             "-XX:GCTimeRatio=3",
