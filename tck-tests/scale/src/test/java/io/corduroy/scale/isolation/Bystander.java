@@ -24,9 +24,17 @@ final class Bystander {
      * The worst round trips of a period.
      *
      * @param delayNs the longest time from the start of a send to the receipt
+     * @param stolenNs the CPU time that the host withheld from this machine during that round trip
      * @param loopCpuNs the most CPU time that the server's event loops used during one round trip
      */
-    record Worst(long delayNs, long loopCpuNs) {}
+    record Worst(long delayNs, long stolenNs, long loopCpuNs) {
+        static final Worst NONE = new Worst(0, 0, 0);
+
+        Worst max(Worst other) {
+            Worst longer = delayNs >= other.delayNs ? this : other;
+            return new Worst(longer.delayNs, longer.stolenNs, Math.max(loopCpuNs, other.loopCpuNs));
+        }
+    }
 
     private final Session session;
     private final MessageProducer producer;
@@ -36,7 +44,7 @@ final class Bystander {
 
     // Guarded by this.
     private long roundTrips;
-    private Worst worst = new Worst(0, 0);
+    private Worst worst = Worst.NONE;
     private @Nullable Throwable failure;
 
     Bystander(String url, long serverPid) throws JMSException, IOException {
@@ -61,7 +69,7 @@ final class Bystander {
             throw new AssertionError("the bystander failed after " + roundTrips + " round trips", failure);
         }
         Worst found = worst;
-        worst = new Worst(0, 0);
+        worst = Worst.NONE;
         return found;
     }
 
@@ -81,18 +89,20 @@ final class Bystander {
 
     private void roundTrip(long number) throws JMSException {
         long cpuBeforeNs = loops.cpuNs();
+        long stolenBeforeNs = LoopClock.stolenNs();
         long startNs = System.nanoTime();
         producer.send(session.createTextMessage(Long.toString(number)));
         Message received = consumer.receive(TIMEOUT_MS);
         long delayNs = System.nanoTime() - startNs;
         long cpuNs = loops.cpuNs() - cpuBeforeNs;
+        long stolenNs = LoopClock.stolenNs() - stolenBeforeNs;
         String body = received == null ? "nothing" : received.getBody(String.class);
         if (!body.equals(Long.toString(number))) {
             throw new AssertionError("sent " + number + " and received " + body);
         }
         synchronized (this) {
             roundTrips++;
-            worst = new Worst(Math.max(worst.delayNs(), delayNs), Math.max(worst.loopCpuNs(), cpuNs));
+            worst = worst.max(new Worst(delayNs, stolenNs, cpuNs));
             notifyAll();
         }
     }

@@ -20,7 +20,8 @@ class BystanderBenchmark {
         if (Boolean.getBoolean("equal.priority") || !Priorities.lowerAllBut(launcher)) {
             System.out.println("the costly client competes with the server for the cores");
         }
-        System.out.printf("%-76s %8s %8s %7s  %s%n", "input", "delay ms", "loop ms", "took s", "outcome");
+        System.out.printf(
+                "%-76s %8s %9s %8s %7s  %s%n", "input", "delay ms", "stolen ms", "loop ms", "took s", "outcome");
         try (Trials trials = new Trials(!Boolean.getBoolean("cold"), launcher)) {
             for (CostlyInput input : Catalogue.selectedInputs()) {
                 long startNs = System.nanoTime();
@@ -28,9 +29,10 @@ class BystanderBenchmark {
                     Trials.Result result = trials.run(input);
                     worstNs = Math.max(worstNs, result.worst().delayNs());
                     System.out.printf(
-                            "%-76s %8d %8d %7.1f  %s%n",
+                            "%-76s %8d %9d %8d %7.1f  %s%n",
                             input.name(),
                             result.worst().delayNs() / NS_PER_MS,
+                            result.worst().stolenNs() / NS_PER_MS,
                             result.worst().loopCpuNs() / NS_PER_MS,
                             (System.nanoTime() - startNs) / 1e9,
                             result.outcome());

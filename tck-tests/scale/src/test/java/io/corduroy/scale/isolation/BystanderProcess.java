@@ -40,7 +40,8 @@ final class BystanderProcess implements AutoCloseable {
         for (String line = output.readLine(); line != null; line = output.readLine()) {
             if (line.startsWith(RESULT)) {
                 String[] words = line.split(" ", -1);
-                return new Bystander.Worst(Long.parseLong(words[1]), Long.parseLong(words[2]));
+                return new Bystander.Worst(
+                        Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]));
             }
             log.append('\n').append(line);
         }
@@ -58,7 +59,7 @@ final class BystanderProcess implements AutoCloseable {
         BufferedReader counts = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = counts.readLine(); line != null; line = counts.readLine()) {
             Bystander.Worst worst = bystander.await(Integer.parseInt(line));
-            System.out.println(RESULT + worst.delayNs() + " " + worst.loopCpuNs());
+            System.out.println(RESULT + worst.delayNs() + " " + worst.stolenNs() + " " + worst.loopCpuNs());
         }
     }
 }

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 /** The CPU time of a server's event loops, which other load on the machine does not inflate. Always 0 outside Linux. */
 final class LoopClock {
     private static final String THREAD_NAME = "corduroy-[0-9]+";
+    private static final int STEAL_FIELD = 8;
+    private static final long TICK_NS = 10_000_000;
 
     private final List<Path> statistics = new ArrayList<>();
 
@@ -32,11 +34,17 @@ final class LoopClock {
                 .sum();
     }
 
+    /** The steal time of all cores: how long a virtual machine was ready to run while its host ran something else. */
+    static long stolenNs() {
+        String[] fields = read(Path.of("/proc/stat")).split(" +", STEAL_FIELD + 2);
+        return fields.length > STEAL_FIELD ? Long.parseLong(fields[STEAL_FIELD]) * TICK_NS : 0;
+    }
+
     private static String read(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            return ""; // the thread has ended
+            return ""; // the thread has ended, or this is not Linux
         }
     }
 }
