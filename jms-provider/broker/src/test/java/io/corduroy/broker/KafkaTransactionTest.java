@@ -290,6 +290,32 @@ class KafkaTransactionTest {
         assertThat(stable(group)).containsExactly(3L);
     }
 
+    @Test
+    void theOffsetThatWasSentLastWinsInAnyOrderOfOutcomes() {
+        GroupClient group = new GroupClient(logs.data, "");
+        TransactionalClient other = new TransactionalClient(logs, "other").init();
+
+        producer.begin().sendOffsets(group.commitRequest(1));
+        group.commit(2);
+        logs.data.crash();
+        group.reconnect(logs.data);
+        producer.reconnect().commit();
+        assertThat(stable(group)).as("a later plain commit").containsExactly(2L);
+
+        producer.begin().sendOffsets(group.commitRequest(3));
+        other.reconnect().begin().sendOffsets(group.commitRequest(4));
+        other.commit();
+        producer.commit();
+        assertThat(stable(group)).as("a later transaction that ends first").containsExactly(4L);
+
+        producer.begin().sendOffsets(group.commitRequest(6));
+        other.begin().sendOffsets(group.commitRequest(5));
+        logs.advance(10);
+        producer.commit();
+        other.commit();
+        assertThat(stable(group)).as("a later transaction that ends last").containsExactly(5L);
+    }
+
     private static List<Long> stable(GroupClient group) {
         return group.ask(Operation.FETCH_STABLE_OFFSETS).group().offsets().stream()
                 .map(GroupOffset::offset)

@@ -47,7 +47,7 @@ final class Group {
         if (!admits(changed)) {
             return GroupError.INVALID_COMMIT_OFFSET_SIZE;
         }
-        store(changed);
+        store(stamped(changed));
         return GroupError.NONE;
     }
 
@@ -84,10 +84,25 @@ final class Group {
         return offset == null ? 0 : GroupWriter.sizeOf(offset);
     }
 
-    /** Commits distinct offsets that were admitted. */
+    /** Sets the commit times so that they order a partition's offsets by arrival, whatever the leaders' clocks say. */
+    List<GroupOffset> stamped(List<GroupOffset> arrived) {
+        long timeMs = context.pendingOffsets(name).stream()
+                .mapToLong(pending -> pending.commitMs() + 1)
+                .reduce(context.nowMs(), Math::max);
+        return arrived.stream()
+                .map(offset -> offset.committedAt(Math.max(timeMs, commitMsOf(offset))))
+                .toList();
+    }
+
+    private long commitMsOf(GroupOffset offset) {
+        GroupOffset stored = offsets.get(offset.key());
+        return stored == null ? 0 : stored.commitMs();
+    }
+
+    /** Commits distinct, stamped offsets that were admitted. As in Kafka, one that arrived later stays. */
     void store(List<GroupOffset> changed) {
         List<GroupOffset> committed = changed.stream()
-                .map(offset -> offset.committedAt(context.nowMs()))
+                .filter(offset -> offset.commitMs() >= commitMsOf(offset))
                 .toList();
         context.append(GroupRecord.offsets(name, committed));
         for (GroupOffset offset : committed) {

@@ -195,7 +195,7 @@ public final class GroupCoordinator {
      */
     public GroupError addPending(GroupRequest commit, Consumer<List<GroupOffset>> append) {
         Group group = groupOrNew(commit.group());
-        List<GroupOffset> offsets = Group.distinct(commit.offsets());
+        List<GroupOffset> offsets = group.stamped(Group.distinct(commit.offsets()));
         if (!group.admits(offsets)) {
             return GroupError.INVALID_COMMIT_OFFSET_SIZE;
         }

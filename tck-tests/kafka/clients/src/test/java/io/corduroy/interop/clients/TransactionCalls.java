@@ -75,6 +75,10 @@ final class TransactionCalls {
                                 () -> writer.sendOffsets(partition, offset, committed.groupMetadata()));
                     }
                     case 10 -> transcript.call(name + "group offsets", this::groupOffsets);
+                    case 11 -> {
+                        var offset = Map.of(partition, new OffsetAndMetadata(step, value));
+                        transcript.run(name + "commit offsets outside", () -> committed.commitSync(offset));
+                    }
                     default -> transcript.call(name + "send", () -> writer.write(partition, value));
                 }
             }
