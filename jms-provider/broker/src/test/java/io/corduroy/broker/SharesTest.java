@@ -7,6 +7,7 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -112,5 +113,18 @@ class SharesTest {
         partition.advance(60_000);
         TestClient.attached(partition).open(TestClient.NEWS);
         operator.done(operator.admin("queue.delete", orders));
+    }
+
+    /** A decided operation repeats a step that gets this code, and gives up on an invalid one. */
+    @Test
+    void aWideningThatMeetsAnotherIsToBeRepeated() {
+        KeyedStream stream = new KeyedStream(new TestPartition());
+        TestClient client = stream.client;
+        String share = ShareLayout.SHARE_ARGUMENT;
+
+        client.tell(client.admin("topic.alter", KeyedStream.arguments(share, "0", "layout", "1,1")));
+        ClientFrame.Admin second = client.admin("topic.alter", KeyedStream.arguments(share, "0", "layout", "1,1,1"));
+
+        assertThat(client.failed(second).code()).isEqualTo(ErrorCode.IN_USE);
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.broker.attachment.Refused;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
@@ -12,6 +13,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.ShareLayout;
@@ -152,7 +154,7 @@ final class LayoutChanges {
     }
 
     /** Appends partitions to a stream's layout, or makes more of them writable. */
-    void widen(Destination stream, Map<String, String> changes) throws InvalidArgumentException {
+    void widen(Destination stream, Map<String, String> changes) throws Refused, InvalidArgumentException {
         ShareLayout before = placement.layoutOf(stream.name(), stream.settings());
         List<Integer> partitions = changes.containsKey(LAYOUT) ? listedIn(changes) : before.partitions();
         int writable = Math.max(before.writable(), Integer.parseInt(changes.getOrDefault(PARTITIONS, "1")));
@@ -165,7 +167,7 @@ final class LayoutChanges {
             requireNoOlderClient(stream);
         }
         if (!widening.add(stream.id())) {
-            throw new InvalidArgumentException(stream.name() + " is being altered by another request; try again");
+            throw new Refused(ErrorCode.IN_USE, stream.name() + " is being altered by another request; try again");
         }
         String id = before.isExplicit() ? before.id() : ShareLayout.idWithHome(journal.nowMs(), stream.id());
         ShareLayout after = new ShareLayout(partitions, writable, id);
