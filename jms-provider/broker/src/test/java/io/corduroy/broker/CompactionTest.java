@@ -271,6 +271,30 @@ class CompactionTest {
     }
 
     @Test
+    void theWorkOfAPassGrowsAboutLinearlyWithKeysFarBeyondMemory() {
+        assertThat(turnsOfAPass(96_000)).isLessThan(16 * turnsOfAPass(12_000));
+    }
+
+    /** Each turn does a bounded step, so their number measures the work. */
+    private static long turnsOfAPass(int messages) {
+        KeyedStream stream = withLittleMemory(TestPartition.SMALL);
+        TestPartition small = stream.partition;
+        Map<Long, String> expected = fill(stream, messages, messages);
+        stream.alter("compact", "true");
+        small.nowMs += 10_000;
+        long turns = 0;
+        for (; stream.destination().uncompactedCount() > 0; turns++) {
+            small.engine.onTurnEnd(++small.nowMs);
+            while (small.waitingTasks() > 0) {
+                small.runOneTask();
+            }
+        }
+        assertThat(stream.read()).isEqualTo(expected);
+        assertThat(small.transientLog.segments()).allMatch(each -> each.liveRecords() == 0);
+        return turns;
+    }
+
+    @Test
     void withoutRoomToSpillAPassRemovesNoTombstoneAndIsRepeated() {
         KeyedStream stream = withLittleMemory(TINY);
         Map<Long, String> expected = fill(stream, 120_000, 60_000);

@@ -8,9 +8,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the offsets that a newer one of the same key supersedes, in bounded memory. The hash assigns each key to a
  * bucket, which has a small table. A full table is spilled and replaced. At the end, the spilled tables of each bucket
- * are merged in one large table. A bucket that is too large for it takes several rounds, each for a part of its keys.
+ * are merged by a nested instance. That has one large table if the bucket fits in memory, and divides it again otherwise.
  */
 final class NewestOffsets {
+    /** Multiplying by an odd number keeps different hashes different, and spreads those of one bucket again. */
+    private static final long REMIX = 0x9E3779B97F4A7C15L;
+
     private final Workspace workspace;
     private final int keysPerTable;
     private final @Nullable KeyTable[] tables;
@@ -22,17 +25,19 @@ final class NewestOffsets {
 
     // Merge cursor
     private int bucket;
-    private int rounds;
-    private int round;
     private int nextBlock;
     private ByteBuffer block = ByteBuffer.allocate(0);
-    private @Nullable KeyTable merged;
+    private @Nullable NewestOffsets nested;
 
     /** @param messages an upper bound of the number of messages */
     NewestOffsets(Workspace workspace, long messages) {
+        this(workspace, Math.min(workspace.keysPerBlock(), messages + 1), 2 * messages / workspace.keysPerBlock() + 1);
+    }
+
+    private NewestOffsets(Workspace workspace, long keysPerTable, long buckets) {
         this.workspace = workspace;
-        keysPerTable = (int) Math.min(workspace.keysPerBlock(), messages + 1);
-        tables = new KeyTable[(int) Math.min(workspace.keyBuckets(), 2 * messages / keysPerTable + 1)];
+        this.keysPerTable = (int) keysPerTable;
+        tables = new KeyTable[(int) Math.min(workspace.keyBuckets(), buckets)];
         spill = new Spill(workspace, tables.length);
     }
 
@@ -75,15 +80,18 @@ final class NewestOffsets {
     }
 
     boolean isLost() {
-        return spill.isLost();
+        return spill.isLost() || (nested != null && nested.isLost());
     }
 
     /**
-     * Does a step of the merge, after the last {@link #add}. It may report a version more than once.
+     * Does a step of the merge, after the last {@link #add}.
      *
      * @param hasRoom whether {@code superseded} accepts a version
      */
     Progress merge(BooleanSupplier hasRoom, LongConsumer superseded) {
+        if (!hasSpilled() || isLost() || bucket == tables.length) {
+            return Progress.DONE;
+        }
         if (flushed < tables.length) {
             if (!spill.isReady()) {
                 return Progress.WAITING;
@@ -91,67 +99,58 @@ final class NewestOffsets {
             spillTable(flushed++);
             return Progress.MORE;
         }
-        if (bucket == tables.length || spill.isLost()) {
-            return Progress.DONE;
+        NewestOffsets inner = nested == null ? beginBucket() : nested;
+        if (block.hasRemaining()) {
+            return passOn(inner, hasRoom, superseded);
         }
-        KeyTable table = merged == null ? beginRound() : merged;
-        if (!block.hasRemaining()) {
-            return nextBlock();
+        if (nextBlock < spill.blocks(bucket)) {
+            return readBlock();
         }
+        Progress progress = inner.merge(hasRoom, superseded);
+        if (progress != Progress.DONE || inner.isLost()) {
+            return progress;
+        }
+        nested = null;
+        spill.release(bucket++);
+        return Progress.MORE;
+    }
+
+    private NewestOffsets beginBucket() {
+        long entries = spill.bytes(bucket) / KeyTable.ENTRY_BYTES;
+        nextBlock = 0;
+        nested = entries < workspace.maxKeys()
+                ? new NewestOffsets(workspace, entries + 1, 1)
+                : new NewestOffsets(workspace, workspace.keysPerBlock(), 2 * entries / workspace.maxKeys() + 1);
+        return nested;
+    }
+
+    private Progress passOn(NewestOffsets inner, BooleanSupplier hasRoom, LongConsumer superseded) {
         for (int i = 0; i < workspace.perStep() && block.hasRemaining(); i++) {
-            if (!hasRoom.getAsBoolean()) {
+            if (!hasRoom.getAsBoolean() || !inner.makeRoom()) {
                 return Progress.WAITING;
             }
-            long high = block.getLong();
-            long low = block.getLong();
-            long version = block.getLong();
-            long older = Integer.remainderUnsigned((int) high, rounds) == round
-                    ? table.put(high, low, version)
-                    : KeyTable.NONE;
+            long older = inner.add(REMIX * block.getLong(), REMIX * block.getLong(), block.getLong());
             if (older != KeyTable.NONE) {
                 superseded.accept(older);
-            } else if (table.isFull()) {
-                rounds *= 2; // the keys are spread unevenly
-                round = 0;
-                beginRound();
-                break;
             }
         }
         return Progress.MORE;
     }
 
-    private KeyTable beginRound() {
-        long entries = spill.bytes(bucket) / KeyTable.ENTRY_BYTES;
-        if (rounds == 0) {
-            rounds = (int) ((entries + entries / 16) / workspace.maxKeys() + 1);
+    private Progress readBlock() {
+        ByteBuffer read = spill.read(bucket, nextBlock);
+        if (read == null) {
+            return Progress.WAITING;
         }
-        nextBlock = 0;
-        block = ByteBuffer.allocate(0);
-        merged = null; // so that the heap need not hold both tables
-        merged = new KeyTable((int) Math.min(workspace.maxKeys(), entries + 1));
-        return merged;
-    }
-
-    private Progress nextBlock() {
-        if (nextBlock < spill.blocks(bucket)) {
-            ByteBuffer read = spill.read(bucket, nextBlock);
-            if (read == null) {
-                return Progress.WAITING;
-            }
-            block = read;
-            nextBlock++;
-            return Progress.MORE;
-        }
-        merged = null;
-        if (++round == rounds) {
-            spill.release(bucket++);
-            round = 0;
-            rounds = 0;
-        }
+        block = read;
+        nextBlock++;
         return Progress.MORE;
     }
 
     void release() {
         spill.release();
+        if (nested != null) {
+            nested.release();
+        }
     }
 }
