@@ -48,7 +48,7 @@ final class RetainedTotals {
         if (chunk == null) {
             return;
         }
-        int i = (int) (sequence - chunk.firstSequence);
+        int i = chunk.indexOf(sequence);
         if (chunk.lengthBytes(i) == 0 && lengthBytes > 0) {
             chunk.setLength(i, lengthBytes);
             unmeasuredCount--;

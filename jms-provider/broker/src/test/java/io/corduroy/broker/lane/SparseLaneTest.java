@@ -26,6 +26,23 @@ class SparseLaneTest {
         }
     }
 
+    @Test
+    void anEntryIsMeasuredAfterItsChunkHasShrunk() {
+        Lane lane = new Lane();
+        lane.retain();
+        for (long s = 0; s < Chunk.CAPACITY; s++) {
+            lane.append(100 * s, 0, 0, 0, 0, 0);
+        }
+        for (long s = 0; s < Chunk.CAPACITY; s++) {
+            discardUnlessKept(lane, s);
+        }
+
+        lane.measure(KEEP_EVERY, 70);
+
+        assertThat(lane.lengthOf(KEEP_EVERY)).isEqualTo(70);
+        lane.assertInvariants();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"oldest first", "newest first", "on arrival"})
     void memoryAndPagesDependOnlyOnTheLiveEntries(String order) {
