@@ -217,7 +217,7 @@ final class PartitionComponents {
         flushes = new FlushScheduler(
                 logs, journal, effects, replicated, replicated && config.durability() == Durability.FORCED);
         maintenance = new LogMaintenance(config, logs, state, journal, effects, replication);
-        followerApplier = new FollowerApplier(log, state, replication, effects);
+        followerApplier = new FollowerApplier(log, state, replication, maintenance, effects);
     }
 
     void resizeMemory(BrokerConfig fitted) {

@@ -88,11 +88,15 @@ final class TestPartition implements PartitionShell {
     long wakeAtMs = Long.MAX_VALUE;
     boolean again;
     boolean holdsMaintenance;
+    /** Checkpoints wait for {@link #releaseMaintenance}. */
+    boolean holdsCheckpoints;
+
     int level = ClusterLevel.NEWEST;
     /** Takes effect at the next start. */
     int messagesPerSlice = PartitionShell.super.messagesPerSlice();
 
     Runnable beforeRead = () -> {};
+    Runnable afterTurn = () -> {};
 
     final Set<ClientInstanceId> pausedClients = new HashSet<>();
     boolean checking = true;
@@ -157,12 +161,17 @@ final class TestPartition implements PartitionShell {
 
     /** Replicates the leader's batches and marks them committed. */
     void copy(TestPartition leader) {
+        receive(leader);
+        committed = log.endPosition();
+        settle();
+    }
+
+    /** Appends the leader's batches without learning that they are committed. */
+    void receive(TestPartition leader) {
         while (log.endPosition() < leader.log.endPosition()) {
             RecordBatch batch = leader.log.cached(log.endPosition());
             log.appendCopy(Objects.requireNonNull(batch, "the test is longer than the leader's memory"));
         }
-        committed = log.endPosition();
-        settle();
     }
 
     void lead() {
@@ -333,6 +342,7 @@ final class TestPartition implements PartitionShell {
         do {
             again = false;
             engine.onTurnEnd(nowMs);
+            afterTurn.run();
             check();
         } while (again);
     }
@@ -419,7 +429,7 @@ final class TestPartition implements PartitionShell {
 
     @Override
     public void submitCheckpoint(CheckpointTask task) {
-        tasks.add(() -> engine.onCheckpointed(task.run()));
+        (holdsCheckpoints ? heldMaintenance : tasks).add(() -> engine.onCheckpointed(task.run()));
     }
 
     @Override
@@ -429,6 +439,7 @@ final class TestPartition implements PartitionShell {
 
     void releaseMaintenance() {
         holdsMaintenance = false;
+        holdsCheckpoints = false;
         tasks.addAll(heldMaintenance);
         heldMaintenance.clear();
         settle();

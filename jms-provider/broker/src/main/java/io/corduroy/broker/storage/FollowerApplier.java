@@ -15,20 +15,33 @@ public final class FollowerApplier {
     private final PartitionLog log;
     private final PartitionState state;
     private final ReplicaView replication;
+    private final LogMaintenance maintenance;
     private final Effects shell;
     private boolean reading;
 
-    public FollowerApplier(PartitionLog log, PartitionState state, ReplicaView replication, Effects shell) {
+    public FollowerApplier(
+            PartitionLog log,
+            PartitionState state,
+            ReplicaView replication,
+            LogMaintenance maintenance,
+            Effects shell) {
         this.log = log;
         this.state = state;
         this.replication = replication;
+        this.maintenance = maintenance;
         this.shell = shell;
     }
 
-    /** Applies a slice of the batches that are committed and written locally. */
+    /**
+     * Applies a slice of the batches that are committed and written locally. It waits while paging is behind, as the leader
+     * did when it wrote them: a few short records can change more index pages than the heap holds.
+     */
     public void run() {
         long commit = Math.min(replication.commitPosition(), log.writtenPosition());
         for (int i = 0; i < BATCHES_PER_TURN && log.appliedPosition() < commit && !reading; i++) {
+            if (maintenance.mustWaitForPaging()) {
+                return; // the end of the checkpoint starts another turn
+            }
             RecordBatch batch = log.cached(log.appliedPosition());
             if (batch == null) { // written before the restart, or evicted
                 reading = true;
@@ -36,6 +49,7 @@ public final class FollowerApplier {
             } else {
                 state.apply(batch);
                 log.onApplied(batch);
+                state.laneMemory().trim();
             }
         }
         if (log.appliedPosition() < commit && !reading) {

@@ -48,7 +48,7 @@ public final class LogMaintenance {
      * @return whether there is more to do at once
      */
     public boolean relocate() {
-        boolean more = !journal.isWaitingForSpace() && relocation.run();
+        boolean more = !journal.isWaitingForSpace() && !isPagingBehind() && relocation.run();
         return transientRelocation.run() || more;
     }
 
@@ -89,6 +89,12 @@ public final class LogMaintenance {
     /** Whether clients have to wait for the running checkpoint to free memory. */
     public boolean isPagingBehind() {
         return checkpointing.isPagingBehind();
+    }
+
+    /** Like {@link #isPagingBehind}, but first begins a checkpoint if memory needs one. */
+    boolean mustWaitForPaging() {
+        checkpointing.considerPaging(journal.nowMs());
+        return isPagingBehind();
     }
 
     private void begin(LogKind name) {
