@@ -58,7 +58,7 @@ public final class BranchId {
     }
 
     private static String notABranch(String text) {
-        return "\"" + text + "\" is not a branch as \"transaction list\" shows it, FORMAT:GLOBAL:BRANCH";
+        return "\"" + text + "\" is not a branch as \"transaction list\" shows it, FORMAT:GLOBAL:BRANCH or kafka:ID";
     }
 
     /** The XID's format ID. */
