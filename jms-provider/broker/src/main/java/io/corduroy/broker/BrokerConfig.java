@@ -6,6 +6,7 @@ import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The settings of a partition.
@@ -25,6 +26,7 @@ import java.util.function.Function;
  * @param newDestinations the initial settings of a destination; they are logged, so that all replicas and restarts
  *     agree
  * @param memoryBytes the partition's heap budget, from which all limits on client-driven memory derive
+ * @param exemptFromDefaultRetention the topics for which no retention time is a choice, and holds for a new stream too
  */
 public record BrokerConfig(
         Durability durability,
@@ -39,10 +41,43 @@ public record BrokerConfig(
         long laneMemoryBytes,
         int entriesPerChunk,
         Function<DestinationName, DestinationSettings> newDestinations,
-        long memoryBytes)
+        long memoryBytes,
+        Predicate<DestinationName> exemptFromDefaultRetention)
         implements PartitionSettings {
 
     private static final long DEFAULT_MEMORY_BYTES = 1L << 30;
+
+    /** A configuration in which every new stream has a retention time. */
+    public BrokerConfig(
+            Durability durability,
+            boolean autoCreate,
+            int maxMessageBytes,
+            long maxBodyBytes,
+            long maxPendingBytes,
+            long graceMs,
+            int readAheadBytes,
+            long checkpointBytes,
+            long relocationBytesPerSecond,
+            long laneMemoryBytes,
+            int entriesPerChunk,
+            Function<DestinationName, DestinationSettings> newDestinations,
+            long memoryBytes) {
+        this(
+                durability,
+                autoCreate,
+                maxMessageBytes,
+                maxBodyBytes,
+                maxPendingBytes,
+                graceMs,
+                readAheadBytes,
+                checkpointBytes,
+                relocationBytesPerSecond,
+                laneMemoryBytes,
+                entriesPerChunk,
+                newDestinations,
+                memoryBytes,
+                name -> false);
+    }
 
     /** A configuration for a partition that has 1 GiB of heap. */
     public BrokerConfig(
@@ -130,6 +165,7 @@ public record BrokerConfig(
         private int entriesPerChunk;
         private long memoryBytes;
         private Function<DestinationName, DestinationSettings> newDestinations;
+        private Predicate<DestinationName> exemptFromDefaultRetention;
 
         private Builder(BrokerConfig from) {
             durability = from.durability;
@@ -145,6 +181,7 @@ public record BrokerConfig(
             entriesPerChunk = from.entriesPerChunk;
             memoryBytes = from.memoryBytes;
             newDestinations = from.newDestinations;
+            exemptFromDefaultRetention = from.exemptFromDefaultRetention;
         }
 
         public Builder durability(Durability value) {
@@ -212,6 +249,11 @@ public record BrokerConfig(
             return this;
         }
 
+        public Builder exemptFromDefaultRetention(Predicate<DestinationName> value) {
+            exemptFromDefaultRetention = value;
+            return this;
+        }
+
         /** Builds the configuration. */
         public BrokerConfig build() {
             return new BrokerConfig(
@@ -227,7 +269,8 @@ public record BrokerConfig(
                     laneMemoryBytes,
                     entriesPerChunk,
                     newDestinations,
-                    memoryBytes);
+                    memoryBytes,
+                    exemptFromDefaultRetention);
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.protocol.AdminVerb;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -329,6 +330,31 @@ class TopicConfigsTest extends SharedBroker {
     @Test
     void aGroupHasNoConfigs() throws Exception {
         assertThat(describe(admin, ConfigResource.Type.GROUP, "g").entries()).isEmpty();
+    }
+
+    @Test
+    void aRuleWithoutRetentionTimeHoldsForANewStream(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("corduroy.yaml"), """
+                destinations:
+                  defaults:
+                    retention-time: none
+                  rules:
+                    - match: "ledger"
+                      retention-time: none
+                """);
+        try (TestBroker server = TestBroker.start(Map.of("config", file.toString()));
+                Admin client = server.admin()) {
+            create(client, "ledger", Map.of());
+            create(client, "other", Map.of());
+
+            Config ledger = describe(client, ConfigResource.Type.TOPIC, "ledger");
+            assertThat(ledger.get("retention.ms").value()).isEqualTo("-1");
+            assertThat(overrides(ledger)).isEmpty();
+            assertThat(describe(client, ConfigResource.Type.TOPIC, "other")
+                            .get("retention.ms")
+                            .value())
+                    .isEqualTo("604800000");
+        }
     }
 
     @Test

@@ -127,6 +127,7 @@ final class NodeLogs {
                 .laneMemoryBytes(config.get(Settings.BACKLOG_MEMORY))
                 .memoryBytes(config.get(Settings.NODE_PARTITION_MEMORY))
                 .newDestinations(config::settingsOf)
+                .exemptFromDefaultRetention(config::hasRetentionRule)
                 .build();
     }
 

@@ -185,6 +185,9 @@ public final class Journal {
         Map<String, String> settings =
                 config.newDestinations().apply(name).differencesFrom(DestinationSettings.DEFAULTS);
         settings.putAll(given);
+        if (config.exemptFromDefaultRetention().test(name)) {
+            settings.putIfAbsent(DestinationSetting.RETENTION_TIME.key(), "none");
+        }
         StreamSettings.complete(name, settings, level());
 
         if (level() < ClusterLevel.L2 && "true".equals(settings.remove(DestinationSetting.PAUSED.key()))) {

@@ -4,6 +4,7 @@ import io.corduroy.log.Durability;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The settings that the parts of a partition read. {@code BrokerConfig} implements and documents them. */
 public interface PartitionSettings {
@@ -29,6 +30,8 @@ public interface PartitionSettings {
     long laneMemoryBytes();
 
     Function<DestinationName, DestinationSettings> newDestinations();
+
+    Predicate<DestinationName> exemptFromDefaultRetention();
 
     long memoryBytes();
 }

@@ -51,8 +51,9 @@ record ConfigDefaults(NodeConfig config, Topology topology, IntSupplier level) {
 
     /** The settings of a new stream. */
     DestinationSettings ofStream(String topic) {
-        DestinationSettings configured = config.settingsOf(new DestinationName(DestinationName.Kind.TOPIC, topic));
-        return configured.retentionMs() == 0
+        DestinationName name = new DestinationName(DestinationName.Kind.TOPIC, topic);
+        DestinationSettings configured = config.settingsOf(name);
+        return configured.retentionMs() == 0 && !config.hasRetentionRule(name)
                 ? TopicConfigs.parse(configured, Map.of(DestinationSetting.RETENTION_TIME.key(), "7d"))
                 : configured;
     }

@@ -1,6 +1,7 @@
 package io.corduroy.server.config;
 
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.server.text.TextLines;
@@ -103,6 +104,20 @@ public final class NodeConfig {
         } catch (InvalidArgumentException e) {
             throw new IllegalStateException("a validated destination setting is invalid", e);
         }
+    }
+
+    /**
+     * Whether a rule gives a destination a retention time, which may be none. Otherwise a stream without one gets seven days:
+     * {@code destinations.defaults} says none unless it is changed.
+     *
+     * @param destination its name
+     */
+    public boolean hasRetentionRule(DestinationName destination) {
+        return Settings.OF_DESTINATIONS.stream()
+                .filter(setting -> setting.name().equals(DestinationSetting.RETENTION_TIME.key()))
+                .anyMatch(setting -> rules.stream()
+                        .anyMatch(rule ->
+                                rule.matches(destination) && rule.get(setting).isPresent()));
     }
 
     /**
