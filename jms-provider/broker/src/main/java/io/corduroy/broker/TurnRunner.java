@@ -91,7 +91,7 @@ final class TurnRunner {
             parts.outboxes.run();
             parts.fence.run();
             parts.groups.run();
-            parts.kafka.run();
+            parts.kafka.run(parts.maintenance.isPagingBehind());
             parts.wildcards.sweep();
             boolean more = parts.timers.run();
             more |= parts.virtualTopics.run();

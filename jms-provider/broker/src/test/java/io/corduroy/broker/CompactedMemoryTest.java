@@ -2,6 +2,7 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.LongSummaryStatistics;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,37 @@ class CompactedMemoryTest {
         assertThat(usedBytes.getMax()).isLessThan(PAGES / 2 * PAGE_BYTES);
         assertThat(follower.engine.state().stateHash())
                 .isEqualTo(leader.engine.state().stateHash());
+    }
+
+    @Test
+    void theAbortOfARecordOnEveryPageWaitsForASlowCheckpoint() {
+        TransactionalClient.Logs logs = new TransactionalClient.Logs();
+        TestPartition partition = logs.data;
+        partition.checking = false;
+        partition.engine.resizeMemory(TWO_PAGES);
+        TransactionalClient.createStream(TestClient.attached(partition), TestClient.NEWS);
+        KeyedStream stream = new KeyedStream(partition);
+        TransactionalClient producer =
+                new TransactionalClient(logs, "tx").init().begin();
+        String[] plain = Collections.nCopies(1_024, "key=value").toArray(String[]::new);
+        for (int page = 0; page < PAGES; page++) {
+            producer.send("aborted");
+            IntStream.range(0, PAGE_ENTRIES / plain.length).forEach(i -> stream.append(plain));
+        }
+        LongSummaryStatistics usedBytes = new LongSummaryStatistics();
+        partition.afterTurn =
+                () -> usedBytes.accept(partition.engine.state().laneMemory().usedBytes());
+        partition.holdsCheckpoints = true;
+
+        producer.abort();
+
+        assertThat(usedBytes.getMax()).isLessThan(PAGES / 2 * PAGE_BYTES);
+        partition.holdsCheckpoints = false;
+        partition.releaseMaintenance();
+        stream.run(5);
+        assertThat(stream.destination().stableOffset())
+                .isEqualTo(stream.destination().endOffset());
+        assertThat(stream.destination().retainedCount()).isEqualTo(PAGES * PAGE_ENTRIES);
     }
 
     @Test

@@ -265,10 +265,14 @@ public final class KafkaTransactions {
         }
     }
 
-    /** Called on every turn. */
-    public void run() {
+    /**
+     * Called on every turn.
+     *
+     * @param pagingIsBehind whether index pages that were changed must be written before more are
+     */
+    public void run(boolean pagingIsBehind) {
         coordinator.run();
-        participant.run();
+        participant.run(pagingIsBehind);
         while (!local.isEmpty()) {
             onStep(partition, local.remove());
         }

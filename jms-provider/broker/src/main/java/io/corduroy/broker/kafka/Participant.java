@@ -149,8 +149,8 @@ final class Participant {
     }
 
     /** Settles the next portion of decided records, and asks about transactions that stay open. */
-    void run() {
-        if (joined.hasUnsettled() && !settling) {
+    void run(boolean pagingIsBehind) {
+        if (joined.hasUnsettled() && !settling && !pagingIsBehind) {
             settling = true;
             journal.append(KafkaRecords.settled());
             journal.onceApplied(() -> settling = false);

@@ -16,6 +16,9 @@ import java.util.TreeSet;
 final class StableOffsets {
     private static final int ENTRIES_PER_BATCH = 8_192;
 
+    /** The gap before a range counts as entries too, up to this many: the range may need another index page in memory. */
+    private static final int MAX_GAP_ENTRIES = 2_048;
+
     record Decided(OffsetRanges ranges, boolean committed) {}
 
     /** In the order of the decisions. */
@@ -81,7 +84,8 @@ final class StableOffsets {
             state.lanes.discard(stream, new LaneRange(Streams.LANE, first, end - 1));
         }
         ranges.removeBelow(end);
-        budget -= (end - first) * cost;
+        long gap = ranges.isEmpty() ? 0 : Math.min(MAX_GAP_ENTRIES, ranges.first() - end);
+        budget -= (end - first) * cost + gap;
     }
 
     /** The ranges no longer begin at {@code oldFirst}. */
