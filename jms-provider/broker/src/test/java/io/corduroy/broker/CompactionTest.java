@@ -47,6 +47,20 @@ class CompactionTest {
     }
 
     @Test
+    void theLagCountsFromTheArrivalAlsoBehindASlowFsync() {
+        KeyedStream stream = compacted();
+        stream.client.tell(stream.batch("flushing=1"));
+        partition.turn();
+        stream.client.tell(stream.batch("waiting=1"));
+        partition.nowMs += 3_000;
+
+        stream.append("a=1", "a=2");
+        stream.run(4);
+
+        assertThat(stream.read()).containsValues("a=1", "a=2");
+    }
+
+    @Test
     void theNewestValueOfEachKeyStaysAtItsOffset() {
         KeyedStream stream = compacted();
         stream.append("a=1", "b=1", "a=2", "c=1", "a=3", "b=2");

@@ -43,6 +43,8 @@ public final class Journal {
     /** More unwritten bytes than this end the linger. */
     private static final int MAX_LINGER_BYTES = 256 << 10;
 
+    private static final long MS_PER_S = 1_000;
+
     public final RecordWriter write = new RecordWriter(this::level);
     private final PartitionLog log;
     private final PartitionLog transientLog;
@@ -80,7 +82,14 @@ public final class Journal {
         this.overflow = new OverflowBuffer(log);
     }
 
+    /**
+     * Sets the time, between commands. A message's age counts from the start of its batch, rounded up to a second, so a
+     * batch that waits for a slow flush is sealed when that second has passed.
+     */
     public void setNow(long newNowMs) {
+        if ((newNowMs - 1) / MS_PER_S != (nowMs - 1) / MS_PER_S && !log.isFailed()) {
+            log.sealForRead();
+        }
         nowMs = newNowMs;
     }
 
