@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.simulation.cluster.ClusterMutant;
 import io.corduroy.simulation.history.Totals;
+import io.corduroy.simulation.script.Mix;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -88,6 +89,14 @@ class ClusterSimulationTest {
     @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
     void aFollowerCatchesUpAfterTheLeaderHasForgottenItsLastEpoch() {
         assertThat(cluster(10_852, NODES, 2, false).run().world().violations()).isEmpty();
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
+    void aNodeWithANewDiskDoesNotCreateAPartitionAgainWhileItReplaysTheMetadata() {
+        Run run = new Shape(NODES, 2, Mix.KAFKA).prepare(9_202_835, false).run();
+
+        assertThat(run.world().violations()).isEmpty();
     }
 
     @Test

@@ -171,24 +171,25 @@ public final class Cluster implements AutoCloseable {
                 this::health,
                 zero::propose,
                 task -> runners.get(0).loop().schedule(ClusterAdmin.DECISION_TIMEOUT_S * 1_000L, task));
-        replicas = new LocalReplicas(node, runners, storage, disks, (runner, known, files, whenGivenUp) -> {
-            if (runner.number() > hashModulus) {
-                growth.store();
-            }
-            return new ReplicatedPartition(
-                    node,
-                    ofMessages,
-                    known,
-                    (of, others) -> opening.open(config, storage, of, others),
-                    runner,
-                    disks,
-                    files,
-                    monitor,
-                    around,
-                    this::copying,
-                    zero::reportSoon,
-                    whenGivenUp);
-        });
+        replicas =
+                new LocalReplicas(node, incarnation, runners, storage, disks, (runner, known, files, whenGivenUp) -> {
+                    if (runner.number() > hashModulus) {
+                        growth.store();
+                    }
+                    return new ReplicatedPartition(
+                            node,
+                            ofMessages,
+                            known,
+                            (of, others) -> opening.open(config, storage, of, others),
+                            runner,
+                            disks,
+                            files,
+                            monitor,
+                            around,
+                            this::copying,
+                            zero::reportSoon,
+                            whenGivenUp);
+                });
         replicas.openFound(found);
         onImage(zero.image());
         neighbours.speakTo(new Neighbours.Elsewhere() {

@@ -28,6 +28,7 @@ final class LocalReplicas {
     private static final int RETRY_MS = 1_000;
 
     private final int node;
+    private final long incarnation;
     private final List<PartitionRunner> runners;
     private final Storage storage;
     private final DiskThreads disks;
@@ -45,8 +46,15 @@ final class LocalReplicas {
                 throws IOException;
     }
 
-    LocalReplicas(int node, List<PartitionRunner> runners, Storage storage, DiskThreads disks, Factory making) {
+    LocalReplicas(
+            int node,
+            long incarnation,
+            List<PartitionRunner> runners,
+            Storage storage,
+            DiskThreads disks,
+            Factory making) {
         this.node = node;
+        this.incarnation = incarnation;
         this.runners = runners; // grows with the cluster
         this.storage = storage;
         this.disks = disks;
@@ -92,10 +100,12 @@ final class LocalReplicas {
     }
 
     private void applyImage(int number, ReplicatedPartition replica) {
-        Partition known = image.partitions().get(number);
+        ClusterImage newest = image;
+        Partition known = newest.partitions().get(number);
         if (known != null) {
-            replica.onLevel(image.releases().level());
-            replica.onImage(known);
+            ClusterImage.Node own = newest.nodes().get(node);
+            replica.onLevel(newest.releases().level());
+            replica.onImage(known, own != null && own.incarnation() == incarnation);
         }
     }
 

@@ -19,6 +19,9 @@ final class ReplicaAssignment {
     /** Whether {@link #known} is committed metadata, rather than what was found on the disk. */
     private boolean isMetadataCommitted;
 
+    /** Whether {@link #known} is newer than this process, rather than history that a new disk replays. */
+    private boolean isMetadataCurrent;
+
     private long nominatedEpoch;
     private int nominee = ClusterImage.NOBODY;
     private long standBackUntilNs;
@@ -30,8 +33,9 @@ final class ReplicaAssignment {
     }
 
     /** Applies committed metadata; returns whether it has a new nomination. */
-    boolean onImage(Partition newer) {
+    boolean onImage(Partition newer, boolean isCurrent) {
         known = newer;
+        isMetadataCurrent = isCurrent;
         isMetadataCommitted = true;
         if (newer.nominee() < 0 || newer.nominatedEpoch() <= nominatedEpoch) {
             return false;
@@ -53,7 +57,8 @@ final class ReplicaAssignment {
     /** Passes the nomination to the replica, unless it names this node and the replica must not stand. */
     void nominate(Replica mine, boolean rebuilding, long nowNs) {
         // An empty replica asks only the initial voters, and must not recreate a partition that other nodes hold.
-        boolean existsElsewhere = rebuilding || !known.founders().containsAll(voters());
+        boolean existsElsewhere =
+                rebuilding || !isMetadataCurrent || !known.founders().containsAll(voters());
         boolean mayStand = (mine.isInitialized() || !existsElsewhere) && nowNs - standBackUntilNs >= 0;
         if (nominee != node || mayStand) {
             mine.onNominated(nominatedEpoch, nominee, nowNs);

@@ -275,9 +275,9 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     // Events from the cluster
 
     /** Applies new metadata, which may nominate a leader or reassign the replicas. Any thread. */
-    void onImage(Partition newer) {
+    void onImage(Partition newer, boolean isCurrent) {
         disk.onLoop(() -> {
-            if (assignment.onImage(newer)) {
+            if (assignment.onImage(newer, isCurrent)) {
                 reporter.onNomination();
                 applyNomination();
             }

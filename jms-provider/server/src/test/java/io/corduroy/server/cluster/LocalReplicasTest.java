@@ -68,7 +68,7 @@ class LocalReplicasTest {
         DiskThreads disks = new DiskThreads(new AtOnce(), new AtOnce(), new AtOnce());
         PartitionRunner runner = new PartitionRunner(1, loop, disks, new Neighbours(1, Optional.empty()), () -> 0);
         LocalReplicas replicas =
-                new LocalReplicas(4, List.of(runner), broken, disks, (of, known, files, whenGivenUp) -> {
+                new LocalReplicas(4, 1, List.of(runner), broken, disks, (of, known, files, whenGivenUp) -> {
                     throw new AssertionError("there are no files");
                 });
         TreeMap<Integer, Partition> partitions = new TreeMap<>();
