@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 
 /** A partition's destinations ranked by depth: monitoring cannot show ten thousand, but must show the growing ones. */
 final class DestinationRanking {
+    /** Ties are broken by this many characters of a name, because thousands of long names can start alike. */
+    private static final int COMPARED_CHARACTERS = 128;
 
     private final PartitionEngine engine;
     private final long nowMs;
@@ -104,9 +106,9 @@ final class DestinationRanking {
                 named,
                 Comparator.comparingLong(SubscriptionSnapshot::messages)
                         .reversed()
-                        .thenComparing(SubscriptionSnapshot::name)
-                        .thenComparing(SubscriptionSnapshot::topic)
-                        .thenComparing(SubscriptionSnapshot::clientId),
+                        .thenComparing(SubscriptionSnapshot::name, DestinationRanking::compareStarts)
+                        .thenComparing(SubscriptionSnapshot::topic, DestinationRanking::compareStarts)
+                        .thenComparing(SubscriptionSnapshot::clientId, DestinationRanking::compareStarts),
                 other -> {});
     }
 
@@ -133,6 +135,14 @@ final class DestinationRanking {
                         LinkedHashMap::new))
                 .values()
                 .stream();
+    }
+
+    private static int compareStarts(String one, String other) {
+        return startOf(one).compareTo(startOf(other));
+    }
+
+    private static String startOf(String name) {
+        return name.substring(0, Math.min(name.length(), COMPARED_CHARACTERS));
     }
 
     /** The first items in an order, without sorting the others: this runs on the event loop. */
@@ -163,7 +173,7 @@ final class DestinationRanking {
     List<DestinationSnapshot> deepest(int count, TrafficCounters counters) {
         Comparator<DestinationSnapshot> order = Comparator.comparingLong(DestinationSnapshot::messages)
                 .reversed()
-                .thenComparing(DestinationSnapshot::name)
+                .thenComparing(DestinationSnapshot::name, DestinationRanking::compareStarts)
                 .thenComparing(DestinationSnapshot::kind);
         List<DestinationSnapshot> others = new ArrayList<>();
         List<Ranked> own = first(
