@@ -214,7 +214,8 @@ class TransactionTest extends SharedBroker {
 
             assertThatThrownBy(() -> send(slow, "slow", 0, "later"))
                     .hasCauseInstanceOf(InvalidProducerEpochException.class);
-            // The client reports a failed send before it notes that the abort must get a new epoch. The next one fails after that.
+            // The client reports a failed send before it notes that the abort must get a new epoch. The next one fails
+            // after that.
             assertThatThrownBy(() -> send(slow, "slow", 0, "last"))
                     .hasRootCauseInstanceOf(InvalidProducerEpochException.class);
             slow.abortTransaction();

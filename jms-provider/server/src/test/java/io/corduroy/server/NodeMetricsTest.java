@@ -39,6 +39,9 @@ class NodeMetricsTest {
 
     private int httpPort;
     private Node node;
+    private RawClient client;
+    private long producer;
+    private long sequence;
 
     @BeforeEach
     void startWithThreeQueues() throws Exception {
@@ -47,23 +50,26 @@ class NodeMetricsTest {
                 .with(Settings.NODE_DATA, Optional.of(directory))
                 .with(Settings.METRICS_MAX_DESTINATIONS, 1)
                 .with(Settings.METRICS_HTTP_PORT, httpPort));
-        RawClient client = new RawClient(handler -> node.connect(loops.next(), handler));
+        client = new RawClient(handler -> node.connect(loops.next(), handler));
         client.say(RawClient.hello(1, ""));
         client.expect(ServerFrame.Welcome.class);
         client.say(new ClientFrame.Attach(1, 1));
         client.expect(ServerFrame.Attached.class);
         client.say(new ClientFrame.OpenProducer(1, 2, 1));
-        long producer = client.expect(ServerFrame.ProducerOpened.class).producer();
-        long sequence = 0;
-        for (String name : new String[] {"shallow", "deep \"one\"", "empty"}) {
-            client.say(new ClientFrame.OpenDestination(1, 3, new DestinationName(Kind.QUEUE, name), true));
-            int destination = client.expect(ServerFrame.DestinationOpened.class).destinationId();
-            for (int i = 0; i < (name.equals("shallow") ? 1 : name.equals("empty") ? 0 : 3); i++) {
-                client.say(RawClient.send(1, producer, ++sequence, destination, "m"));
-                client.expect(ServerFrame.SendConfirmed.class);
-            }
-        }
+        producer = client.expect(ServerFrame.ProducerOpened.class).producer();
+        createQueue("shallow", 1);
+        createQueue("deep \"one\"", 3);
+        createQueue("empty", 0);
         node.metrics().sample();
+    }
+
+    private void createQueue(String name, int messages) throws Exception {
+        client.say(new ClientFrame.OpenDestination(1, 3, new DestinationName(Kind.QUEUE, name), true));
+        int destination = client.expect(ServerFrame.DestinationOpened.class).destinationId();
+        for (int i = 0; i < messages; i++) {
+            client.say(RawClient.send(1, producer, ++sequence, destination, "m"));
+            client.expect(ServerFrame.SendConfirmed.class);
+        }
     }
 
     @AfterEach
@@ -88,6 +94,19 @@ class NodeMetricsTest {
         assertThat(jmx.getAttribute(others, "Messages")).isEqualTo(1L);
         assertThat(jmx.getAttribute(new ObjectName("io.corduroy:type=Node" + place), "Connections"))
                 .isEqualTo(1L);
+    }
+
+    @Test
+    void aSampleOfSeveralStepsCountsEveryDestinationOnce() throws Exception {
+        for (int i = 0; i < 600; i++) {
+            createQueue("queue" + i, i == 555 ? 5 : 1);
+        }
+
+        node.metrics().sample();
+
+        assertThat(node.metrics().latest().orElseThrow().partitions().get(0).destinations())
+                .extracting(each -> each.name() + " " + each.messages() + " " + each.sent())
+                .containsExactly("queue555 5 5", "others 603 600");
     }
 
     @Test

@@ -13,47 +13,128 @@ import io.corduroy.server.metrics.SubscriptionSnapshot;
 import io.corduroy.server.metrics.TrafficCounts;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** A partition's destinations ranked by depth: monitoring cannot show ten thousand, but must show the growing ones. */
+/**
+ * A partition's destinations ranked by depth: monitoring cannot show ten thousand, but must show the growing ones. It is built in
+ * steps, between which the partition goes on.
+ */
 final class DestinationRanking {
+    private static final int DESTINATIONS_PER_STEP = 512;
+
     /** Ties are broken by this many characters of a name, because thousands of long names can start alike. */
     private static final int COMPARED_CHARACTERS = 128;
 
+    private static final Comparator<DestinationSnapshot> DESTINATION_ORDER = Comparator.comparingLong(
+                    DestinationSnapshot::messages)
+            .reversed()
+            .thenComparing(DestinationSnapshot::name, DestinationRanking::compareStarts)
+            .thenComparing(DestinationSnapshot::kind);
+    private static final Comparator<SubscriptionSnapshot> SUBSCRIPTION_ORDER = Comparator.comparingLong(
+                    SubscriptionSnapshot::messages)
+            .reversed()
+            .thenComparing(SubscriptionSnapshot::name, DestinationRanking::compareStarts)
+            .thenComparing(SubscriptionSnapshot::topic, DestinationRanking::compareStarts)
+            .thenComparing(SubscriptionSnapshot::clientId, DestinationRanking::compareStarts);
+
     private final PartitionEngine engine;
-    private final long nowMs;
-    private final List<Ranked> all = new ArrayList<>();
+    private final TrafficRates traffic;
+    private final Iterator<Destination> unread;
+    private final Map<DestinationName, Ranked> byName = new LinkedHashMap<>();
+    private final First<Ranked> destinations;
+    private final First<SubscriptionSnapshot> subscriptions;
+    private @Nullable Iterator<Ranked> unranked;
+    private @Nullable DestinationSnapshot others;
     private long messages;
     private Rates rates = Rates.NONE;
 
     /** One destination's queue or stream partitions in this log partition, which form one metric series. */
-    private record Ranked(List<Destination> shares, DestinationSnapshot snapshot) {}
+    private record Ranked(List<Destination> shares, DestinationSnapshot snapshot) {
+        Ranked plus(Ranked other) {
+            return new Ranked(
+                    Stream.concat(shares.stream(), other.shares.stream()).toList(), snapshot.plusShare(other.snapshot));
+        }
+    }
 
-    DestinationRanking(PartitionEngine engine, TrafficRates traffic, long nowMs) {
+    /** Keeps the first items in an order, without sorting the others. */
+    private record First<T>(int count, Comparator<T> order, PriorityQueue<T> kept) {
+        First(int count, Comparator<T> order) {
+            this(count, order, new PriorityQueue<>(order.reversed()));
+        }
+
+        /** Returns the item that this leaves out, if any. */
+        @Nullable
+        T add(T item) {
+            if (kept.size() >= count && (count == 0 || order.compare(item, kept.element()) >= 0)) {
+                return item;
+            }
+            kept.add(item);
+            return kept.size() > count ? kept.remove() : null;
+        }
+
+        List<T> sorted() {
+            return kept.stream().sorted(order).toList();
+        }
+    }
+
+    /** @param count how many destinations and subscriptions are reported individually */
+    DestinationRanking(PartitionEngine engine, TrafficRates traffic, int count, long nowMs) {
         this.engine = engine;
-        this.nowMs = nowMs;
+        this.traffic = traffic;
+        this.unread = engine.state().destinations().select(any -> true).iterator();
+        this.destinations = new First<>(count, Comparator.comparing(Ranked::snapshot, DESTINATION_ORDER));
+        this.subscriptions = new First<>(count, SUBSCRIPTION_ORDER);
         traffic.begin(nowMs);
-        Map<DestinationName, Ranked> byName = new LinkedHashMap<>();
-        engine.state().destinations().forEach(destination -> {
+    }
+
+    /** Reads or ranks some destinations, and returns whether more remain. */
+    boolean step() {
+        for (int i = 0; i < DESTINATIONS_PER_STEP; i++) {
+            if (unread.hasNext()) {
+                read(unread.next());
+                continue;
+            }
+            if (unranked == null) {
+                unranked = byName.values().iterator();
+            }
+            if (!unranked.hasNext()) {
+                return false;
+            }
+            rank(unranked.next());
+        }
+        return true;
+    }
+
+    private void read(Destination destination) {
+        if (exists(destination)) {
             DestinationSnapshot snapshot = snapshot(destination, traffic.of(destination));
-            byName.merge(
-                    destination.name().withShare(0),
-                    new Ranked(List.of(destination), snapshot),
-                    (one, other) -> new Ranked(
-                            Stream.concat(one.shares.stream(), other.shares.stream())
-                                    .toList(),
-                            one.snapshot.plusShare(other.snapshot)));
+            byName.merge(destination.name().withShare(0), new Ranked(List.of(destination), snapshot), Ranked::plus);
             messages += snapshot.messages();
             rates = rates.plus(snapshot.rates());
-        });
-        all.addAll(byName.values());
+        }
+    }
+
+    private void rank(Ranked ranked) {
+        Ranked other = destinations.add(ranked);
+        if (other != null) {
+            others = DestinationSnapshot.others(
+                    others == null ? List.of(other.snapshot) : List.of(others, other.snapshot));
+        }
+        (ranked.shares.size() == 1 ? subscriptionsOf(ranked) : merged(subscriptionsOf(ranked)))
+                .forEach(subscriptions::add);
+    }
+
+    /** False for one that was deleted since the first step. */
+    private boolean exists(Destination destination) {
+        return engine.state().destinations().get(destination.id()) == destination;
     }
 
     private static DestinationSnapshot snapshot(Destination destination, Rates rates) {
@@ -97,24 +178,13 @@ final class DestinationRanking {
     }
 
     /** The deepest named subscriptions. */
-    List<SubscriptionSnapshot> deepestSubscriptions(int count) {
-        Stream<SubscriptionSnapshot> named = all.stream()
-                .flatMap(ranked ->
-                        ranked.shares.size() == 1 ? subscriptionsOf(ranked) : merged(subscriptionsOf(ranked)));
-        return first(
-                count,
-                named,
-                Comparator.comparingLong(SubscriptionSnapshot::messages)
-                        .reversed()
-                        .thenComparing(SubscriptionSnapshot::name, DestinationRanking::compareStarts)
-                        .thenComparing(SubscriptionSnapshot::topic, DestinationRanking::compareStarts)
-                        .thenComparing(SubscriptionSnapshot::clientId, DestinationRanking::compareStarts),
-                other -> {});
+    List<SubscriptionSnapshot> deepestSubscriptions() {
+        return subscriptions.sorted();
     }
 
-    private static Stream<SubscriptionSnapshot> subscriptionsOf(Ranked ranked) {
+    private Stream<SubscriptionSnapshot> subscriptionsOf(Ranked ranked) {
         return ranked.shares.stream()
-                .filter(share -> !share.isQueue())
+                .filter(share -> !share.isQueue() && exists(share))
                 .flatMap(share -> share.subscriptions().stream())
                 .filter(each -> !each.spec().name().isEmpty())
                 .map(each -> new SubscriptionSnapshot(
@@ -145,22 +215,6 @@ final class DestinationRanking {
         return name.substring(0, Math.min(name.length(), COMPARED_CHARACTERS));
     }
 
-    /** The first items in an order, without sorting the others: this runs on the event loop. */
-    private static <T> List<T> first(int count, Stream<T> items, Comparator<T> order, Consumer<T> others) {
-        PriorityQueue<T> kept = new PriorityQueue<>(order.reversed());
-        items.forEach(item -> {
-            if (kept.size() < count) {
-                kept.add(item);
-            } else if (count > 0 && order.compare(item, kept.element()) < 0) {
-                others.accept(kept.remove());
-                kept.add(item);
-            } else {
-                others.accept(item);
-            }
-        });
-        return kept.stream().sorted(order).toList();
-    }
-
     long messages() {
         return messages;
     }
@@ -170,32 +224,24 @@ final class DestinationRanking {
     }
 
     /** The deepest destinations, ties by name, followed by the sum of any others. */
-    List<DestinationSnapshot> deepest(int count, TrafficCounters counters) {
-        Comparator<DestinationSnapshot> order = Comparator.comparingLong(DestinationSnapshot::messages)
-                .reversed()
-                .thenComparing(DestinationSnapshot::name, DestinationRanking::compareStarts)
-                .thenComparing(DestinationSnapshot::kind);
-        List<DestinationSnapshot> others = new ArrayList<>();
-        List<Ranked> own = first(
-                count,
-                all.stream(),
-                Comparator.comparing(Ranked::snapshot, order),
-                other -> others.add(other.snapshot));
+    List<DestinationSnapshot> deepest(TrafficCounters counters, long nowMs) {
+        List<Ranked> own = destinations.sorted();
         counters.sample(
                 engine.state(),
                 engine.isLeading(),
                 own.stream().flatMap(ranked -> ranked.shares.stream()).toList());
         List<DestinationSnapshot> shown = new ArrayList<>(own.size() + 1);
-        own.forEach(ranked -> shown.add(withAge(ranked)
+        own.forEach(ranked -> shown.add(withAge(ranked, nowMs)
                 .withCounts(ranked.shares.stream().map(counters::of).reduce(TrafficCounts.NONE, TrafficCounts::plus))));
-        if (!others.isEmpty()) {
-            shown.add(DestinationSnapshot.others(others).withCounts(counters.others()));
+        if (others != null) {
+            shown.add(others.withCounts(counters.others()));
         }
         return shown;
     }
 
-    private DestinationSnapshot withAge(Ranked ranked) {
+    private DestinationSnapshot withAge(Ranked ranked, long nowMs) {
         OptionalLong cameMs = ranked.shares.stream()
+                .filter(this::exists)
                 .flatMapToLong(share -> engine.oldestMessageMs(share).stream())
                 .min();
         long ageMs = cameMs.isPresent() ? Math.max(0, nowMs - cameMs.getAsLong()) : 0;

@@ -7,10 +7,11 @@ import io.corduroy.server.metrics.FlushMeter;
 import io.corduroy.server.metrics.PartitionSnapshot;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 
 /** The meters of a partition, and the snapshots taken of them. Owned by the partition's loop unless noted. */
 final class PartitionMetrics {
+    private static final long PAUSE_BETWEEN_STEPS_MS = 1;
+
     final SendTimer sends = new SendTimer();
     final FlushMeter durableFlushes = new FlushMeter();
     volatile long recoveryMs;
@@ -20,34 +21,48 @@ final class PartitionMetrics {
     private final TrafficRates traffic = new TrafficRates();
     private final TrafficCounters counters = new TrafficCounters();
     private final KafkaTransactionCounters kafka = new KafkaTransactionCounters();
+    private CompletableFuture<?> lastSample = CompletableFuture.completedFuture(null); // guarded by this
 
     PartitionMetrics(int number, EngineTurns turns) {
         this.number = number;
         this.turns = turns;
     }
 
-    /** Any thread. */
-    CompletableFuture<PartitionSnapshot> snapshot(int maxDestinations) {
-        CompletableFuture<PartitionSnapshot> taken = new CompletableFuture<>();
-        try {
-            turns.loop.execute(() -> {
-                PartitionEngine running = turns.engine;
-                PartitionLog of = turns.log;
-                if (running == null || of == null) {
-                    taken.completeExceptionally(new IllegalStateException("partition " + number + " is being opened"));
-                } else {
-                    taken.complete(look(running, of, maxDestinations));
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            taken.completeExceptionally(e);
-        }
-        return taken;
+    /** Any thread. Samples run one after another, because each compares its counters with the last. */
+    synchronized CompletableFuture<PartitionSnapshot> snapshot(int maxDestinations) {
+        CompletableFuture<PartitionSnapshot> next =
+                lastSample.handle((taken, failure) -> maxDestinations).thenComposeAsync(this::sample, turns.loop);
+        lastSample = next;
+        return next.copy();
     }
 
-    private PartitionSnapshot look(PartitionEngine running, PartitionLog of, int maxDestinations) {
-        DestinationRanking ranking = new DestinationRanking(running, traffic, turns.clockMs.getAsLong());
-        List<DestinationSnapshot> deepest = ranking.deepest(maxDestinations, counters);
+    private CompletableFuture<PartitionSnapshot> sample(int maxDestinations) {
+        PartitionEngine running = turns.engine;
+        if (running == null) {
+            throw beingOpened();
+        }
+        return finish(running, new DestinationRanking(running, traffic, maxDestinations, turns.clockMs.getAsLong()));
+    }
+
+    private CompletableFuture<PartitionSnapshot> finish(PartitionEngine running, DestinationRanking ranking) {
+        PartitionLog of = turns.log;
+        if (running != turns.engine || of == null) {
+            throw beingOpened();
+        }
+        if (!ranking.step()) {
+            return CompletableFuture.completedFuture(look(running, of, ranking));
+        }
+        CompletableFuture<DestinationRanking> nextTurn = new CompletableFuture<>();
+        turns.loop.schedule(PAUSE_BETWEEN_STEPS_MS, () -> nextTurn.complete(ranking));
+        return nextTurn.thenCompose(unfinished -> finish(running, unfinished));
+    }
+
+    private IllegalStateException beingOpened() {
+        return new IllegalStateException("partition " + number + " is being opened");
+    }
+
+    private PartitionSnapshot look(PartitionEngine running, PartitionLog of, DestinationRanking ranking) {
+        List<DestinationSnapshot> deepest = ranking.deepest(counters, turns.clockMs.getAsLong());
         return new PartitionSnapshot(
                 number,
                 turns.failure() != null,
@@ -66,7 +81,7 @@ final class PartitionMetrics {
                 running.isLeading() && turns.failure() == null,
                 counters.total(),
                 sends.latency,
-                ranking.deepestSubscriptions(maxDestinations),
+                ranking.deepestSubscriptions(),
                 kafka.sample(running.state(), running.isLeading(), turns.clockMs.getAsLong()));
     }
 }
