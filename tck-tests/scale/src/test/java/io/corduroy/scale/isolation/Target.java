@@ -29,6 +29,8 @@ final class Target implements AutoCloseable {
             "-XX:SurvivorRatio=2",
             "-XX:TargetSurvivorRatio=90",
             "-XX:GCTimeRatio=3",
+            "-XX:FreqInlineSize=100",
+            "-XX:InlineSmallCode=500",
             "-Dio.netty.leakDetection.level=disabled");
 
     private final Path directory;
