@@ -60,6 +60,15 @@ public interface Link<F> {
         frames.forEach(this::send);
     }
 
+    /**
+     * Writes a frame on the calling thread, if the operating system would transmit it at once. Never blocks.
+     *
+     * @return false if it did not; the frame may then still arrive, or not
+     */
+    default boolean tryTransmit(F frame) {
+        return false;
+    }
+
     /** Like {@link #send}, but the frame may wait a few milliseconds to share a write with later ones. */
     default void sendSoon(F frame) {
         send(frame);

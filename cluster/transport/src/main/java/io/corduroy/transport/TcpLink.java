@@ -151,6 +151,11 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     }
 
     @Override
+    public boolean tryTransmit(F frame) {
+        return !ending && sender.tryWrite(frame);
+    }
+
+    @Override
     public void sendSoon(F frame) {
         if (!ending) {
             sender.sendSoon(frame);

@@ -119,6 +119,17 @@ final class TcpSender<F> {
         }
     }
 
+    /** Whether the socket has taken the whole frame. Any thread. */
+    boolean tryWrite(F frame) {
+        synchronized (directLock) {
+            if (direct == null || !isAllWritten()) {
+                return false;
+            }
+            sendNow(List.of(frame));
+            return isAllWritten();
+        }
+    }
+
     /** Any thread. */
     void sendSoon(F frame) {
         enqueue(frame);

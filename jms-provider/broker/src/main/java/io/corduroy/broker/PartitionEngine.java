@@ -201,6 +201,7 @@ public final class PartitionEngine {
 
     /** After a planned end, a message that has no delivery count and is not claimed is taken for unseen. */
     private void onEpochEnding() {
+        parts.deliveries.receipts.settleAll();
         parts.redelivery.countAll();
         parts.slices.stop();
     }
@@ -221,6 +222,16 @@ public final class PartitionEngine {
     public void onCommand(ClientInstanceId instance, ClientFrame.Command command, long nowMs) {
         journal.setNow(nowMs);
         AttachedClient client = clients.find(instance);
+        if (command instanceof ClientFrame.SendRun run) {
+            for (ClientFrame.Send send : run.sends()) {
+                onCommand(client, send);
+            }
+        } else {
+            onCommand(client, command);
+        }
+    }
+
+    private void onCommand(@Nullable AttachedClient client, ClientFrame.Command command) {
         if (client == null || !client.connected) {
             return; // it is gone already, or was not admitted
         }
@@ -249,6 +260,7 @@ public final class PartitionEngine {
         journal.setNow(nowMs);
         AttachedClient client = clients.find(instance);
         if (client != null && failure == null) {
+            parts.deliveries.receipts.settleAll();
             clients.onDisconnected(client, orderly);
         }
     }

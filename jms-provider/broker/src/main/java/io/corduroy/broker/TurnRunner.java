@@ -85,6 +85,7 @@ final class TurnRunner {
         parts.sends.flushConfirmations();
         if (started && !journal.isWaitingForSpace()) {
             journal.raiseLevel();
+            parts.deliveries.receipts.run();
             parts.outcomes.run();
             parts.policies.run();
             parts.wildcardCopies.run();
@@ -139,6 +140,7 @@ final class TurnRunner {
             dueMs = Math.min(dueMs, Math.min(parts.groups.nextDueMs(), parts.sends.nextDueMs()));
             dueMs = Math.min(dueMs, parts.compactor.nextDueMs());
             dueMs = Math.min(dueMs, parts.kafka.nextDueMs());
+            dueMs = Math.min(dueMs, parts.deliveries.receipts.nextDueMs());
         }
         dueMs = Math.min(dueMs, journal.flushDueMs());
         if (dueMs < wakeAskedForMs) {

@@ -20,15 +20,17 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** In AUTO_ACKNOWLEDGE a process that dies repeats at most its last message (Jakarta Messaging 3.1, 6.2.11). */
 @Timeout(90)
 class AutoAcknowledgeExitTest {
-    private static final int COUNT = 25;
+    /** Beyond the prefetch. The process halts with a backlog in it, or with the last message. */
+    private static final int COUNT = 1_000;
+
     private static final int CONSUMED_ALL = 42;
 
-    /** Consumes all messages and halts. */
+    /** Consumes a number of messages and halts. */
     static final class Application {
         private Application() {}
 
@@ -38,7 +40,7 @@ class AutoAcknowledgeExitTest {
             MessageConsumer consumer = session.createConsumer(session.createQueue("orders"));
             AtomicInteger count = new AtomicInteger();
             Runnable consumed = () -> {
-                if (count.incrementAndGet() == COUNT) {
+                if (count.incrementAndGet() == Integer.parseInt(arguments[2])) {
                     Runtime.getRuntime().halt(CONSUMED_ALL);
                 }
             };
@@ -56,8 +58,8 @@ class AutoAcknowledgeExitTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"receive", "listener"})
-    void atMostTheLastMessageIsLeft(String style) throws Exception {
+    @CsvSource({"receive, 25", "listener, 25", "receive, 777", "listener, 777", "listener, 1000"})
+    void atMostTheLastMessageIsLeft(String style, int consumed) throws Exception {
         try (Node node = Node.start(
                 NodeConfig.defaults().with("node.id", "7104", "test").with("listen.address", "127.0.0.1:0", "test"))) {
             String url = node.listen();
@@ -75,7 +77,8 @@ class AutoAcknowledgeExitTest {
                                 System.getProperty("java.class.path"),
                                 Application.class.getName(),
                                 url,
-                                style)
+                                style,
+                                Integer.toString(consumed))
                         .redirectErrorStream(true)
                         .start();
                 try {
@@ -85,16 +88,15 @@ class AutoAcknowledgeExitTest {
                     process.destroyForcibly();
                 }
 
-                Await.atMost(5_000, () -> unacknowledged(admin) <= 1);
-                assertThat(unacknowledged(admin)).isLessThanOrEqualTo(1);
+                Await.atMost(5_000, () -> acknowledged(admin) >= consumed - 1);
+                assertThat(acknowledged(admin)).isBetween(consumed - 1, consumed);
             }
         }
     }
 
-    private static int unacknowledged(AdminConnection admin) throws JMSException {
-        return COUNT
-                - Integer.parseInt(admin.administer(AdminVerb.QUEUE_STAT, Map.of("name", "orders"))
-                        .get(0)
-                        .get("acknowledged"));
+    private static int acknowledged(AdminConnection admin) throws JMSException {
+        return Integer.parseInt(admin.administer(AdminVerb.QUEUE_STAT, Map.of("name", "orders"))
+                .get(0)
+                .get("acknowledged"));
     }
 }

@@ -112,6 +112,11 @@ final class ChannelLink<F> implements Link<F> {
     }
 
     @Override
+    public boolean tryTransmit(F frame) {
+        return !ending && output.tryTransmit(frame);
+    }
+
+    @Override
     public void sendSoon(F frame) {
         send(frame, Urgency.SOON);
     }

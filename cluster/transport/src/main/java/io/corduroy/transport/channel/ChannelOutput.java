@@ -102,6 +102,24 @@ final class ChannelOutput<F> {
         }
     }
 
+    /** See {@link Link#tryTransmit}. */
+    synchronized boolean tryTransmit(F frame) {
+        Link<Packet<F>> open = socket;
+        if (stopped || open == null || !backlog.isCounted() || !hasRoom()) {
+            return false;
+        }
+        synchronized (backlog) {
+            if (isCrowded() || !open.tryTransmit(new Packet.Outgoing<>(channel, frame))) {
+                return false;
+            }
+            onQueued(frame);
+            if (backlog.needsMark()) {
+                mark(Urgency.NOW, null);
+            }
+        }
+        return true;
+    }
+
     /** Sends a signal behind all frames. */
     synchronized void signal(Packet<F> packet) {
         if (waiting.isEmpty() && socket != null) {

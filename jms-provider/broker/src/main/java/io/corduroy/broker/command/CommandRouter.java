@@ -365,6 +365,11 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     }
 
     @Override
+    public void onReceipt(ClientFrame.Receipt command) {
+        deliveries.receipts.onReceipt(client(), command);
+    }
+
+    @Override
     public void onAcknowledge(ClientFrame.Acknowledge command) {
         deliveries.onAcknowledge(client(), command);
     }

@@ -45,6 +45,7 @@ public final class FrameRules {
 
         // Checked by Sends after deduplication: a repeated send that is already stored must be confirmed.
         allow(ClientFrame.Send.class);
+        allow(ClientFrame.SendRun.class);
         allow(ClientFrame.Append.class);
         // Checked by the group coordinator, against the topics of the group.
         allow(ClientFrame.GroupCall.class);
@@ -66,6 +67,7 @@ public final class FrameRules {
         allow(ClientFrame.Drain.class);
         allow(ClientFrame.CloseConsumer.class);
         allow(ClientFrame.CloseSession.class);
+        allow(ClientFrame.Receipt.class);
         allow(ClientFrame.Acknowledge.class);
         allow(ClientFrame.Release.class);
         allow(ClientFrame.FetchPiece.class);

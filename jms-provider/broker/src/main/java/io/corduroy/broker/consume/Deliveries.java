@@ -43,6 +43,7 @@ public final class Deliveries {
     private final Transactions transactions;
     private final Redelivery redelivery;
     private final AttachedClients clients;
+    public final Receipts receipts;
 
     public Deliveries(
             PartitionState state,
@@ -57,6 +58,7 @@ public final class Deliveries {
         this.transactions = transactions;
         this.redelivery = redelivery;
         this.clients = clients;
+        this.receipts = new Receipts(journal, this::acknowledgeHeld);
     }
 
     /** Restores the holders of messages that an earlier epoch left in open transactions or redelivery delays. */
@@ -132,6 +134,17 @@ public final class Deliveries {
         long withOthers = acknowledge(client, consumer, delivery, ranges);
         consumer.settleFormer(ranges);
         return withOthers;
+    }
+
+    /** Acknowledges the messages that a consumer still holds, without a response. */
+    private void acknowledgeHeld(AttachedClient client, Consumer consumer, List<LaneRange> ranges) {
+        SubscriptionDelivery delivery = consumer.delivery();
+        List<LaneRange> held = heldOf(consumer, ranges);
+        if (delivery != null && !held.isEmpty() && client.has(consumer)) {
+            consumer.onSeen(held);
+            acknowledge(client, consumer, delivery, held);
+            consumer.settleFormer(held);
+        }
     }
 
     private void respond(

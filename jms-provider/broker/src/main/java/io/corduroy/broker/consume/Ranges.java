@@ -10,7 +10,7 @@ import java.util.List;
 /** Works on a client's list of ranges in time that does not depend on their order, overlap or length. */
 final class Ranges {
     /** No lane gets this far. Longer ranges are cut, so that counts and ends cannot overflow. */
-    private static final long MAX_SEQUENCE = Long.MAX_VALUE >> 6;
+    static final long MAX_SEQUENCE = Long.MAX_VALUE >> 6;
 
     /** Visits one message. */
     @FunctionalInterface

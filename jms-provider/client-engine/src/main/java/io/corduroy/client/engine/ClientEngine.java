@@ -228,6 +228,11 @@ public final class ClientEngine extends ConnectionEngine {
         return life.end().isEmpty() && !delivery.readByOffset() && credits.reportProcessing(delivery);
     }
 
+    /** How to send receipts for the messages from the same source as a delivery; empty if that is not possible now. */
+    public Optional<ReceiptRoute> receiptRouteOf(Delivery delivery) {
+        return life.end().isEmpty() ? credits.receiptRouteOf(delivery) : Optional.empty();
+    }
+
     /** Ends a pull: later deliveries to a consumer without prefetch are released unseen. */
     public void endPull(int consumerId) {
         consumers.endPull(consumerId);

@@ -170,6 +170,15 @@ final class ConsumerState {
         }
     }
 
+    /** Whether it is open, and each sequence that its session has names the same message for the broker. */
+    boolean hasCurrentSequencesOnly() {
+        return state == State.OPEN
+                && ofDeletedDestination.isEmpty()
+                && vanished.isEmpty()
+                && unclaimed.isEmpty()
+                && deliveredTwice.isEmpty();
+    }
+
     boolean takesDeliveries() {
         return state == State.OPENING || state == State.OPEN;
     }

@@ -3,6 +3,7 @@ package io.corduroy.client.engine;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.List;
+import java.util.Optional;
 
 /** Grants credit to consumers and reports their progress to the broker. */
 final class Credits {
@@ -55,6 +56,16 @@ final class Credits {
         wire.uplink.send(
                 new ClientFrame.Processing(partition, wireId, ShareSequence.inLanes(List.of(delivery.range()))));
         return true;
+    }
+
+    Optional<ReceiptRoute> receiptRouteOf(Delivery delivery) {
+        int partition = delivery.partition();
+        if (!wire.isLive(partition) || wire.uplink.version(partition) < ProtocolVersion.V3) {
+            return Optional.empty();
+        }
+        return registry.share(delivery.consumerId(), ShareSequence.shareOf(delivery.sequence()))
+                .filter(consumer -> consumer.partition() == partition && consumer.hasCurrentSequencesOnly())
+                .map(consumer -> new ReceiptRoute(wire.uplink.linkTo(partition), consumer.wireId()));
     }
 
     void onStarted() {

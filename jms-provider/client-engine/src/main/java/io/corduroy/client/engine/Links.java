@@ -137,6 +137,10 @@ final class Links {
         return link == null ? ProtocolVersion.OLDEST : link.version;
     }
 
+    int linkTo(int partition) {
+        return way(partition).link();
+    }
+
     private @Nullable NodeLink linkOf(int partition) {
         PartitionRoute way = routes.get(partition);
         for (NodeLink link : links.values()) {

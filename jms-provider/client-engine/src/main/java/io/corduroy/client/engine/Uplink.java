@@ -172,6 +172,11 @@ final class Uplink {
         return links.version(partition);
     }
 
+    /** The number of the link to an attached partition. */
+    int linkTo(int partition) {
+        return links.linkTo(partition);
+    }
+
     void send(Command command) {
         links.send(link, command);
     }

@@ -10,10 +10,12 @@ import io.corduroy.client.engine.EngineOutbox;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.engine.SendRuns;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
@@ -70,6 +72,7 @@ public final class ConnectionCore implements EngineOutbox {
     private final EngineExecutor executor;
     private final Executor afterTurn;
     private final ConcurrentMap<Integer, DeliveryTarget> targets = new ConcurrentHashMap<>();
+    private final ReceiptWriter receipts = new ReceiptWriter();
     private final ConnectionStatus status = new ConnectionStatus();
     private volatile boolean ended;
     private volatile BrokerClock brokerClock = BrokerClock.LOCAL;
@@ -85,6 +88,7 @@ public final class ConnectionCore implements EngineOutbox {
     private Optional<Cancellable> timer = Optional.empty();
     private final SocketSharing sharing;
     private final AcknowledgmentWrites acknowledgmentWrites;
+    private final SendRuns runs = new SendRuns(this::write);
     private final List<Frame> gathered = new ArrayList<>();
     private @Nullable Link<Frame> gatheredFor;
     private boolean closing;
@@ -133,6 +137,11 @@ public final class ConnectionCore implements EngineOutbox {
         } else {
             post(command);
         }
+    }
+
+    /** Returns whether the calling thread could transmit a receipt for a message; see {@link #allowReceipts}. */
+    public boolean writeReceipt(Delivery delivery) {
+        return receipts.write(delivery);
     }
 
     public boolean hasDeferred() {
@@ -272,6 +281,7 @@ public final class ConnectionCore implements EngineOutbox {
 
     public void unregister(int consumerId) {
         targets.remove(consumerId);
+        receipts.revokeAll();
     }
 
     /** Sends Bye without waiting. Every pending and later request fails. */
@@ -304,6 +314,16 @@ public final class ConnectionCore implements EngineOutbox {
         acknowledgmentWrites.awaitAcknowledgment(partition, sessionId, action);
     }
 
+    /** Lets sessions write receipts for the messages that follow a delivery, if that is possible now. */
+    public void allowReceipts(Delivery delivery) {
+        engine.receiptRouteOf(delivery).ifPresent(route -> {
+            Link<Frame> link = link(route.link());
+            if (link != null && !sharing.isLeaving(link)) {
+                receipts.grant(delivery, route, link);
+            }
+        });
+    }
+
     /** Runs an action when the redelivery notices for a partition have been written to the socket, or dropped. */
     public void whenNoticesWritten(int partition, Runnable action) {
         acknowledgmentWrites.awaitWrite(partition, action);
@@ -313,6 +333,7 @@ public final class ConnectionCore implements EngineOutbox {
         try {
             engine.onTurnEnd();
         } finally {
+            runs.flush();
             writeGathered();
         }
         acknowledgmentWrites.onTurnEnd();
@@ -340,6 +361,7 @@ public final class ConnectionCore implements EngineOutbox {
         private final int number;
         private @Nullable Link<Frame> link;
         private long openedMs;
+        private boolean acceptsRuns;
 
         EngineLink(int number) {
             this.number = number;
@@ -361,10 +383,14 @@ public final class ConnectionCore implements EngineOutbox {
         @Override
         public void onFrame(Link<Frame> from, Frame frame) {
             executor.enter();
+            receipts.onFrame(frame);
             if (frame instanceof ServerFrame.Refused refusal && heartbeats.takeTimeout(refusal)) {
                 from.close(refusal.text());
             } else if (frame instanceof ServerFrame said && links.get(number) == this) {
                 status.onFrame();
+                if (said instanceof ServerFrame.Welcome welcome) {
+                    acceptsRuns = dialer.isRemote() && welcome.version() >= ProtocolVersion.V3;
+                }
                 if (said instanceof ServerFrame.Welcome welcome && welcome.timeMs() != 0) {
                     brokerClock = brokerClock.withSample(welcome.timeMs(), nowMs() - openedMs, localClockMs(), nowMs());
                 } else if (said instanceof ServerFrame.Clock clock) {
@@ -383,6 +409,7 @@ public final class ConnectionCore implements EngineOutbox {
         @Override
         public void onClosed(Link<Frame> closed, CloseReason reason) {
             executor.enter();
+            receipts.revokeAll();
             if (!links.remove(number, this)) {
                 return;
             }
@@ -412,6 +439,11 @@ public final class ConnectionCore implements EngineOutbox {
 
     @Override
     public void send(int number, ClientFrame frame) {
+        EngineLink to = links.get(number);
+        runs.send(number, frame, to != null && to.acceptsRuns);
+    }
+
+    private void write(ClientFrame frame, int number) {
         Link<Frame> link = link(number);
         if (link != null) {
             if (loop.inLoop()) {
@@ -452,6 +484,7 @@ public final class ConnectionCore implements EngineOutbox {
 
     @Override
     public void close(int number, String reason) {
+        runs.flush();
         Link<Frame> ending = link(number);
         links.remove(number);
         if (ending != null) {
@@ -463,6 +496,7 @@ public final class ConnectionCore implements EngineOutbox {
     public void closeAfter(int number, ClientFrame lastFrame) {
         Link<Frame> link = link(number);
         if (link != null) {
+            runs.flush();
             writeGathered();
             link.closeAfter(lastFrame, "the connection is closed");
         }
@@ -478,6 +512,7 @@ public final class ConnectionCore implements EngineOutbox {
 
     private void onTimer() {
         executor.enter();
+        receipts.revokeAll();
         plannedLoss = false;
         engine.onTimer(nowMs());
     }

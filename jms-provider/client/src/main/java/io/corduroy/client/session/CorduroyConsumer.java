@@ -43,6 +43,9 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     private final int prefetch;
     final ConsumerQueue queue;
 
+    /** The latest run of automatic acknowledgments. */
+    volatile @Nullable AcknowledgmentRun acknowledgments;
+
     // Left by a receive that timed out, for the next one
     volatile @Nullable PendingResponse<Nothing> overduePoll;
     private volatile @Nullable BodyDownload suspended;

@@ -306,6 +306,9 @@ public final class SessionSends {
 
     /** Chooses the thread that writes a send, so that it shares the write with the frame before or after it. */
     private void submit(Posted posted, boolean waits) {
+        if (!waits) {
+            session.deliveries.seen.onSendQueued();
+        }
         if (!waits && posted.bytes <= MAX_DEFERRED_BYTES && session.deliveries.seen.acknowledgesOnReturn()) {
             core.defer(posted);
         } else if (waits ? !core.sharedLoop().hasBlockingSends() : core.hasDeferred()) {

@@ -39,6 +39,7 @@ final class UnacknowledgedMessages {
     private final int ownMode;
     private final boolean ackSync;
     private volatile boolean inBranch;
+    private volatile boolean hasQueuedSend;
 
     /** The message in a listener that acknowledges by returning. Guarded by the gate's lock. */
     private @Nullable Delivery listened;
@@ -245,9 +246,45 @@ final class UnacknowledgedMessages {
             synchronized (gate.lock) {
                 consumer.addLazy(delivery, LAZY_ACKNOWLEDGMENTS);
             }
-        } else {
+        } else if (!acknowledgeInRun(consumer, delivery)) {
             acknowledge(delivery, 1, consumer.isDurable());
         }
+    }
+
+    /**
+     * While further messages are waiting, acknowledgments are sent together, about a millisecond later. Where the next
+     * message must wait for a write, a receipt takes the acknowledgment's place.
+     *
+     * @return false if the message must be acknowledged now, which sends the run too
+     */
+    private boolean acknowledgeInRun(CorduroyConsumer consumer, Delivery delivery) {
+        boolean mayOvertakeSend = hasQueuedSend;
+        hasQueuedSend = false;
+        AcknowledgmentRun run = consumer.acknowledgments;
+        // A long run would hold back credit.
+        if (ackSync || mayOvertakeSend || (run != null && run.waiting() >= consumer.prefetch() / 4)) {
+            return false;
+        }
+        synchronized (gate.lock) {
+            if (consumer.queue.isEmpty()) {
+                return false;
+            }
+        }
+        if (consumer.isDurable() && core.isRemote() && !core.writeReceipt(delivery)) {
+            return false;
+        }
+        if (run == null || !run.add(delivery)) {
+            run = new AcknowledgmentRun(sessionId, consumer.id());
+            run.add(delivery);
+            consumer.acknowledgments = run;
+            core.defer(run);
+        }
+        return true;
+    }
+
+    /** The session has queued a send and does not wait for it. Its next acknowledgment must follow that. */
+    void onSendQueued() {
+        hasQueuedSend = true;
     }
 
     /**
@@ -269,6 +306,7 @@ final class UnacknowledgedMessages {
             gate.beginWrite();
             core.runOrPost(engine -> {
                 core.whenAcknowledgmentsWritten(delivery.partition(), sessionId, gate::endWrite);
+                core.allowReceipts(delivery);
                 send(engine, delivery, taken, Completion.ignored());
             });
         } else {

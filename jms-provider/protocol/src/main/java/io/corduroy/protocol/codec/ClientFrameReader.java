@@ -4,6 +4,8 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.transport.MalformedFrameException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Decodes client frames; the inverse of {@link ClientFrameWriter}. Constructor arguments are in wire order, which
@@ -69,6 +71,42 @@ final class ClientFrameReader {
     }
 
     static ClientFrame send(FieldReader in) throws MalformedFrameException {
+        return send(in, false);
+    }
+
+    static ClientFrame sendRun(FieldReader in) throws MalformedFrameException {
+        ClientFrame.Send first = send(in, true);
+        List<ClientFrame.Send> sends = new ArrayList<>();
+        sends.add(first);
+        while (in.remaining() > 0) {
+            if (sends.size() == ClientFrame.SendRun.MAX_SENDS || first.sequence() + sends.size() < 0) {
+                throw new MalformedFrameException("the run has more than " + sends.size() + " sends");
+            }
+            if (first.pieces() > 0 || first.hasOrigin()) {
+                throw new MalformedFrameException("a send with chunks or an origin cannot begin a run");
+            }
+            sends.add(new ClientFrame.Send(
+                    first.partition(),
+                    first.producer(),
+                    first.sequence() + sends.size(),
+                    first.destinationId(),
+                    first.transaction(),
+                    first.persistent(),
+                    first.repeated(),
+                    first.priority(),
+                    first.timestampMs() + in.signed("timestampMs"),
+                    first.timeToLiveMs(),
+                    first.deliveryDelayMs(),
+                    first.groupId(),
+                    0,
+                    Origin.HERE,
+                    in.sizedPayload("message"),
+                    first.fireAndForget()));
+        }
+        return new ClientFrame.SendRun(sends);
+    }
+
+    private static ClientFrame.Send send(FieldReader in, boolean inRun) throws MalformedFrameException {
         int partition = in.number("partition");
         long producer = in.longNumber("producer");
         long sequence = in.longNumber("sequence");
@@ -94,7 +132,7 @@ final class ClientFrameReader {
                 in.string("groupId", Limits.TEXT_BYTES),
                 in.number("chunks"),
                 (priorityAndMode & FORWARDED) == 0 ? Origin.HERE : in.origin(),
-                in.payload(),
+                inRun ? in.sizedPayload("message") : in.payload(),
                 (priorityAndMode & FIRE_AND_FORGET) != 0);
     }
 
@@ -125,6 +163,11 @@ final class ClientFrameReader {
 
     static ClientFrame credit(FieldReader in) throws MalformedFrameException {
         return new ClientFrame.Credit(in.number("partition"), in.number("consumerId"), in.number("add"));
+    }
+
+    static ClientFrame.Receipt receipt(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.Receipt(
+                in.number("partition"), in.number("consumerId"), in.lane(), in.longNumber("sequence"));
     }
 
     static ClientFrame.Suspend suspend(FieldReader in) throws MalformedFrameException {

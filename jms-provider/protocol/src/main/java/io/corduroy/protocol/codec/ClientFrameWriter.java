@@ -1,6 +1,7 @@
 package io.corduroy.protocol.codec;
 
 import io.corduroy.protocol.frame.ClientFrame;
+import java.util.List;
 
 /** Encodes client frames; the inverse of {@link ClientFrameReader}. */
 final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.CommandHandler {
@@ -61,6 +62,26 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
 
     @Override
     public void onSend(ClientFrame.Send command) {
+        sendFields(command);
+        out.payload(command.message());
+    }
+
+    @Override
+    public void onSendRun(ClientFrame.SendRun command) {
+        List<ClientFrame.Send> sends = command.sends();
+        ClientFrame.Send first = sends.get(0);
+        sendFields(first);
+        out.sizedPayload(first.message());
+        for (int i = 1; i < sends.size(); i++) {
+            ClientFrame.Send next = sends.get(i);
+            if (i == ClientFrame.SendRun.MAX_SENDS || !ClientFrame.SendRun.continues(sends.get(i - 1), next)) {
+                throw new IllegalArgumentException("send " + i + " cannot be part of the run");
+            }
+            out.signed(next.timestampMs() - first.timestampMs()).sizedPayload(next.message());
+        }
+    }
+
+    private void sendFields(ClientFrame.Send command) {
         if (command.priority() < 0 || command.priority() > ClientFrameReader.HIGHEST_PRIORITY) {
             throw new IllegalArgumentException("priority is " + command.priority() + ", must be 0 to 9");
         }
@@ -81,7 +102,6 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
         if (command.hasOrigin()) {
             out.origin(command.origin());
         }
-        out.payload(command.message());
     }
 
     @Override
@@ -110,6 +130,11 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
     @Override
     public void onCredit(ClientFrame.Credit command) {
         out.number("consumerId", command.consumerId()).number("add", command.add());
+    }
+
+    @Override
+    public void onReceipt(ClientFrame.Receipt command) {
+        out.number("consumerId", command.consumerId()).octet(command.lane()).number("sequence", command.sequence());
     }
 
     @Override

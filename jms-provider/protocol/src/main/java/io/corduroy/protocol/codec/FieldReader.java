@@ -36,6 +36,7 @@ final class FieldReader {
     static final int FORWARDED = 2;
 
     private static final int SHORTEST_RANGE_BYTES = 3;
+    private static final int MAX_UNPACKED_RANGES = 256;
     private static final int SHORTEST_PARTITION_BYTES = 12;
     private static final int SHORTEST_ARGUMENT_BYTES = 2;
     private static final int SHORTEST_BRANCH_BYTES = 5;
@@ -218,6 +219,13 @@ final class FieldReader {
 
     List<LaneRange> ranges() throws MalformedFrameException {
         int count = count("ranges", SHORTEST_RANGE_BYTES, maxRanges);
+        if (count > MAX_UNPACKED_RANGES) {
+            PackedRanges packed = new PackedRanges(count);
+            for (int i = 0; i < count; i++) {
+                packed.put(i, range());
+            }
+            return packed;
+        }
         List<LaneRange> ranges = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             ranges.add(range());
@@ -296,11 +304,23 @@ final class FieldReader {
         return payload;
     }
 
-    private LaneRange range() throws MalformedFrameException {
+    /** Like {@link #payload}, behind its length. */
+    ByteBuffer sizedPayload(String field) throws MalformedFrameException {
+        int length = number(field);
+        require(field, length);
+        return FrameInput.readSlice(in, length);
+    }
+
+    int lane() throws MalformedFrameException {
         int lane = octet("lane");
         if (lane >= LaneRange.LANES) {
             throw new MalformedFrameException("lane " + lane + " does not exist");
         }
+        return lane;
+    }
+
+    private LaneRange range() throws MalformedFrameException {
+        int lane = lane();
         long first = longNumber("first sequence");
         long last = first + longNumber("length of a range");
         if (last < 0) {

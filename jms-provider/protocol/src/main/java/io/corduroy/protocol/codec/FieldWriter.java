@@ -228,6 +228,11 @@ final class FieldWriter {
         out.writePayload(bytes);
     }
 
+    void sizedPayload(ByteBuffer bytes) {
+        out.writeVarint(bytes.remaining());
+        out.writePayload(bytes);
+    }
+
     private void cell(Map<String, String> row, String column) {
         String text = row.get(column);
         if (text == null) {

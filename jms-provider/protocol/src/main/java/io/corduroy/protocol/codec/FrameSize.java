@@ -20,7 +20,8 @@ final class FrameSize {
     private FrameSize() {}
 
     static int onWire(Frame frame) {
-        boolean isShort = frame instanceof ClientFrame.Credit
+        boolean isShort = frame instanceof ClientFrame.Receipt
+                || frame instanceof ClientFrame.Credit
                 || (frame instanceof ClientFrame.Acknowledge acknowledge
                         && acknowledge.ranges().size() == 1);
         return isShort ? SHORT_WIRE_BYTES : of(frame);
@@ -35,6 +36,16 @@ final class FrameSize {
         }
         if (frame instanceof ClientFrame.Send send) {
             return withPayload(send.message());
+        }
+        if (frame instanceof ClientFrame.SendRun run) {
+            long bytes = 0;
+            for (ClientFrame.Send send : run.sends()) {
+                bytes += withPayload(send.message());
+            }
+            return clamp(bytes);
+        }
+        if (frame instanceof ClientFrame.Receipt) {
+            return FIXED_BYTES;
         }
         if (frame instanceof ClientFrame.Acknowledge acknowledge) {
             return withRanges(acknowledge.ranges());

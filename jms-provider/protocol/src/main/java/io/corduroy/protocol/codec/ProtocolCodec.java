@@ -41,7 +41,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
     }
 
     /**
-     * The codec of a server's end, with a limit for lists of ranges, which grow twelvefold when decoded.
+     * The codec of a server's end, with a limit for lists of ranges, which grow sixfold when decoded.
      *
      * @param maxRanges a frame with more is malformed
      */
@@ -112,6 +112,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case OPEN_DESTINATION -> ClientFrameReader.openDestination(in);
             case OPEN_PRODUCER -> ClientFrameReader.openProducer(in);
             case SEND -> ClientFrameReader.send(in);
+            case SEND_RUN -> ClientFrameReader.sendRun(in);
             case SEND_PIECE -> ClientFrameReader.sendChunk(in);
             case OPEN_CONSUMER -> ClientFrameReader.openConsumer(in);
             case CREDIT -> ClientFrameReader.credit(in);
@@ -131,6 +132,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case RECOVER_BRANCHES -> ClientFrameReader.recoverBranches(in);
             case FORGET_BRANCH -> ClientFrameReader.forgetBranch(in);
             case PROCESSING -> ClientFrameReader.processing(in);
+            case RECEIPT -> ClientFrameReader.receipt(in);
             case SUSPEND -> ClientFrameReader.suspend(in);
             case AWAIT_ROOM -> ClientFrameReader.awaitRoom(in);
             case APPEND -> ClientFrameReader.append(in);

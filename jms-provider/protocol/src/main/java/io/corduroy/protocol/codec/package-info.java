@@ -35,6 +35,8 @@
  *  From version 3:
  *  Append                  a transactional batch has -2 - producerId in place of the producer ID
  *  Read, FindOffset        end with true if they are uncommitted
+ *  SendRun                 a Send whose message has a length; then for each further send, to the end of the frame:
+ *                          the zigzag distance from that timestamp, a length and the message
  * </pre>
  *
  * <p>The reader is strict: an unknown type, an ordinal or number out of its range, a count or length that

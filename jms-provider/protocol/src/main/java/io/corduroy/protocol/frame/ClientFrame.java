@@ -139,6 +139,13 @@ public sealed interface ClientFrame extends Frame {
         /** Needs no response, so a handler may ignore it. */
         default void onProcessing(Processing command) {}
 
+        default void onSendRun(SendRun command) {
+            command.sends().forEach(this::onSend);
+        }
+
+        /** An Acknowledge follows, so a handler may ignore it. */
+        default void onReceipt(Receipt command) {}
+
         /** Needs no response, so a handler may ignore it. */
         default void onSuspend(Suspend command) {}
 
@@ -419,6 +426,43 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
+     * Consecutive sends of a producer that differ only in their messages and timestamps. The effect and the responses are
+     * those of the single sends. Since protocol version 3.
+     */
+    record SendRun(List<Send> sends) implements Command {
+        public static final int MAX_SENDS = 512;
+
+        /** Whether a send may be the next after another in a run. */
+        public static boolean continues(Send last, Send next) {
+            return next.sequence() == last.sequence() + 1
+                    && next.producer() == last.producer()
+                    && next.partition() == last.partition()
+                    && next.destinationId() == last.destinationId()
+                    && next.transaction() == last.transaction()
+                    && next.persistent() == last.persistent()
+                    && next.repeated() == last.repeated()
+                    && next.priority() == last.priority()
+                    && next.timeToLiveMs() == last.timeToLiveMs()
+                    && next.deliveryDelayMs() == last.deliveryDelayMs()
+                    && next.fireAndForget() == last.fireAndForget()
+                    && next.groupId().equals(last.groupId())
+                    && (next.pieces() | last.pieces()) == 0
+                    && !next.hasOrigin()
+                    && !last.hasOrigin();
+        }
+
+        @Override
+        public int partition() {
+            return sends.get(0).partition();
+        }
+
+        @Override
+        public void dispatch(CommandHandler handler) {
+            handler.onSendRun(this);
+        }
+    }
+
+    /**
      * A chunk of a large body, sent before the {@link Send} that completes the message. The response is
      * {@link ServerFrame.PieceConfirmed}; the client bounds its window of unconfirmed chunks. Chunks without a Send are
      * discarded with their producer, or at its next Send with another sequence. Idempotent by chunk number.
@@ -571,13 +615,20 @@ public sealed interface ClientFrame extends Frame {
      * and those that were only prefetched may not. No response. Since protocol version 2.
      */
     record Processing(int partition, int consumerId, List<LaneRange> ranges) implements Command {
-        public Processing {
-            ranges = List.copyOf(ranges);
-        }
-
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onProcessing(this);
+        }
+    }
+
+    /**
+     * The application has consumed a message, and an {@link Acknowledge} that includes it follows. If that is late or the
+     * link ends first, the broker acknowledges the message itself. No response. Since protocol version 3.
+     */
+    record Receipt(int partition, int consumerId, int lane, long sequence) implements Command {
+        @Override
+        public void dispatch(CommandHandler handler) {
+            handler.onReceipt(this);
         }
     }
 

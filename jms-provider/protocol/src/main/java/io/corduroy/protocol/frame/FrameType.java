@@ -40,6 +40,8 @@ public enum FrameType {
     PROCESSING(36, V2, ClientFrame.Processing.class),
     SUSPEND(37, V2, ClientFrame.Suspend.class),
     AWAIT_ROOM(38, V3, ClientFrame.AwaitRoom.class),
+    RECEIPT(39, V3, ClientFrame.Receipt.class),
+    SEND_RUN(40, V3, ClientFrame.SendRun.class),
     APPEND(44, V2, ClientFrame.Append.class),
     GROUP_CALL(45, V2, ClientFrame.GroupCall.class),
     READ(46, V2, ClientFrame.Read.class),

@@ -39,6 +39,10 @@ public final class KeptCommand {
                     copyOf(send.message()),
                     send.fireAndForget());
         }
+        if (command instanceof ClientFrame.SendRun run) {
+            return new ClientFrame.SendRun(
+                    run.sends().stream().map(each -> (Send) copyOf(each)).toList());
+        }
         if (command instanceof SendPiece chunk) {
             return new SendPiece(
                     chunk.partition(),

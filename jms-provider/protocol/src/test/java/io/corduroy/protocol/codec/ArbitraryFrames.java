@@ -8,6 +8,7 @@ import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.lang.reflect.Constructor;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -52,6 +54,14 @@ final class ArbitraryFrames {
                             Arbitraries.longs().between(0, 1_000))
                     .as((lane, first, more) -> new LaneRange(lane, first, Math.max(first, first + more)));
         }
+        if (type == ClientFrame.SendRun.class) {
+            return ofRecord(ClientFrame.Send.class)
+                    .map(ClientFrame.Send.class::cast)
+                    .list()
+                    .ofMinSize(1)
+                    .ofMaxSize(5)
+                    .map(ArbitraryFrames::runOf);
+        }
         if (type == MetadataImage.class) {
             return Combinators.combine(
                             longs(),
@@ -73,6 +83,30 @@ final class ArbitraryFrames {
                 .map(field -> ofField(field.getName(), field.getType(), field.getGenericType()))
                 .toList();
         return Combinators.combine(fields).as(values -> asOnASocket(construct(type, values)));
+    }
+
+    /** The messages and timestamps of all sends, with the other fields of the first. */
+    private static Object runOf(List<ClientFrame.Send> sends) {
+        ClientFrame.Send first = sends.get(0);
+        return new ClientFrame.SendRun(IntStream.range(0, sends.size())
+                .mapToObj(i -> new ClientFrame.Send(
+                        first.partition(),
+                        first.producer(),
+                        first.sequence() / 2 + i,
+                        first.destinationId(),
+                        first.transaction(),
+                        first.persistent(),
+                        first.repeated(),
+                        first.priority(),
+                        sends.get(i).timestampMs(),
+                        first.timeToLiveMs(),
+                        first.deliveryDelayMs(),
+                        first.groupId(),
+                        0,
+                        Origin.HERE,
+                        sends.get(i).message(),
+                        first.fireAndForget()))
+                .toList());
     }
 
     /** The stable and next offsets of a Fetched are not encoded. */

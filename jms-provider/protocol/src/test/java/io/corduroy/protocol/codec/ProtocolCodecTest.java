@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -50,6 +51,31 @@ class ProtocolCodecTest {
         ByteBuffer bytes = BytesOutput.encode(SERVER, new ServerFrame.Image(new MetadataImage(1 << 20, partitions)));
 
         assertThat(bytes.remaining()).isBetween(35_000, 40_000);
+    }
+
+    @Test
+    void aLongListOfRangesComesBackAsItWas() throws MalformedFrameException {
+        List<LaneRange> ranges = IntStream.range(0, 1_000)
+                .mapToObj(i -> new LaneRange(i % LaneRange.LANES, Long.MAX_VALUE - 3L * i - 1, Long.MAX_VALUE - 3L * i))
+                .toList();
+        Frame frame = new ClientFrame.Acknowledge(1, 2, 3, 4, 0, ranges);
+
+        assertThat(SERVER.decode(BytesOutput.encode(CLIENT, frame))).isEqualTo(frame);
+    }
+
+    @Test
+    void refusesARunOfTooManySends() throws MalformedFrameException {
+        ByteBuffer full = BytesOutput.encode(
+                CLIENT,
+                new ClientFrame.SendRun(IntStream.range(0, ClientFrame.SendRun.MAX_SENDS)
+                        .mapToObj(i -> new ClientFrame.Send(
+                                1, 2, i, 3, 0, true, false, 4, 0, 0, 0, "", 0, ByteBuffer.allocate(0)))
+                        .toList()));
+        ByteBuffer oneMore =
+                ByteBuffer.allocate(full.remaining() + 2).put(full.duplicate()).clear();
+
+        assertThat(SERVER.decode(full)).isInstanceOf(ClientFrame.SendRun.class);
+        assertThatThrownBy(() -> SERVER.decode(oneMore)).hasMessageContaining("more than 512 sends");
     }
 
     @Test

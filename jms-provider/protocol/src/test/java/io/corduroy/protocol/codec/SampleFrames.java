@@ -57,6 +57,9 @@ final class SampleFrames {
                         2, 202, new DestinationName(DestinationName.Kind.QUEUE, "orders"), true, SPREAD),
                 new ClientFrame.OpenProducer(1, 203, 9),
                 new ClientFrame.Send(1, 20, 21, 22, 23, true, false, 4, 1_700_000_000_000L, 60_000, 5, "g", 2, text),
+                new ClientFrame.SendRun(List.of(
+                        new ClientFrame.Send(1, 20, 21, 22, 23, true, false, 4, 1_000, 60_000, 5, "g", 0, text),
+                        new ClientFrame.Send(1, 20, 22, 22, 23, true, false, 4, 999, 60_000, 5, "g", 0, chunk))),
                 new ClientFrame.SendPiece(1, 20, 21, 3, true, chunk),
                 new ClientFrame.OpenConsumer(
                         1,
@@ -83,6 +86,7 @@ final class SampleFrames {
                         Map.of("max-deliveries", "3")),
                 new ClientFrame.Credit(1, 30, 128),
                 new ClientFrame.Suspend(1, 30),
+                new ClientFrame.Receipt(1, 30, 4, 300),
                 new ClientFrame.Processing(1, 30, List.of(new LaneRange(4, 300, 300))),
                 new ClientFrame.AwaitRoom(1, 204, 300, 5_000),
                 new ClientFrame.Drain(1, 205, 30),

@@ -8,9 +8,11 @@ import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame.Credit;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ClientFrame.Processing;
+import io.corduroy.protocol.frame.ClientFrame.Receipt;
 import io.corduroy.protocol.frame.ClientFrame.Release;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
+import io.corduroy.protocol.frame.ClientFrame.SendRun;
 import io.corduroy.server.partition.PartitionDoor;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +81,8 @@ final class CommandHandoff {
             return Math.max(RARE_COMMAND_BYTES, workOf(open.held()));
         }
         boolean frequent = command instanceof Send
+                || command instanceof SendRun
+                || command instanceof Receipt
                 || command instanceof Credit
                 || command instanceof Processing
                 || command instanceof SendPiece

@@ -20,6 +20,8 @@ final class LinkQuota {
     void onCommand(ClientFrame.Command command) {
         if (command instanceof ClientFrame.Send) {
             onSend(1);
+        } else if (command instanceof ClientFrame.SendRun run) {
+            onSend(run.sends().size());
         } else if (command instanceof ClientFrame.Append append && quota.isRateLimited()) {
             onSend(MessageBatch.count(append.messages()));
         }

@@ -15,6 +15,8 @@ final class FailedPartition {
     static void reject(ClientFrame.Command command, ClientPort port) {
         if (command instanceof ClientFrame.Send send) {
             port.send(rejected(send.partition(), send.producer(), send.sequence()));
+        } else if (command instanceof ClientFrame.SendRun run) {
+            run.sends().forEach(send -> reject(send, port));
         } else if (command instanceof ClientFrame.SendPiece chunk) {
             port.send(rejected(chunk.partition(), chunk.producer(), chunk.sequence()));
         } else if (needsResponse(command)) {
@@ -26,6 +28,7 @@ final class FailedPartition {
     private static boolean needsResponse(ClientFrame.Command command) {
         return !(command instanceof ClientFrame.Credit
                 || command instanceof ClientFrame.Processing
+                || command instanceof ClientFrame.Receipt
                 || command instanceof ClientFrame.Suspend
                 || command instanceof ClientFrame.AwaitRoom);
     }

@@ -78,6 +78,9 @@ final class PartitionClients {
         }
         if (command instanceof ClientFrame.Send send) {
             sends.onSend(send.producer(), send.sequence(), turns.loop.nowNs());
+        } else if (command instanceof ClientFrame.SendRun run) {
+            long nowNs = turns.loop.nowNs();
+            run.sends().forEach(send -> sends.onSend(send.producer(), send.sequence(), nowNs));
         }
         turns.guarded(running -> running.onCommand(client, command, turns.clockMs.getAsLong()));
     }

@@ -32,6 +32,7 @@ final class ConsumerFrameInputs {
     static List<CostlyInput> all() {
         return List.of(
                 input("Acknowledge Processing", "the most ranges", ConsumerFrameInputs::acknowledgments),
+                input("Receipt", "a flood without acknowledgments", ConsumerFrameInputs::receipts),
                 input("Release CloseConsumer", "the most ranges", ConsumerFrameInputs::releases)
                         .spoilingServer(),
                 input("Drain Suspend", "floods", ConsumerFrameInputs::drains),
@@ -77,6 +78,21 @@ final class ConsumerFrameInputs {
                     .is("Done");
             return peer.ask(acknowledge(0, Collections.nCopies(1_300_000, new LaneRange(LANE, 0, 0))))
                     .is("PROTOCOL", FramePeer.CLOSED)
+                    .toString();
+        }
+    }
+
+    private static String receipts(Target target) throws Exception {
+        try (FramePeer peer = new FramePeer(target)) {
+            hold(peer, "receipts");
+            List<LaneRange> order = scattered(0, 1, HELD);
+            return peer.flood(
+                            HELD + 1,
+                            i -> i < HELD
+                                    ? new ClientFrame.Receipt(
+                                            1, 1, LANE, order.get(i).firstSequence())
+                                    : acknowledge(0, List.of(EVERYTHING)))
+                    .is("Done")
                     .toString();
         }
     }

@@ -45,6 +45,7 @@ final class FrameInputs implements Catalogue {
                 input("Send", "unfinished, on many connections", FrameInputs::unfinishedSends),
                 input("Send", "the largest, on many connections", FrameInputs::largestSends),
                 input("Send", "pipelined, on many connections", FrameInputs::pipelinedSends),
+                input("SendRun", "the most sends, on many connections", FrameInputs::runs),
                 input("SendPiece FetchPiece", "the smallest chunks", FrameInputs::chunks),
                 input("AwaitRoom", "a flood", FrameInputs::awaitRoom),
                 input("Credit", "many consumers that do not read", FrameInputs::unreadDeliveries),
@@ -122,6 +123,14 @@ final class FrameInputs implements Catalogue {
         ByteBuffer message = FramePeer.message(16_000);
         try (Crowd<FramePeer> crowd = new Crowd<>(size(20, 200), () -> new FramePeer(target))) {
             return Tally.sum(crowd.each(peer -> peer.send(peer.queue("pipelined"), 64, 0, message)))
+                    .is("SendConfirmed")
+                    .toString();
+        }
+    }
+
+    private static String runs(Target target) throws Exception {
+        try (Crowd<FramePeer> crowd = new Crowd<>(size(5, 50), () -> new FramePeer(target))) {
+            return Tally.sum(crowd.each(peer -> peer.sendRuns(peer.queue("runs"), 16, FramePeer.message(0))))
                     .is("SendConfirmed")
                     .toString();
         }

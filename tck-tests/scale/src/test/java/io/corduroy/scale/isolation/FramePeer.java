@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** A client that sends any frames it likes, attached to partition 1. Its session 1 is the one that sends. */
 final class FramePeer extends Peer {
@@ -104,6 +105,17 @@ final class FramePeer extends Peer {
                 count,
                 i -> new ClientFrame.Send(
                         1, from, ++sequence, destination, transaction, true, false, LANE, 1, 0, 0, "", 0, message));
+    }
+
+    /** Sends runs with the most messages. */
+    Tally sendRuns(int destination, int count, ByteBuffer message) throws IOException {
+        long from = producer();
+        return flood(
+                count,
+                i -> new ClientFrame.SendRun(IntStream.range(0, ClientFrame.SendRun.MAX_SENDS)
+                        .mapToObj(each -> new ClientFrame.Send(
+                                1, from, ++sequence, destination, 0, true, false, LANE, 1, 0, 0, "", 0, message))
+                        .toList()));
     }
 
     /** Sends a frame and skips to the next response of a type. */

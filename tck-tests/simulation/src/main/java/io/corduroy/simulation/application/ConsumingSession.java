@@ -6,6 +6,7 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.simulation.application.SessionPlan.Mode;
 import io.corduroy.simulation.history.Outcome;
 import io.corduroy.simulation.history.UnitOfWork;
+import io.corduroy.simulation.world.Chance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,14 +15,17 @@ import java.util.Optional;
 public final class ConsumingSession extends ReceivingSession {
 
     private static final int MAX_UNCONFIRMED = 8;
+    private static final long LATEST_ACKNOWLEDGMENT_US = 12_000;
 
     private final SessionPlan plan;
+    private final Chance receipts;
     private final List<HeldDelivery> underWay = new ArrayList<>();
     private Optional<UnitOfWork> unit = Optional.empty();
 
     public ConsumingSession(SimulatedClient client, SessionPlan plan, List<ConsumerPlan> consumers) {
         super(client, plan, consumers);
         this.plan = plan;
+        this.receipts = client.world.chance(name() + " receipts");
     }
 
     @Override
@@ -77,13 +81,27 @@ public final class ConsumingSession extends ReceivingSession {
             Completion<Nothing> ended =
                     Completion.of(done -> ended(group, Outcome.CONFIRMED), failure -> ended(group, Outcome.UNKNOWN));
             Completion<Nothing> waiting = then(outcome -> {});
-            client.engine.acknowledge(consumerId, false, rangesOf(group), waits ? both(ended, waiting) : ended);
-            if (!waits) {
-                proceed();
+            if (waits) {
+                client.engine.acknowledge(consumerId, false, rangesOf(group), both(ended, waiting));
+            } else {
+                afterReceipt(group.get(0), () -> {
+                    client.engine.acknowledge(consumerId, false, rangesOf(group), ended);
+                    proceed();
+                });
             }
         }
         held.clear();
         wake();
+    }
+
+    /** Sometimes sends a receipt first, and the acknowledgment before or after the broker has settled that. */
+    private void afterReceipt(HeldDelivery first, Runnable acknowledgment) {
+        if (receipts.oneIn(4) && client.sendReceipt(first.delivery)) {
+            client.ledger.totals().count("receipts");
+            client.world.after(receipts.between(0L, LATEST_ACKNOWLEDGMENT_US), () -> client.call(acknowledgment));
+        } else {
+            acknowledgment.run();
+        }
     }
 
     private void ended(List<HeldDelivery> group, Outcome outcome) {

@@ -1,5 +1,6 @@
 package io.corduroy.simulation.application;
 
+import io.corduroy.client.engine.Delivery;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.simulation.history.AcknowledgmentAttempt;
 import io.corduroy.simulation.history.Consumption;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class HeldDelivery {
 
     final int consumerId;
+    final Delivery delivery;
     final int partition;
     final LaneRange range;
     final Consumption consumption;
@@ -20,10 +22,11 @@ final class HeldDelivery {
     @Nullable
     AcknowledgmentAttempt attempt;
 
-    HeldDelivery(int consumerId, int partition, LaneRange range, Consumption consumption) {
+    HeldDelivery(int consumerId, Delivery delivery, Consumption consumption) {
         this.consumerId = consumerId;
-        this.partition = partition;
-        this.range = range;
+        this.delivery = delivery;
+        this.partition = delivery.partition();
+        this.range = Inbox.rangeOf(delivery);
         this.consumption = consumption;
         this.timesSeen = consumption.timesSeen();
     }

@@ -107,8 +107,7 @@ abstract class ReceivingSession extends SimulatedSession {
         }
         slot.checkSelected(seen.get());
         client.ledger.judgeRedeliveryOrder(seen.get(), slot, slot.consumerName(), takenTick);
-        HeldDelivery taken =
-                new HeldDelivery(slot.consumerId(), delivery.partition(), Inbox.rangeOf(delivery), seen.get());
+        HeldDelivery taken = new HeldDelivery(slot.consumerId(), delivery, seen.get());
         held.add(taken);
         onSeen(taken);
         wake();

@@ -7,7 +7,10 @@ import io.corduroy.client.engine.EngineConfig;
 import io.corduroy.client.engine.EngineOutbox;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.engine.ReceiptRoute;
+import io.corduroy.client.engine.SendRuns;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -21,6 +24,7 @@ import io.corduroy.simulation.world.Sizes;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +61,8 @@ public final class SimulatedClient {
     private final TreeMap<Integer, Long> lives = new TreeMap<>();
 
     private int resumptions;
+
+    private final SendRuns runs = new SendRuns(this::write);
 
     SimulatedClient(
             World world,
@@ -187,9 +193,32 @@ public final class SimulatedClient {
                 turnScheduled = false;
                 if (!gone) {
                     engine.onTurnEnd();
+                    runs.flush();
                 }
             });
         }
+    }
+
+    private SimulatedLink.Side sideOf(int link) {
+        SimulatedLink.Side side = sides.get(link);
+        if (side == null) {
+            throw new IllegalStateException(name + " uses link " + link + ", but has " + sides.keySet());
+        }
+        return side;
+    }
+
+    private void write(ClientFrame frame, int link) {
+        if (frame instanceof ClientFrame.SendRun) {
+            ledger.totals().count("runs of sends");
+        }
+        sideOf(link).send(frame);
+    }
+
+    /** Sends a receipt past the engine, if that allows it. */
+    boolean sendReceipt(Delivery delivery) {
+        Optional<ReceiptRoute> route = engine.receiptRouteOf(delivery);
+        route.ifPresent(open -> write(open.receiptOf(delivery), open.link()));
+        return route.isPresent();
     }
 
     int nextConsumerId() {
@@ -239,7 +268,10 @@ public final class SimulatedClient {
 
         @Override
         public void send(int link, ClientFrame frame) {
-            sideOf(link).send(frame);
+            runs.send(
+                    link,
+                    frame,
+                    frame instanceof ClientFrame.Send send && engine.version(send.partition()) >= ProtocolVersion.V3);
         }
 
         @Override
@@ -249,12 +281,14 @@ public final class SimulatedClient {
 
         @Override
         public void close(int link, String reason) {
+            runs.flush();
             sideOf(link).close(reason);
             sides.remove(link);
         }
 
         @Override
         public void closeAfter(int link, ClientFrame lastFrame) {
+            runs.flush();
             sideOf(link).send(lastFrame);
             sideOf(link).close("bye");
             sides.remove(link);
@@ -349,14 +383,6 @@ public final class SimulatedClient {
         public void onConnectionFailed(Failure failure) {
             onEnd(failure);
         }
-
-        private SimulatedLink.Side sideOf(int link) {
-            SimulatedLink.Side side = sides.get(link);
-            if (side == null) {
-                throw new IllegalStateException(name + " uses link " + link + ", but has " + sides.keySet());
-            }
-            return side;
-        }
     }
 
     /** Passes the network events of one link to the engine. */
@@ -394,6 +420,7 @@ public final class SimulatedClient {
 
         @Override
         public void onClosed(String why) {
+            runs.flush();
             sides.remove(link);
             call(() -> engine.onLinkClosed(link, why, world.nowMs()));
         }

@@ -162,6 +162,9 @@ public final class DispatchChecker {
             known(client, credit.consumerId()).credit += credit.add();
         } else if (command instanceof ClientFrame.Acknowledge acknowledge) {
             onAcknowledge(client, acknowledge);
+        } else if (command instanceof ClientFrame.Receipt receipt) {
+            LaneRange message = new LaneRange(receipt.lane(), receipt.sequence(), receipt.sequence());
+            asked(owed(client, receipt.consumerId(), List.of(message)));
         } else if (command instanceof ClientFrame.Release release) {
             free(client, release.consumerId(), release.ranges());
         } else if (command instanceof ClientFrame.FetchPiece fetch) { // a failed fetch ends the delivery
