@@ -9,7 +9,7 @@ import org.apache.activemq.store.kahadb.disk.journal.Journal.JournalDiskSyncStra
  * Starts ActiveMQ Classic with the settings of its distributed {@code activemq.xml}, changing only KahaDB's durability.
  * The limit that discards messages of slow topic subscribers is omitted, since a run with losses is invalid.
  *
- * <p>Arguments: directory, port, FSYNC or OS.
+ * <p>Arguments: directory, port, FSYNC or OS, and whether queues dispatch while they store, as they do by default.
  */
 public final class ClassicServer {
 
@@ -26,6 +26,7 @@ public final class ClassicServer {
         JournalDiskSyncStrategy syncs =
                 args[2].equals("FSYNC") ? JournalDiskSyncStrategy.ALWAYS : JournalDiskSyncStrategy.NEVER;
         store.setJournalDiskSyncStrategy(syncs.name());
+        store.setConcurrentStoreAndDispatchQueues(Boolean.parseBoolean(args[3]));
         BrokerService broker = new BrokerService();
         broker.setBrokerName("contender");
         broker.setDataDirectory(args[0]);

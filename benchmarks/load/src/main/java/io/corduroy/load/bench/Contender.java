@@ -78,17 +78,8 @@ record Contender(
             corduroyCluster("corduroy-cluster", ""),
             corduroyCluster("corduroy-cluster-unshared", "?multiplex=false"),
             artemisPair(),
-            new Contender(
-                    "classic",
-                    "classic",
-                    "io.corduroy.contender.ClassicProvider",
-                    "tcp://127.0.0.1:%d",
-                    "failover:(tcp://127.0.0.1:%d)",
-                    true,
-                    List.of(),
-                    List.of("-Xms64M"),
-                    1,
-                    started("io.corduroy.contender.ClassicServer")),
+            classic("classic", true),
+            classic("classic-store-first", false),
             new Contender(
                     "openmq",
                     "openmq",
@@ -104,6 +95,25 @@ record Contender(
             kafka(
                     "kafka-no-fsync",
                     (index, ports, data, durability) -> started(KAFKA).command(index, ports, data, Durability.OS)));
+
+    private static Contender classic(String name, boolean dispatchesWhileStoring) {
+        return new Contender(
+                name,
+                "classic",
+                "io.corduroy.contender.ClassicProvider",
+                "tcp://127.0.0.1:%d",
+                "failover:(tcp://127.0.0.1:%d)",
+                true,
+                List.of(),
+                List.of("-Xms64M"),
+                1,
+                (index, ports, data, durability) -> List.of(
+                        "io.corduroy.contender.ClassicServer",
+                        data.toString(),
+                        Integer.toString(ports.get(0)),
+                        durability.name(),
+                        Boolean.toString(dispatchesWhileStoring)));
+    }
 
     private static Contender kafka(String name, StartCommand server) {
         return new Contender(

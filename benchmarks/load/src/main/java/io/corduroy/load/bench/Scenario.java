@@ -13,6 +13,9 @@ import java.util.Map;
 record Scenario(String name, Durability durability, List<String> options) {
 
     private static final String HALF_RATE = "rate-half";
+    /** Ends the name of a scenario that measures the first minute of new processes. */
+    private static final String FRESH = "-fresh";
+
     private static final String BACKLOG = "shape=BACKLOG";
     private static final Map<String, Scenario> ALL = new LinkedHashMap<>();
 
@@ -23,6 +26,17 @@ record Scenario(String name, Durability durability, List<String> options) {
                 add("blocking-" + producers + suffix, durability, "producers=" + producers);
             }
         }
+        for (int producers : new int[] {1, 8}) {
+            add("blocking-" + producers + FRESH, Durability.FSYNC, "producers=" + producers, "warmup-ms=6000");
+        }
+        add(
+                "backlog-300000" + FRESH,
+                Durability.FSYNC,
+                BACKLOG,
+                "consumers=4",
+                "warmup-ms=0",
+                "style=TRANSACTED",
+                "window=500");
         add("hot-queue", Durability.FSYNC, "producers=32", "consumers=4");
         add("rate-1000", Durability.FSYNC, "producers=4", "rate=1000");
         add(HALF_RATE, Durability.FSYNC, "producers=8");
@@ -127,7 +141,9 @@ record Scenario(String name, Durability durability, List<String> options) {
 
     /** Whether it can be repeated with the same processes. */
     boolean isRepeatable() {
-        return !killsServer() && options.stream().noneMatch(option -> option.matches("shape=(BACKLOG|FIRST|LARGE)"));
+        return !killsServer()
+                && !name.endsWith(FRESH)
+                && options.stream().noneMatch(option -> option.matches("shape=(BACKLOG|FIRST|LARGE)"));
     }
 
     /** Whether the warm-up stores messages that every turn uses. */

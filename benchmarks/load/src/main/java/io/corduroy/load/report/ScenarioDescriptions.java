@@ -13,6 +13,10 @@ final class ScenarioDescriptions {
     static {
         say("blocking-(\\d+)", "$1 × one producer with synchronous sends, confirmed after the fsync.");
         say("blocking-(\\d+)-os", "$1 × one producer with synchronous sends, confirmed without fsync.");
+        say("blocking-(\\d+)-fresh", "$1 × one producer with synchronous sends, on new JVMs after a warm-up of 6 s.");
+        say(
+                "backlog-(\\d+)-fresh",
+                "The rate at which four listeners drain $1 messages, on JVMs that have only stored them.");
         say("rate-(\\d+)", "$1 messages a second, whether or not the earlier ones have been confirmed.");
         say("window-(\\d+)", "One producer with a CompletionListener and at most $1 messages unconfirmed.");
         say("transacted-(\\d+)", "One producer that commits synchronously after every $1 messages.");

@@ -21,6 +21,8 @@ record Target(Pattern scenarios, Metric metric, Pattern peers, double ratio) {
             new Target(Pattern.compile("blocking-1"), Metric.PER_SECOND, Pattern.compile("artemis-pair"), 1),
             new Target(Pattern.compile("blocking-32"), Metric.PER_SECOND, Pattern.compile("artemis-pair"), 1.5),
             target("blocking-\\d+", Metric.PER_SECOND, 2),
+            target("blocking-1-fresh", Metric.PER_SECOND, 1.3),
+            target("(blocking-8|backlog-\\d+)-fresh", Metric.PER_SECOND, 2),
             target("blocking-\\d+-os", Metric.PER_SECOND, 1.5),
             target("rate-.*", Metric.P99, 0.5),
             target("rate-.*", Metric.P999, 0.5),

@@ -16,7 +16,15 @@ class ScenarioTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"backlog-300000", "selector-1-percent", "first-message", "killed", "large-1-gib"})
+    @ValueSource(
+            strings = {
+                "backlog-300000",
+                "selector-1-percent",
+                "first-message",
+                "killed",
+                "large-1-gib",
+                "blocking-8-fresh"
+            })
     void whatFillsKillsOrStartsHasNewProcessesEachTime(String name) {
         assertThat(Scenario.named(name).isRepeatable()).isFalse();
     }
