@@ -36,28 +36,34 @@ final class EngineDisk {
 
     void flush(LogName name, FlushTask task) {
         PartitionEngine asking = turns.engine;
-        if (name == LogName.DURABLE && flushPlace.isHere(task, loop.nowNs())) {
+        if (name == LogName.DURABLE && isHere(task)) {
             LoopTasks.queue(loop, () -> {
-                long startNs = loop.nowNs();
-                turns.runFor(asking, outcome(name, task));
-                long nowNs = loop.nowNs();
-                flushPlace.onDoneHere(nowNs - startNs, nowNs);
+                turns.askForEndOfTurn(); // so that the loop counts as busy
+                turns.runFor(asking, outcome(name, task, true));
             });
         } else {
-            threads.flush().submit(() -> turns.queueFor(asking, outcome(name, task)));
+            threads.flush().submit(() -> turns.queueFor(asking, outcome(name, task, false)));
         }
     }
 
-    private Step outcome(LogName name, FlushTask task) {
-        long startNs = System.nanoTime();
+    private boolean isHere(FlushTask task) {
+        return task.forces()
+                ? flushPlace.forcesHere(task.recordCount(), task.lengthBytes(), loop.nowNs(), loop.busyNs())
+                : flushPlace.writesHere(task.lengthBytes(), loop.nowNs());
+    }
+
+    private Step outcome(LogName name, FlushTask task, boolean here) {
+        long startNs = loop.nowNs();
         try {
             FlushTask.Result result = task.run();
+            long endNs = loop.nowNs();
             if (name == LogName.DURABLE) {
-                durableFlushes.record(task, System.nanoTime() - startNs);
+                durableFlushes.record(task, endNs - startNs);
             }
             return running -> {
                 running.onFlushed(name, result, turns.clockMs.getAsLong());
                 if (name == LogName.DURABLE) {
+                    flushPlace.onDone(here, task.forces(), endNs - startNs, endNs);
                     turns.role.onFlushed(running);
                 }
             };
