@@ -2,6 +2,7 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.journal.LingerPolicy;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.LaneRange;
@@ -54,6 +55,17 @@ class SlicedRequestsTest {
         partition.turn();
         partition.runOneTask();
         partition.turn();
+    }
+
+    @Test
+    void receiptsThatFallDueDuringACloseWaitForIt() {
+        held.forEach(each -> client.tell(new ClientFrame.Receipt(1, 1, each.lane(), each.sequence())));
+        client.tell(new ClientFrame.CloseSession(1, client.nextRequest(), 1));
+
+        partition.advance(LingerPolicy.MAX_MS);
+
+        other.consume(1, queue, MESSAGES);
+        assertThat(other.takeTexts()).isEqualTo(TEXTS);
     }
 
     private ClientFrame.Release releaseAll(boolean seen) {

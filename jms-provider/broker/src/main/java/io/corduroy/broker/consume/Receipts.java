@@ -61,10 +61,16 @@ public final class Receipts {
         return senders.isEmpty() ? Long.MAX_VALUE : sinceMs + MAX_WAIT_MS;
     }
 
-    /** Call before a link or the epoch ends. */
+    /** Call before a link or the epoch ends. A client's unfinished request comes first: it may be returning the messages. */
     public void settleAll() {
-        senders.forEach(
-                (consumer, sender) -> settlement.acknowledge(sender.client, consumer, sender.messages.toList()));
+        senders.forEach((consumer, sender) -> {
+            Runnable settle = () -> settlement.acknowledge(sender.client, consumer, sender.messages.toList());
+            if (sender.client.work.isIdle()) {
+                settle.run();
+            } else {
+                sender.client.work.then(settle);
+            }
+        });
         senders.clear();
     }
 }

@@ -38,8 +38,10 @@ final class EngineDisk {
         PartitionEngine asking = turns.engine;
         if (name == LogName.DURABLE && isHere(task)) {
             LoopTasks.queue(loop, () -> {
-                turns.askForEndOfTurn(); // so that the loop counts as busy
-                turns.runFor(asking, outcome(name, task, true));
+                if (asking == turns.engine) { // otherwise another thread may be reopening the log
+                    turns.askForEndOfTurn(); // so that the loop counts as busy
+                    turns.guarded(outcome(name, task, true));
+                }
             });
         } else {
             threads.flush().submit(() -> turns.queueFor(asking, outcome(name, task, false)));
