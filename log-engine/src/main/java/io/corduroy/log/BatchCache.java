@@ -96,6 +96,15 @@ final class BatchCache {
         }
     }
 
+    /** As {@link #get}, but the batch does not count as used or its predecessor as passed. */
+    @Nullable
+    RecordBatch peek(long position) {
+        RecordBatch found = tail.get(position);
+        found = found != null ? found : read.get(position);
+        found = found != null ? found : passed.get(position);
+        return found != null ? found : awaited.get(position);
+    }
+
     /** Whether a batch is cached. Does not affect the eviction order. */
     boolean has(long position) {
         return tail.get(position) != null || read.has(position) || passed.has(position) || awaited.has(position);

@@ -221,4 +221,9 @@ public record LogConfig(
             throw new IllegalArgumentException(otherwise);
         }
     }
+
+    /** The limit for the results of a {@link BatchDecoder}, in addition to the read cache. */
+    public long decodedCacheBytes() {
+        return readCacheBytes / 2;
+    }
 }

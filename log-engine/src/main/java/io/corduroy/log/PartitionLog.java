@@ -33,6 +33,7 @@ public final class PartitionLog {
     private final SegmentSpace space;
     private final FlushQueue flushes;
     private final BatchCache cache;
+    private final BatchCache decoded;
     private final Checkpoints checkpoints;
     private final SegmentReads reads;
     private final Checkpointer checkpointer;
@@ -56,6 +57,7 @@ public final class PartitionLog {
         space = recovered.space();
         flushes = new FlushQueue(recovered.endPosition());
         cache = new BatchCache(config.tailCacheBytes(), config.readCacheBytes());
+        decoded = new BatchCache(0, config.decodedCacheBytes());
         checkpoints = recovered.checkpoints();
         tail = new LogTail(recovered, storage, config, flushes, cache);
         live = new LiveRecords(recovered, tail, flushes, cache);
@@ -336,6 +338,31 @@ public final class PartitionLog {
         return cache.has(batchPosition);
     }
 
+    /** As {@link #cached}, for a caller that only looks ahead. */
+    public @Nullable RecordBatch peek(long batchPosition) {
+        return cache.peek(batchPosition);
+    }
+
+    /** The result of {@link #decode} for a batch; null if it is not cached. */
+    public @Nullable RecordBatch decoded(long batchPosition) {
+        return decoded.get(batchPosition);
+    }
+
+    /** Whether {@link #decoded} has a batch. Does not affect the eviction order. */
+    public boolean isDecoded(long batchPosition) {
+        return decoded.has(batchPosition);
+    }
+
+    /**
+     * A task that decodes batches, to be run like a {@link #read}.
+     *
+     * @param stored applied batches; the first is the requested one
+     * @throws DeletedPositionException if the first was deleted
+     */
+    public ReadTask decode(List<RecordBatch> stored, BatchDecoder decoder) {
+        return reads.begin(stored, decoder);
+    }
+
     /** Seals the open batch, so that a transient log can read and apply it before it is written. */
     public void sealForRead() {
         requireUsable();
@@ -362,7 +389,7 @@ public final class PartitionLog {
     public void onRead(ReadTask.Result result) {
         reads.end(result.task(), checkpointer.isWriting());
         if (reads.isCurrent(result.task())) {
-            cache.addRead(result.batches());
+            (result.task().decodes() ? decoded : cache).addRead(result.batches());
         }
     }
 

@@ -4,9 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads consecutive batches from one segment. Immutable. Run it on a reader thread and pass the outcome to
+ * Reads consecutive batches from one segment, or decodes batches. Immutable. Run it on a reader thread and pass the outcome to
  * {@link PartitionLog#onRead} or {@link PartitionLog#onReadFailed} on the owner's thread. The segment is not deleted
  * until then.
  */
@@ -21,6 +22,8 @@ public final class ReadTask {
     private final long endPosition;
     private final int readAheadBytes;
     private final int truncations;
+    private final List<RecordBatch> stored;
+    private final @Nullable BatchDecoder decoder;
 
     /**
      * A completed read.
@@ -39,6 +42,24 @@ public final class ReadTask {
      * @param truncations the log's truncation count when the read began
      */
     ReadTask(Segment segment, long position, long endPosition, int readAheadBytes, int truncations) {
+        this(segment, position, endPosition, readAheadBytes, truncations, List.of(), null);
+    }
+
+    /** A task that decodes batches which are in memory. */
+    ReadTask(Segment segment, int truncations, List<RecordBatch> stored, BatchDecoder decoder) {
+        this(segment, stored.get(0).position(), 0, 0, truncations, List.copyOf(stored), decoder);
+    }
+
+    private ReadTask(
+            Segment segment,
+            long position,
+            long endPosition,
+            int readAheadBytes,
+            int truncations,
+            List<RecordBatch> stored,
+            @Nullable BatchDecoder decoder) {
+        this.stored = stored;
+        this.decoder = decoder;
         this.segment = segment;
         this.file = segment.file;
         this.base = segment.base;
@@ -51,6 +72,11 @@ public final class ReadTask {
     /** Position of the requested batch. Shells may sort tasks by it. */
     public long position() {
         return position;
+    }
+
+    /** Whether it comes from {@link PartitionLog#decode}, so that its result has decoded batches. */
+    public boolean decodes() {
+        return decoder != null;
     }
 
     /** For the owner's thread only. */
@@ -77,6 +103,19 @@ public final class ReadTask {
      * @param reserve receives the bytes that the read is about to allocate, and may block
      */
     public Result run(LongConsumer reserve) throws IOException {
+        return new Result(this, decoder == null ? read(reserve) : decode(decoder, reserve));
+    }
+
+    private List<RecordBatch> decode(BatchDecoder with, LongConsumer reserve) throws IOException {
+        reserve.accept(3 * stored.stream().mapToLong(with::decodedBytes).sum()); // with the decoder's buffers
+        List<RecordBatch> batches = new ArrayList<>();
+        for (RecordBatch each : stored) {
+            batches.add(with.decode(each));
+        }
+        return batches;
+    }
+
+    private List<RecordBatch> read(LongConsumer reserve) throws IOException {
         long limit = Math.min(endPosition, position + Math.max(readAheadBytes, 1));
         int window = (int) Math.min(Math.max(readAheadBytes, ONE_BATCH_BYTES), endPosition - position);
         // The last batch crosses the limit. Do not read ahead of it: the next task reads those bytes.
@@ -104,6 +143,6 @@ public final class ReadTask {
                 break; // only read-ahead; a later read of this batch reports the error
             }
         }
-        return new Result(this, batches);
+        return batches;
     }
 }

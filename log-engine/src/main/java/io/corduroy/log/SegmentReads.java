@@ -1,5 +1,7 @@
 package io.corduroy.log;
 
+import java.util.List;
+
 /** Tracks the reads in progress: they keep their segments from deletion and their files open. */
 final class SegmentReads {
     private final SegmentTable segments;
@@ -21,6 +23,12 @@ final class SegmentReads {
         segment.pendingReads++;
         long end = Math.min(segment.end, flushes.writtenPosition());
         return new ReadTask(segment, batchPosition, end, readAheadBytes, truncations);
+    }
+
+    ReadTask begin(List<RecordBatch> stored, BatchDecoder decoder) {
+        Segment segment = segments.get(stored.get(0).position());
+        segment.pendingReads++;
+        return new ReadTask(segment, truncations, stored, decoder);
     }
 
     void end(ReadTask task, boolean checkpointing) {

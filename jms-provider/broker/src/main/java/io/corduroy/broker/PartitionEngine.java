@@ -103,6 +103,7 @@ public final class PartitionEngine {
     public void recover(OpenedLog opened, long newLogId, long nowMs) throws IOException {
         journal.setNow(nowMs);
         new StateRecovery(partition, logs.durable(), state).run(opened);
+        requireKafkaDecoder();
         logs.durable().beginEpoch(Math.max(logs.durable().epoch(), state.epoch()) + 1);
         begin(newLogId);
     }
@@ -122,8 +123,15 @@ public final class PartitionEngine {
         following = true;
         parts.flushes.setFollowing(true);
         new StateRecovery(partition, logs.durable(), state).restore(opened, replicas);
+        requireKafkaDecoder();
         opened.inspect(found);
         maintenance.runSoon();
+    }
+
+    private void requireKafkaDecoder() throws IOException {
+        if (state.batches().hasHadKafkaBatches() && shell.kafkaDecoder().isEmpty()) {
+            throw ShellEffects.missingKafkaDecoder(partition);
+        }
     }
 
     /** Whether it has begun an epoch and accepts commands; every confirmed record is then applied. */

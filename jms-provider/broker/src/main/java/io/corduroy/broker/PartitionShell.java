@@ -9,6 +9,7 @@ import io.corduroy.log.ReadTask;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.KafkaBatchDecoder;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,6 +65,11 @@ public interface PartitionShell {
 
     /** Carries messages to other partitions; empty if this shell cannot. */
     default Optional<Forwarder> forwarder() {
+        return Optional.empty();
+    }
+
+    /** Decodes stored Kafka batches; empty if this shell cannot. Called only once the log has had some. */
+    default Optional<KafkaBatchDecoder> kafkaDecoder() {
         return Optional.empty();
     }
 

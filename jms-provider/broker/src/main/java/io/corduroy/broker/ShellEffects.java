@@ -11,6 +11,8 @@ import io.corduroy.log.ReadTask;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.KafkaBatchDecoder;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,6 +72,18 @@ record ShellEffects(int partition, PartitionShell shell) implements Effects {
     @Override
     public Optional<Forwarder> forwarder() {
         return shell.forwarder();
+    }
+
+    @Override
+    public KafkaBatchDecoder kafkaDecoder() {
+        return shell.kafkaDecoder().orElse(batch -> {
+            throw missingKafkaDecoder(partition);
+        });
+    }
+
+    static IOException missingKafkaDecoder(int partition) {
+        return new IOException("partition " + partition + " has stored record batches of Kafka producers;"
+                + " add io.corduroy:corduroy-kafka to the class path to read them");
     }
 
     @Override

@@ -26,6 +26,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.KafkaBatchDecoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -102,6 +103,7 @@ final class TestPartition implements PartitionShell {
     boolean checking = true;
     int partitionCount = 1;
     Optional<Forwarder> forwarder = Optional.empty();
+    Optional<KafkaBatchDecoder> kafkaDecoder = Optional.empty();
     long servingSinceMs = Long.MIN_VALUE;
     /** The number of log reads submitted so far. */
     int reads;
@@ -409,6 +411,11 @@ final class TestPartition implements PartitionShell {
             }
             engine.onFlushed(name, result, nowMs);
         });
+    }
+
+    @Override
+    public Optional<KafkaBatchDecoder> kafkaDecoder() {
+        return kafkaDecoder;
     }
 
     @Override

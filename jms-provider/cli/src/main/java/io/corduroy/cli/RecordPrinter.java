@@ -1,5 +1,6 @@
 package io.corduroy.cli;
 
+import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.PieceRecord;
@@ -26,7 +27,8 @@ final class RecordPrinter {
 
     Map<String, String> row(RecordBatch batch, int index) {
         ByteBuffer record = batch.record(index);
-        int type = record.get(record.position()) & 0xFF;
+        // The messages of a Kafka batch, after its first, have empty records.
+        int type = record.hasRemaining() ? record.get(record.position()) & 0xFF : RecordType.KAFKA_BATCH;
         Map<String, String> row = new LinkedHashMap<>();
         row.put("position", String.valueOf(batch.position()));
         row.put("index", String.valueOf(index));
@@ -35,7 +37,11 @@ final class RecordPrinter {
         row.put("bytes", String.valueOf(record.remaining()));
         row.put("record", NAMES.getOrDefault(type, "unknown type " + type));
         try {
-            add(row, type, record.duplicate(), batch.baseTimestampMs());
+            if (type == RecordType.KAFKA_BATCH && KafkaBatchRecord.isIn(batch)) {
+                addKafkaMessage(row, KafkaBatchRecord.of(batch), index - KafkaBatchRecord.INDEX);
+            } else {
+                add(row, type, record.duplicate(), batch.baseTimestampMs());
+            }
         } catch (MalformedRecordException e) {
             row.put("problem", String.valueOf(e.getMessage()));
         }
@@ -56,6 +62,12 @@ final class RecordPrinter {
                 addMessage(row, record, baseTimestampMs);
             }
         }
+    }
+
+    private static void addKafkaMessage(Map<String, String> row, KafkaBatchRecord batch, int number) {
+        row.put("destination", String.valueOf(batch.destination()));
+        row.put("producer", String.valueOf(batch.producer()));
+        row.put("sequence", String.valueOf(batch.firstSequence() + number));
     }
 
     private void addChunk(Map<String, String> row, ByteBuffer record) {

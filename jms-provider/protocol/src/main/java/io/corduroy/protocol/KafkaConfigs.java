@@ -23,6 +23,7 @@ public final class KafkaConfigs {
     private final String text;
     private final long maxBatchBytes;
     private final boolean logAppendTime;
+    private final boolean uncompressed;
     private final long timestampBeforeMaxMs;
     private final long timestampAfterMaxMs;
 
@@ -32,6 +33,7 @@ public final class KafkaConfigs {
                 .collect(Collectors.joining(SEPARATOR));
         maxBatchBytes = number(values, KafkaConfig.MAX_MESSAGE_BYTES, Long.MAX_VALUE);
         logAppendTime = "LogAppendTime".equals(values.get(KafkaConfig.MESSAGE_TIMESTAMP_TYPE));
+        uncompressed = "uncompressed".equals(values.get(KafkaConfig.COMPRESSION_TYPE));
         long eitherMs = number(values, KafkaConfig.MESSAGE_TIMESTAMP_DIFFERENCE_MAX_MS, Long.MAX_VALUE);
         timestampBeforeMaxMs = number(values, KafkaConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS, eitherMs);
         timestampAfterMaxMs = number(values, KafkaConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS, eitherMs);
@@ -105,6 +107,11 @@ public final class KafkaConfigs {
     /** Whether the leader replaces the timestamps of Kafka producers by its own time. */
     public boolean logAppendTime() {
         return logAppendTime;
+    }
+
+    /** Whether record batches may be stored and fetched as they were produced. */
+    public boolean keepsBatches() {
+        return !logAppendTime && !uncompressed;
     }
 
     /** Whether a producer's timestamp is within the bounds around the leader's time. Kafka's "no timestamp", -1, is. */

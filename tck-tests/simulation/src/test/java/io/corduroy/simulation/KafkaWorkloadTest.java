@@ -55,6 +55,7 @@ class KafkaWorkloadTest {
                     .as(event + " in " + runs.totals())
                     .isPositive();
         }
+        assertThat(runs.totals().of("Kafka batches decoded")).isPositive();
     }
 
     @Test

@@ -33,13 +33,14 @@ import org.apache.kafka.tools.ProducerPerformance;
  * order, and prints medians. The tools run in this JVM, and a first round warms up both them and the servers.
  *
  * <p>Arguments: producer configs as {@code name=value}. System properties: {@code rounds}, {@code sizes}, {@code mib} (per
- * run) and {@code partitions}. Run it in the project's root.
+ * run), {@code partitions} and {@code seconds}, for which a consumer reads the topic again and again. Run it in the project's root.
  */
 public final class PerformanceTools {
 
     private static final int ROUNDS = Integer.getInteger("rounds", 5);
     private static final int PARTITIONS = Integer.getInteger("partitions", 1);
     private static final long RUN_BYTES = Long.getLong("mib", 250) << 20;
+    private static final int CONSUME_S = Integer.getInteger("seconds", 0);
     private static final Pattern PRODUCED = Pattern.compile("(?m)^(\\d+) records sent, ([\\d.]+) records/sec.*99.9th");
     /** The record count and the last column, whose rate excludes joining the group. */
     private static final Pattern CONSUMED = Pattern.compile("(?m)^\\d(?:[^,]+, ){4}(\\d+), .*, ([\\d.]+)$");
@@ -102,6 +103,7 @@ public final class PerformanceTools {
                 }
             }
             report(kafka, corduroy);
+            System.out.printf("disk, against Kafka: %.2f%n", (double) diskKib(directory.resolve("corduroy")) / (double) diskKib(directory.resolve("kafka")));
         }
         Directories.delete(directory);
     }
@@ -144,7 +146,7 @@ public final class PerformanceTools {
                         + (configs.isEmpty() ? "" : " --command-property " + configs),
                 PRODUCED,
                 count);
-        Run consumed = measure(server, ConsumerPerformance::main, common + " --group " + topic, CONSUMED, count);
+        Run consumed = consume(server, common + " --group " + topic, count);
         if (round > 0) {
             server.runs()
                     .computeIfAbsent("produce " + size + " B", load -> new ArrayList<>())
@@ -153,6 +155,24 @@ public final class PerformanceTools {
                     .computeIfAbsent("consume " + size + " B", load -> new ArrayList<>())
                     .add(consumed);
         }
+    }
+
+    private static Run consume(Server server, String arguments, long count) throws Exception {
+        double seconds = 0;
+        double serverNs = 0;
+        int passes = 0;
+        do {
+            Run pass = measure(server, ConsumerPerformance::main, arguments + "-" + passes++, CONSUMED, count);
+            seconds += (double) count / pass.perSecond();
+            serverNs += pass.serverNsPerRecord();
+        } while (seconds < CONSUME_S);
+        return new Run((double) (passes * count) / seconds, serverNs / passes);
+    }
+
+    /** Counts allocated blocks, because Kafka's index files are sparse. */
+    private static long diskKib(Path directory) throws IOException {
+        Process du = new ProcessBuilder("du", "-sk", directory.toString()).start();
+        return Long.parseLong(new String(du.getInputStream().readAllBytes(), UTF_8).split("\\s", -1)[0]);
     }
 
     private static Run measure(Server server, Tool tool, String arguments, Pattern summary, long count)

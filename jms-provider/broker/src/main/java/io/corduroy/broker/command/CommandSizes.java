@@ -2,6 +2,7 @@ package io.corduroy.broker.command;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.protocol.frame.ClientFrame;
+import java.nio.ByteBuffer;
 
 /** Estimates the heap of commands that wait for their client's sliced work or for an operation. */
 public final class CommandSizes {
@@ -44,7 +45,10 @@ public final class CommandSizes {
         } else if (command instanceof ClientFrame.SendPiece chunk) {
             return chunk.bytes().remaining();
         }
-        return command instanceof ClientFrame.Append append ? append.messages().remaining() : 0;
+        return command instanceof ClientFrame.Append append
+                ? append.messages().remaining()
+                        + append.kafkaBatch().map(ByteBuffer::remaining).orElse(0)
+                : 0;
     }
 
     private static int payloadBytes(ClientFrame.Command command) {

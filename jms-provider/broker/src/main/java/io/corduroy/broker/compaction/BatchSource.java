@@ -1,6 +1,7 @@
 package io.corduroy.broker.compaction;
 
 import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.port.MessageLog;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.RecordBatch;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ final class BatchSource {
         if (last != null && last.position() == position) {
             return last;
         }
-        RecordBatch cached = log.cached(position);
+        RecordBatch cached = MessageLog.cached(log, position);
         if (cached != null) {
             last = cached;
         } else if (!reading) {
@@ -47,7 +48,7 @@ final class BatchSource {
 
     private void onRead(long position, boolean onwards) {
         reading = false;
-        last = log.cached(position);
+        last = MessageLog.cached(log, position);
         throttle.charge(Math.max(onwards ? readAheadBytes : 0, last == null ? 0 : last.lengthBytes()));
     }
 }

@@ -6,6 +6,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.Logs;
+import io.corduroy.broker.port.MessageLog;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
@@ -66,7 +67,7 @@ public final class PartitionDeliveryPort implements DeliveryPort {
 
     @Override
     public @Nullable RecordBatch cached(int lane, long batchPosition) {
-        RecordBatch batch = logs.of(Logs.nameOf(lane)).cached(batchPosition);
+        RecordBatch batch = MessageLog.cached(logs.of(Logs.nameOf(lane)), batchPosition);
         if (batch != null) {
             recentBatchBytes = Math.max(batch.lengthBytes(), recentBatchBytes - recentBatchBytes / 8);
         }
@@ -87,7 +88,8 @@ public final class PartitionDeliveryPort implements DeliveryPort {
     @Override
     public void requestRead(int lane, long batchPosition, boolean onwards) {
         LogKind name = Logs.nameOf(lane);
-        shell.submitRead(name, logs.of(name).read(batchPosition, onwards ? config.readAheadBytes() : 0));
+        shell.submitRead(
+                name, MessageLog.read(logs.of(name), batchPosition, onwards ? config.readAheadBytes() : 0, shell));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.Logs;
+import io.corduroy.broker.port.MessageLog;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.record.PieceRecord;
 import io.corduroy.broker.record.RelocatedRecord;
@@ -123,7 +124,7 @@ public final class DeadLetterCopies {
                 && bytes < BYTES_PER_TURN
                 && logs.transientLog().admission() == Admission.OPEN) {
             Pinned next = pinned.element();
-            RecordBatch batch = logs.durable().cached(next.position());
+            RecordBatch batch = MessageLog.cached(logs.durable(), next.position());
             if (batch == null) {
                 blocked = true;
                 dispatcher.awaitRead(() -> blocked = false, next.lane(), next.position());

@@ -6,6 +6,7 @@ import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RecordWriter;
@@ -44,6 +45,7 @@ public final class Journal {
     private static final int MAX_LINGER_BYTES = 256 << 10;
 
     private static final long MS_PER_S = 1_000;
+    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
     public final RecordWriter write = new RecordWriter(this::level);
     private final PartitionLog log;
@@ -294,6 +296,22 @@ public final class Journal {
     public void appendReserved(ByteBuffer head, ByteBuffer body) {
         log.append(nowMs, head, body, Durability.WRITTEN);
         appendedRecords++;
+    }
+
+    /**
+     * Appends a Kafka batch as a log batch of its own, after the record that says why.
+     *
+     * @throws LogFullException if there is no room for it
+     */
+    public void appendKafkaBatch(ByteBuffer first, KafkaBatchRecord record, Destination stream) {
+        log.sealForRead();
+        reserve(KafkaBatchRecord.INDEX + record.count(), record.logBytes());
+        append(first, stream);
+        appendReserved(record.head(), record.kafkaBatch());
+        for (int i = 1; i < record.count(); i++) {
+            appendReserved(EMPTY, EMPTY);
+        }
+        log.sealForRead();
     }
 
     /** How many records this epoch's leader has appended. */

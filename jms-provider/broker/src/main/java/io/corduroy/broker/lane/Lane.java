@@ -378,6 +378,17 @@ public final class Lane {
         return LaneSearch.runLength(Objects.requireNonNull(chunkWith(sequence)), sequence);
     }
 
+    /** Whether so many entries from a sequence on are all live, and have the records of one batch from an index on. */
+    public boolean holdsRecords(long sequence, int count, long position, int recordIndex) {
+        for (int i = 0; i < count; i += runLength(sequence + i)) {
+            long next = sequence + i;
+            if (referencesOf(next) == 0 || positionOf(next) != position || recordIndexOf(next) != recordIndex + i) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** The first live entry at or after a sequence whose record is not in a given batch; −1 if there is none. */
     public long nextOutside(long from, long position) {
         return LaneSearch.nextOutside(this, from, position);

@@ -8,6 +8,7 @@ import io.corduroy.log.ReadTask;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.KafkaBatchDecoder;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +36,9 @@ public interface Effects {
     int createdPartitionCount();
 
     Optional<Forwarder> forwarder();
+
+    /** Fails for every batch if this node has no decoder. */
+    KafkaBatchDecoder kafkaDecoder();
 
     boolean isWritable(ClientInstanceId client);
 

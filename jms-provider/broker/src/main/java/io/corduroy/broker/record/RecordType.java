@@ -91,5 +91,10 @@ public final class RecordType {
     /** Settles the next portion of the records of decided Kafka transactions. */
     public static final int RANGES_SETTLED = 123;
 
+    /** A Kafka record batch as it was produced. */
+    public static final int KAFKA_BATCH = 125;
+
+    public static final int KAFKA_BATCH_RELOCATED = 126;
+
     private RecordType() {}
 }

@@ -81,6 +81,8 @@
  * 121 PRODUCER_OFFSETS     producerId:v, then as GROUP_OFFSETS (pending until the transaction ends)
  * 122 PRODUCER_ENDED       producerId:v  epoch:v  transaction:v  committed:v
  * 123 RANGES_SETTLED       -
+ * 125 KAFKA_BATCH          see KafkaBatchRecord (level 3); follows BATCH_APPENDED instead of the MESSAGE records
+ * 126 KAFKA_BATCH_RELOCATED firstOffset:v (level 3; a copy of a KAFKA_BATCH follows, and its stream's entries move there)
  *
  *  ranges                  count:v  { lane:v  first:v  length:v }
  *  settings                count:v  { key:s  value:s }

@@ -11,6 +11,7 @@ import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.BatchRecord;
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.JoinedProducer;
 import io.corduroy.broker.state.JoinedProducers;
@@ -66,6 +67,8 @@ final class Appends {
         final List<String> groupIds = new ArrayList<>();
         long logBytes = BatchRecord.MAX_BYTES;
         int longestBytes;
+        long highestTimestampMs = Long.MIN_VALUE;
+        boolean hasGroups;
         boolean lacksKey;
         boolean hasInvalidTimestamp;
 
@@ -89,6 +92,8 @@ final class Appends {
                     : view.wrap(message).groupId().orElse("");
             int bytes = message.remaining() + 3 * groupId.length();
             groupIds.add(groupId);
+            hasGroups |= !groupId.isEmpty();
+            highestTimestampMs = Math.max(highestTimestampMs, messages.timestampMs());
             lacksKey = lacksKey
                     || (groupId.isEmpty() && MessageKey.of(view.wrap(message)).isEmpty());
             logBytes += bytes + MESSAGE_OVERHEAD_BYTES;
@@ -167,7 +172,9 @@ final class Appends {
             return;
         }
         try {
-            write(request, batch, append, contents);
+            if (!writeKafkaBatch(stream, batch, append, contents)) {
+                write(request, batch, append, contents);
+            }
             unapplied.add(request);
         } catch (LogFullException e) {
             refuse(request, batch, new Refusal(ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(e.getMessage())));
@@ -248,6 +255,37 @@ final class Appends {
         int ranges = joined.rangeCountIn(stream);
         return limits.admitToKafkaTransaction(
                 JoinedProducers.RANGE_BYTES + (ranges == 0 ? JoinedProducers.STREAM_BYTES : 0), ranges < FEW_RANGES);
+    }
+
+    /**
+     * Stores the producer's own batch, if the stream allows that. Compaction would leave few batches whole, and their
+     * survivors could take more space than they did.
+     */
+    private boolean writeKafkaBatch(Destination stream, BatchRecord batch, Append append, Contents contents) {
+        if (append.kafkaBatch().isEmpty()
+                || journal.level() < ClusterLevel.L3
+                || stream.settings().compacts()
+                || !stream.settings().kafkaConfigs().keepsBatches()) {
+            return false;
+        }
+        KafkaBatchRecord record = new KafkaBatchRecord(
+                stream.id(),
+                batch.count(),
+                state.batchProducer(),
+                journal.endPosition(),
+                journal.nowMs(),
+                contents.highestTimestampMs,
+                contents.hasGroups,
+                append.messages().remaining(),
+                append.kafkaBatch().get());
+        if (record.logBytes() > journal.maxRecordBytes()) {
+            return false;
+        }
+        journal.appendKafkaBatch(batch.encode(), record, stream);
+        for (int i = 0; i < record.count(); i++) {
+            quotas.onAppended(stream, record.bytesPerMessage(), LogKind.DURABLE, false);
+        }
+        return true;
     }
 
     private void write(Request request, BatchRecord batch, Append append, Contents contents) {

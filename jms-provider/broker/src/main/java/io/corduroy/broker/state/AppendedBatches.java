@@ -1,8 +1,10 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.BatchRecord;
+import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.record.Varints;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.AppendStatus;
 import io.corduroy.protocol.stream.Streams;
@@ -15,6 +17,7 @@ public final class AppendedBatches {
     private final ProducerStates producers;
     private final MessageRecord message = new MessageRecord();
     private Listener listener = (status, baseOffset) -> {};
+    boolean hasHadKafkaBatches;
 
     /** Receives the outcome of every batch, in log order. */
     @FunctionalInterface
@@ -31,6 +34,11 @@ public final class AppendedBatches {
 
     public void listen(Listener newListener) {
         listener = newListener;
+    }
+
+    /** Whether reading this log may need the decoder of the Kafka module. */
+    public boolean hasHadKafkaBatches() {
+        return hasHadKafkaBatches;
     }
 
     public ProducerStates producers() {
@@ -66,14 +74,47 @@ public final class AppendedBatches {
 
     private long store(Destination stream, BatchRecord batch, RecordBatch records, int firstIndex) {
         long baseOffset = stream.endOffset();
-        for (int i = firstIndex; i < firstIndex + batch.count(); i++) {
-            store(stream, records, i, batch.transactional());
+        if (KafkaBatchRecord.isIn(records)) {
+            store(stream, records.position(), KafkaBatchRecord.of(records), batch.transactional());
+        } else {
+            for (int i = firstIndex; i < firstIndex + batch.count(); i++) {
+                store(stream, records, i, batch.transactional());
+            }
         }
         if (batch.transactional()) {
             state.joinedProducers().onStored(batch.producerId(), stream, baseOffset);
         }
         producers.onStored(stream, batch, baseOffset, records.baseTimestampMs());
         return baseOffset;
+    }
+
+    private void store(Destination stream, long position, KafkaBatchRecord record, boolean undecided) {
+        hasHadKafkaBatches = true;
+        state.traceIndex().onMessages(record, state.logId);
+        if (record.hasGroups()) {
+            stream.onGroup();
+        }
+        state.lanes.enqueueKafkaBatch(stream, position, record, undecided);
+    }
+
+    /** Applies a KAFKA_BATCH_RELOCATED record with the batch that follows it, and returns the number of its messages. */
+    int applyRelocation(RecordBatch records, ByteBuffer head) {
+        if (!KafkaBatchRecord.isIn(records)) {
+            throw new MalformedRecordException("no Kafka batch follows its relocation");
+        }
+        long firstOffset = Varints.get(head.position(1));
+        KafkaBatchRecord record = KafkaBatchRecord.of(records);
+        state.traceIndex().onMessages(record, state.logId);
+        for (int i = 0; i < record.count(); i++) {
+            state.holders()
+                    .relocateEntry(
+                            record.destination(),
+                            Streams.LANE,
+                            firstOffset + i,
+                            records.position(),
+                            KafkaBatchRecord.INDEX + i);
+        }
+        return record.count();
     }
 
     private void store(Destination stream, RecordBatch records, int index, boolean undecided) {

@@ -152,18 +152,7 @@ public final class Holders {
         if (head.holder() == RelocatedRecord.PIECE) {
             records.large().relocate(head.owner(), head.item(), head.part(), position, recordIndex);
         } else if (head.holder() == RelocatedRecord.ENTRY) {
-            Lane lane = lane(head.owner(), head.part());
-            if (lane != null) {
-                records.relocateEntry(
-                        old,
-                        lane.recordIndexOf(head.item()),
-                        position,
-                        recordIndex,
-                        (int) head.owner(),
-                        head.part(),
-                        head.item());
-                lane.relocate(head.item(), position, recordIndex);
-            }
+            relocateEntry((int) head.owner(), head.part(), head.item(), position, recordIndex);
         } else if (head.holder() == RelocatedRecord.SCHEDULED) {
             DelayedMessage before = schedules.of(transientLog).relocate(head.item(), position, recordIndex);
             records.relocate(old, before.recordIndex(), position, recordIndex);
@@ -173,6 +162,23 @@ public final class Holders {
                 records.relocate(old, sends.recordIndexes[(int) head.item()], position, recordIndex);
                 sends.relocate((int) head.item(), position, recordIndex);
             }
+        }
+    }
+
+    /** Gives a lane entry its new address, if it is live. */
+    void relocateEntry(int destination, int number, long sequence, long position, int recordIndex) {
+        Lane lane = lane(destination, number);
+        if (lane != null && lane.referencesOf(sequence) > 0) {
+            lanes.records(number)
+                    .relocateEntry(
+                            lane.positionOf(sequence),
+                            lane.recordIndexOf(sequence),
+                            position,
+                            recordIndex,
+                            destination,
+                            number,
+                            sequence);
+            lane.relocate(sequence, position, recordIndex);
         }
     }
 

@@ -2,6 +2,7 @@ package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.protocol.LaneRange;
@@ -168,6 +169,22 @@ final class Lanes {
         indexTime(stream, message, message.recordBytes());
     }
 
+    /** Appends the messages of a stored Kafka batch. Selectors are evaluated at dispatch. */
+    void enqueueKafkaBatch(Destination topic, long position, KafkaBatchRecord batch, boolean undecided) {
+        int needers = countWanting(topic, Streams.LANE, null, null, 0);
+        int bytes = batch.bytesPerMessage();
+        StreamIndex times = topic.settings().stream() ? topic.streamIndex() : null;
+        for (int i = 0; i < batch.count(); i++) {
+            long offset = append(topic, Streams.LANE, position, KafkaBatchRecord.INDEX + i, bytes, 0, needers);
+            if (times != null) {
+                times.onAppended(offset, batch.highestTimestampMs(), bytes, topic.startOffset());
+            }
+        }
+        if (!undecided) {
+            wildcardsEntered(topic, Streams.LANE).forEach(each -> enqueueKafkaBatch(each, position, batch, false));
+        }
+    }
+
     /** Passes a committed message of a Kafka transaction on to the wildcard topics. */
     void enqueueToWildcards(Destination stream, long offset) {
         Lane lane = lane(stream, Streams.LANE);
@@ -247,7 +264,8 @@ final class Lanes {
         }
     }
 
-    private void append(
+    /** Returns the sequence. */
+    private long append(
             Destination destination,
             int laneNumber,
             long position,
@@ -277,6 +295,7 @@ final class Lanes {
                 each.signal(laneNumber);
             }
         }
+        return sequence;
     }
 
     private int countWanting(

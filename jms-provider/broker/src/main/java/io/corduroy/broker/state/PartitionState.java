@@ -121,6 +121,8 @@ public final class PartitionState {
             try {
                 if (record.hasRemaining() && record.get(0) == RecordType.BATCH_APPENDED) {
                     i += batches.apply(batch, i, record);
+                } else if (record.hasRemaining() && record.get(0) == RecordType.KAFKA_BATCH_RELOCATED) {
+                    i += batches.applyRelocation(batch, record);
                 } else {
                     apply(batch, i, record);
                 }

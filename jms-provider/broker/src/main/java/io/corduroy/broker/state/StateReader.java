@@ -64,6 +64,7 @@ public final class StateReader {
         switch (type) {
             case ItemType.HEADER -> header(in);
             case ItemType.RESTORED -> state.attachments.restoreNumber = Varints.get(in);
+            case ItemType.KAFKA_BATCHES -> state.batches().hasHadKafkaBatches = true;
             case ItemType.CLIENT -> client(in);
             case ItemType.PRODUCER -> producer(in);
             case ItemType.DESTINATION -> destination(in);

@@ -50,6 +50,9 @@ final class StateWriter extends ItemWriter {
         if (state.attachments.restoreNumber != 0) {
             item(ItemType.RESTORED, state.attachments.restoreNumber);
         }
+        if (state.batches().hasHadKafkaBatches) {
+            item(ItemType.KAFKA_BATCHES);
+        }
         state.attachments.clients.forEach(this::client);
         state.attachments.producers.forEach(this::producer);
         state.destinations.all.forEach(this::destination);

@@ -3,6 +3,7 @@ package io.corduroy.broker.state;
 import io.corduroy.broker.index.RemovedEntries;
 import io.corduroy.broker.index.Span;
 import io.corduroy.broker.index.ZoneMap;
+import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.Settlement;
@@ -86,6 +87,11 @@ public final class TraceIndex {
         long sequence = forwarded == null ? message.sequence() : forwarded.sequence();
         long number = numberOf(producer, sequence);
         zones.add(keyOf(forwarded == null ? logId : forwarded.logId(), producer, sequence), number, number, position);
+    }
+
+    void onMessages(KafkaBatchRecord record, long logId) {
+        long first = record.firstSequence(); // a log position, so not among a producer's first messages
+        zones.add(keyOf(logId, record.producer(), first), first, first + record.count() - 1, position);
     }
 
     /** Indexes the record that follows a relocation header. */

@@ -4,6 +4,8 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.MessageLog;
+import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
@@ -12,12 +14,15 @@ import io.corduroy.log.ReadTask;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.SegmentInfo;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.stream.Streams;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,6 +98,9 @@ final class Relocation {
     private int appendIndex;
 
     private boolean reading;
+    /** The streams of the Kafka batches that were copied from this segment, by their old positions. */
+    private final Map<Long, Integer> wholeBatches = new HashMap<>();
+
     private long relocatedRecords;
 
     private long allowanceBytes;
@@ -152,6 +160,7 @@ final class Relocation {
         sequence = 0;
         scheduledSlot = 0;
         relocatedRecords = 0;
+        wholeBatches.clear();
         phase = Phase.WALKING;
     }
 
@@ -277,10 +286,15 @@ final class Relocation {
             if (allowanceBytes <= 0) {
                 return false;
             }
-            RecordBatch batch = log.cached(next.position());
+            RecordBatch stored = log.cached(next.position());
+            Found ofStream = stored != null && KafkaBatchRecord.isIn(stored) ? entryOfWhole(stored) : null;
+            if (stored != null && ofStream != null) {
+                return appendWhole(ofStream, stored);
+            }
+            RecordBatch batch = MessageLog.cached(log, next.position());
             if (batch == null) {
                 reading = true;
-                shell.submitRead(name, log.read(next.position(), 1));
+                shell.submitRead(name, MessageLog.read(log, next.position(), 1, shell));
                 return false;
             }
             copyFrom(batch);
@@ -297,9 +311,49 @@ final class Relocation {
         return false;
     }
 
+    /** An entry of the Kafka batch that is next, if its stream still has all of its messages there; otherwise null. */
+    private @Nullable Found entryOfWhole(RecordBatch stored) {
+        KafkaBatchRecord batch = KafkaBatchRecord.of(stored);
+        Destination stream = state.destination(batch.destination());
+        Lane lane = stream == null ? null : stream.laneIfPresent(Streams.LANE);
+        return found.subList(copyIndex, found.size()).stream()
+                .takeWhile(it -> it.position() == stored.position())
+                .filter(it -> isEntryOf(it, batch.destination()) && isNeeded(it))
+                .findFirst()
+                .filter(it -> lane != null
+                        && lane.holdsRecords(firstOffsetOf(it), batch.count(), it.position(), KafkaBatchRecord.INDEX))
+                .orElse(null);
+    }
+
+    private static boolean isEntryOf(Found it, int stream) {
+        return it.holder() == RelocatedRecord.ENTRY && it.owner() == stream && it.part() == Streams.LANE;
+    }
+
+    private static long firstOffsetOf(Found it) {
+        return it.item() - (it.recordIndex() - KafkaBatchRecord.INDEX);
+    }
+
+    /** Copies a Kafka batch as it is; its messages alone could fill the disk. Returns whether there was room. */
+    private boolean appendWhole(Found it, RecordBatch stored) {
+        KafkaBatchRecord batch = KafkaBatchRecord.of(stored);
+        if (!hasRoomFor(batch.logBytes())) {
+            return false;
+        }
+        journal.appendKafkaBatch(
+                KafkaBatchRecord.relocation(firstOffsetOf(it)),
+                batch,
+                Objects.requireNonNull(state.destination(batch.destination())));
+        wholeBatches.put(it.position(), batch.destination());
+        allowanceBytes -= stored.lengthBytes();
+        relocatedRecords += batch.count();
+        return true;
+    }
+
     private boolean isNeeded(Found it) {
-        return state.holders().positionOf(isTransient(), it.holder(), it.owner(), it.part(), it.item())
-                == it.position();
+        Integer stream = wholeBatches.get(it.position());
+        return (stream == null || !isEntryOf(it, stream))
+                && state.holders().positionOf(isTransient(), it.holder(), it.owner(), it.part(), it.item())
+                        == it.position();
     }
 
     private void refill() {
@@ -379,6 +433,9 @@ final class Relocation {
             return;
         }
         reading = false;
-        copyFrom(result.batches().get(0));
+        RecordBatch batch = result.batches().get(0);
+        if (!KafkaBatchRecord.isIn(batch)) {
+            copyFrom(batch);
+        }
     }
 }

@@ -2,6 +2,8 @@ package io.corduroy.broker.stream;
 
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.port.MessageLog;
+import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.stream.Streams;
@@ -30,9 +32,29 @@ final class BatchLoader {
         this.readAheadBytes = readAheadBytes;
     }
 
+    /** A batch with a record for each message. */
     @Nullable
     RecordBatch cached(long position) {
+        return MessageLog.cached(log, position);
+    }
+
+    /** A batch as it is stored. */
+    @Nullable
+    RecordBatch stored(long position) {
         return log.cached(position);
+    }
+
+    boolean isCached(long position) {
+        return log.isCached(position) || log.isDecoded(position);
+    }
+
+    /** Starts to decode the batch of an offset, if it is a Kafka batch in the cache. */
+    void decodeAhead(Lane lane, long fromOffset) {
+        long offset = lane.nextRetained(fromOffset);
+        RecordBatch batch = offset < 0 ? null : log.peek(lane.positionOf(offset));
+        if (batch != null && KafkaBatchRecord.isIn(batch) && !log.isDecoded(batch.position())) {
+            dispatcher.awaitRead(() -> {}, Streams.LANE, batch.position(), false);
+        }
     }
 
     /** Loads a batch unless a read in progress does. The waiter must check the cache again. */

@@ -1,5 +1,6 @@
 package io.corduroy.broker.stream;
 
+import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.RecordHead;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.frame.StoredMessages;
@@ -49,6 +50,19 @@ final class RecordRuns implements StoredMessages {
         return fitting == recordCount;
     }
 
+    /** Adds a stored Kafka batch, if it fits. */
+    boolean addKafkaBatch(long offset, RecordBatch batch) {
+        int lengthBytes = batch.recordLength(KafkaBatchRecord.INDEX);
+        if (lengthBytes > maxBytes - sizeBytes) {
+            return false;
+        }
+        runs.add(new Run(offset, batch, KafkaBatchRecord.INDEX, batch.recordCount()));
+        nextOffset = offset + batch.recordCount() - KafkaBatchRecord.INDEX;
+        sizeBytes += lengthBytes;
+        batchBytes += lengthBytes;
+        return true;
+    }
+
     /** Covers the gaps up to an offset. */
     void skipTo(long offset) {
         nextOffset = offset;
@@ -81,6 +95,10 @@ final class RecordRuns implements StoredMessages {
 
     private static boolean visit(Run run, RecordHead head, Visitor visitor) {
         RecordBatch batch = run.batch;
+        if (KafkaBatchRecord.isIn(batch)) {
+            KafkaBatchRecord record = KafkaBatchRecord.of(batch);
+            return visitor.visitKafkaBatch(run.firstOffset, record.count(), record.kafkaBatch());
+        }
         byte[] bytes = batch.array();
         long baseTimestampMs = batch.baseTimestampMs();
         for (int i = run.firstIndex; i < run.endIndex; i++) {

@@ -1,6 +1,7 @@
 package io.corduroy.broker.stream;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.log.RecordBatch;
 import java.nio.ByteBuffer;
@@ -13,6 +14,7 @@ final class RecordScanner {
     private final BatchLoader loader;
     private final Lane lane;
     private @Nullable RecordBatch batch;
+    private @Nullable RecordBatch kafkaBatch;
     private long batchPosition = Lane.NONE;
     private long baseTimestampMs;
     private ByteBuffer view = ByteBuffer.allocate(0);
@@ -24,10 +26,14 @@ final class RecordScanner {
 
     /** Continues in a batch, which need not be in the cache. */
     void use(RecordBatch next) {
+        if (KafkaBatchRecord.isIn(next)) {
+            kafkaBatch = next;
+            return;
+        }
         batch = next;
         batchPosition = next.position();
         baseTimestampMs = next.baseTimestampMs();
-        view = next.bytes();
+        view = ByteBuffer.wrap(next.array());
     }
 
     /** Reads the record at a retained offset into {@link #message}; false if its batch is not in memory. */
@@ -43,10 +49,18 @@ final class RecordScanner {
     }
 
     /** Locates the records from an offset up to an end offset, as far as they are in memory and fit. */
-    RecordRuns locate(long fromOffset, long endOffset, int maxBytes) {
+    RecordRuns locate(long fromOffset, long endOffset, int maxBytes, boolean kafkaBatches) {
         RecordRuns runs = new RecordRuns(fromOffset, maxBytes);
         long offset = lane.nextRetained(fromOffset);
         while (offset >= 0 && offset < endOffset) {
+            RecordBatch whole = kafkaBatches ? wholeKafkaBatch(offset, endOffset, maxBytes) : null;
+            if (whole != null) {
+                if (!runs.addKafkaBatch(offset, whole)) {
+                    return runs;
+                }
+                offset = lane.nextRetained(fromOffset + runs.count());
+                continue;
+            }
             RecordBatch current = batchOf(offset);
             int length = (int) Math.min(lane.runLength(offset), endOffset - offset);
             if (current == null || !runs.add(offset, current, lane.recordIndexOf(offset), length)) {
@@ -56,6 +70,22 @@ final class RecordScanner {
         }
         runs.skipTo(endOffset);
         return runs;
+    }
+
+    /** The Kafka batch that begins at an offset, if it is in memory, has lost no message and fits into a response. */
+    private @Nullable RecordBatch wholeKafkaBatch(long offset, long endOffset, int maxBytes) {
+        long position = lane.positionOf(offset);
+        RecordBatch stored =
+                kafkaBatch != null && kafkaBatch.position() == position ? kafkaBatch : loader.stored(position);
+        if (stored == null
+                || !KafkaBatchRecord.isIn(stored)
+                || stored.recordLength(KafkaBatchRecord.INDEX) > maxBytes) {
+            return null;
+        }
+        int count = stored.recordCount() - KafkaBatchRecord.INDEX;
+        return count <= endOffset - offset && lane.holdsRecords(offset, count, position, KafkaBatchRecord.INDEX)
+                ? stored
+                : null;
     }
 
     private @Nullable RecordBatch batchOf(long offset) {

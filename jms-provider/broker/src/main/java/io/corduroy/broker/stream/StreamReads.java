@@ -12,6 +12,7 @@ import io.corduroy.broker.state.SelectorBudget;
 import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.log.PartitionLog;
+import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -287,7 +288,7 @@ public final class StreamReads {
     private void fill(PendingRead read, Lane lane) {
         int maxBytes = Math.min(maxResponseBytes, read.command.maxBytes());
         long offset = read.command.offset();
-        boolean evicted = read.loaded != null && loader.cached(read.loaded.position()) == null;
+        boolean evicted = read.loaded != null && !loader.isCached(read.loaded.position());
         ServerFrame.Fetched response = collect(read, lane, maxBytes);
         if (response.count() == 0 && budget.isSpent()) {
             schedule(read); // the selector needs more steps for the first message
@@ -300,10 +301,14 @@ public final class StreamReads {
         }
         if (response.count() > 0) {
             end(read, response);
+            if (!takesKafkaBatches(read)) {
+                loader.decodeAhead(lane, offset + response.count());
+            }
         } else {
             long position = lane.positionOf(lane.nextRetained(offset));
             loader.await(position, () -> {
-                read.loaded = loader.cached(position);
+                RecordBatch messages = loader.cached(position);
+                read.loaded = messages == null ? loader.stored(position) : messages;
                 schedule(read);
             });
         }
@@ -315,7 +320,7 @@ public final class StreamReads {
         long end = Math.min(read.endOffset(), offset + MAX_RESPONSE_OFFSETS);
         Selector selector = read.selector;
         if (read.command.inPlace() && selector == null) {
-            RecordRuns runs = scanner(read, lane).locate(offset, end, maxBytes);
+            RecordRuns runs = scanner(read, lane).locate(offset, end, maxBytes, takesKafkaBatches(read));
             if (!runs.isSparse()) {
                 return fetched(read, runs.count(), ByteBuffer.allocate(0), runs);
             }
@@ -340,6 +345,11 @@ public final class StreamReads {
             packer.skipTo(end);
         }
         return fetched(read, packer.count(), packer.finish(), null);
+    }
+
+    private static boolean takesKafkaBatches(PendingRead read) {
+        return read.command.kafkaBatches()
+                && read.stream.settings().kafkaConfigs().keepsBatches();
     }
 
     private RecordScanner scanner(PendingRead read, Lane lane) {

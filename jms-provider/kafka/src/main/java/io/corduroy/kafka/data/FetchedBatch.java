@@ -67,9 +67,18 @@ final class FetchedBatch {
     }
 
     private void write(BatchWriter into, Fetched fetched, int limitBytes, boolean atLeastOne) {
-        StoredMessages.Visitor visitor = (offset, timestampMs, bytes, at, length) -> {
-            full = !into.add(offset, timestampMs, bytes, at, length, limitOf(into, limitBytes, atLeastOne));
-            return !full;
+        StoredMessages.Visitor visitor = new StoredMessages.Visitor() {
+            @Override
+            public boolean visit(long offset, long timestampMs, byte[] bytes, int at, int length) {
+                full = !into.add(offset, timestampMs, bytes, at, length, limitOf(into, limitBytes, atLeastOne));
+                return !full;
+            }
+
+            @Override
+            public boolean visitKafkaBatch(long offset, int count, ByteBuffer batch) {
+                full = !into.addStored(offset, count, batch, limitOf(into, limitBytes, atLeastOne));
+                return !full;
+            }
         };
         full = false;
         StoredMessages stored = fetched.stored().orElse(null);

@@ -21,6 +21,9 @@ final class PartitionFetch {
     static final int MAX_BYTES = 1024 * 1024;
     static final int FIRST_ID_VERSION = 13;
 
+    /** Older clients get uncompressed records: some of them, such as kafkajs, lack most codecs by default. */
+    private static final int FIRST_COMPRESSED_VERSION = 12;
+
     /** A read ends the earlier one of the same reader. */
     private static final int FETCH_READER = 0;
 
@@ -119,7 +122,8 @@ final class PartitionFetch {
                                 waitMs,
                                 "",
                                 true,
-                                uncommitted));
+                                uncommitted,
+                                call.version() >= FIRST_COMPRESSED_VERSION));
     }
 
     /**

@@ -80,7 +80,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
 
     private static CompletableFuture<ServerFrame.Appended> append(
             Call call, String topic, int partition, ProducedBatch batch, int producedBytes) {
-        int bytes = batch.messages().capacity();
+        int bytes = batch.bufferBytes();
         long weightBytes = RequestMemory.weightOf(bytes, batch.count());
         call.connection().hold(bytes);
         call.memory().holdConverted(weightBytes);
@@ -122,7 +122,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
                                 batch.messages(),
                                 resumes,
                                 batch.transactional(),
-                                producedBytes));
+                                producedBytes,
+                                batch.stored()));
     }
 
     private static OldestBatches oldestBatches(Call call) {

@@ -14,6 +14,7 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -35,11 +36,18 @@ public final class BatchReader {
     private final int maxBatchBytes;
     private final int maxRecordBytes;
     private final String sender;
+    private final boolean stores;
     private long remainingBytes;
 
     // The batch that is being converted.
     private ByteBuffer in = NOTHING;
     private ByteBuffer out = NOTHING;
+
+    /** Its records as they came; empty if it cannot be stored so. */
+    private ByteBuffer produced = NOTHING;
+
+    private CompressionType compression = CompressionType.NONE;
+    private long maxTimestampMs;
     private boolean sharesInput;
     private long baseTimestampMs;
     private long producerId;
@@ -57,6 +65,12 @@ public final class BatchReader {
      * @param sender the value of JMSXUserID; empty for none
      */
     public BatchReader(int maxBytes, int maxBatchBytes, int maxRecordBytes, String sender) {
+        this(maxBytes, maxBatchBytes, maxRecordBytes, sender, sender.isEmpty());
+    }
+
+    /** @param stores whether a result may include the batch as a {@link StoredBatch} */
+    BatchReader(int maxBytes, int maxBatchBytes, int maxRecordBytes, String sender, boolean stores) {
+        this.stores = stores;
         this.decompression = new Decompression(maxBytes, maxBatchBytes);
         this.maxBatchBytes = maxBatchBytes;
         this.maxRecordBytes = maxRecordBytes;
@@ -73,13 +87,11 @@ public final class BatchReader {
     public boolean begin(MemoryRecords records, int allowedBytes) {
         try {
             DefaultRecordBatch batch = onlyBatch(records);
-            ByteBuffer plain = decompression.apply(
-                    batch.compressionType(),
-                    records.buffer()
-                            .slice()
-                            .position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD)
-                            .slice(),
-                    allowedBytes);
+            ByteBuffer body = records.buffer()
+                    .slice()
+                    .position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD)
+                    .slice();
+            ByteBuffer plain = decompression.apply(batch.compressionType(), body.slice(), allowedBytes);
             if (plain == null) {
                 return false;
             }
@@ -93,7 +105,14 @@ public final class BatchReader {
             in = plain;
             out = ByteBuffer.allocate(
                     (int) Math.min(Math.min(Math.max(0, remainingBytes), maxBatchBytes), expectedBytes));
-            sharesInput = !batch.isCompressed();
+            // Kafka's header cannot be written with a lower base timestamp.
+            boolean storable = stores
+                    && StoredBatch.mayHold(plain.remaining())
+                    && batch.baseTimestamp() >= RecordBatch.NO_TIMESTAMP;
+            produced = storable ? body : NOTHING;
+            compression = batch.compressionType();
+            maxTimestampMs = RecordBatch.NO_TIMESTAMP;
+            sharesInput = true;
             baseTimestampMs = batch.baseTimestamp();
             producerId = batch.hasProducerId() ? batch.producerId() : RecordBatch.NO_PRODUCER_ID;
             producerEpoch = batch.hasProducerId() ? batch.producerEpoch() : 0;
@@ -125,8 +144,8 @@ public final class BatchReader {
                 }
             }
             require(!in.hasRemaining(), "bytes follow its last record");
-            ProducedBatch batch =
-                    new ProducedBatch(producerId, producerEpoch, baseSequence, recordCount, transactional, out.flip());
+            ProducedBatch batch = new ProducedBatch(
+                    producerId, producerEpoch, baseSequence, recordCount, transactional, out.flip(), stored());
             dropBuffers();
             return Optional.of(batch);
         } catch (RuntimeException e) {
@@ -134,9 +153,15 @@ public final class BatchReader {
         }
     }
 
+    private Optional<ByteBuffer> stored() {
+        return produced.hasRemaining() && StoredBatch.isWorthwhile(recordCount, produced.remaining(), out.limit())
+                ? Optional.of(StoredBatch.of(produced, compression, recordCount, baseTimestampMs, maxTimestampMs))
+                : Optional.empty();
+    }
+
     /** The memory that the batch which has begun takes. */
     public long bufferBytes() {
-        return (long) in.capacity() + out.capacity();
+        return (long) in.capacity() + out.capacity() + produced.capacity();
     }
 
     /** The number of records in the batch that has begun. */
@@ -148,7 +173,8 @@ public final class BatchReader {
     public void copyInput() {
         if (sharesInput) {
             sharesInput = false;
-            in = ByteBuffer.wrap(Buffers.toArray(in));
+            produced = ByteBuffer.wrap(Buffers.toArray(produced));
+            in = compression == CompressionType.NONE ? ByteBuffer.wrap(Buffers.toArray(in)) : in;
         }
     }
 
@@ -162,6 +188,7 @@ public final class BatchReader {
     private void dropBuffers() {
         in = NOTHING;
         out = NOTHING;
+        produced = NOTHING;
     }
 
     private static DefaultRecordBatch onlyBatch(MemoryRecords records) {
@@ -192,7 +219,10 @@ public final class BatchReader {
         if (timestampMs < RecordBatch.NO_TIMESTAMP) {
             throw Errors.INVALID_TIMESTAMP.exception("timestamp " + timestampMs + " is negative");
         }
-        ByteUtils.readVarint(in); // the offset delta: the broker assigns offsets
+        maxTimestampMs = Math.max(maxTimestampMs, timestampMs);
+        if (ByteUtils.readVarint(in) != recordCount - recordsLeft) {
+            produced = NOTHING; // consumers would take its offset deltas for true
+        }
         int entryAt = out.position();
         int fieldsAt = in.position();
         boolean plain = sender.isEmpty() && copyPlain(timestampMs, start + length);

@@ -20,9 +20,11 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds one uncompressed record batch from stored messages, whose offsets may have gaps. A gap at the end becomes a COMMIT
+ * Builds uncompressed record batches from stored messages, whose offsets may have gaps. A gap at the end becomes a COMMIT
  * control batch at its last offset, which clients skip. Without it librdkafka never reaches the end of the partition, and
  * kafkajs does not advance over an empty batch.
+ *
+ * <p>A stored batch is copied as it is, between those that are built.
  *
  * <p>With LogAppendTime, clients give all records of a batch its timestamp, so each new timestamp begins another batch.
  */
@@ -104,6 +106,24 @@ public final class BatchWriter {
             endsInGap = false;
         }
         return added;
+    }
+
+    /** Adds a {@link StoredBatch}, or returns false if the result would exceed {@code maxBytes}. */
+    public boolean addStored(long offset, int recordCount, ByteBuffer stored, int maxBytes) {
+        if (stored.remaining() > maxBytes - recordBytes()) {
+            return false;
+        }
+        if (count > 0) {
+            beginBatch();
+        }
+        reserve(stored.remaining());
+        Buffers.append(out.position(batchAt), stored);
+        out.putLong(batchAt, offset); // outside the checksum
+        batchAt = out.position();
+        out.position(batchAt + HEADER_BYTES);
+        nextOffset = offset + recordCount;
+        endsInGap = false;
+        return true;
     }
 
     private void beginBatch() {

@@ -69,7 +69,7 @@ record ConfigDefaults(NodeConfig config, Topology topology, IntSupplier level) {
                                 config.get(Settings.MESSAGE_WHOLE_SIZE), config.get(Settings.MESSAGE_MAX_SIZE)));
                     case MIN_INSYNC_REPLICAS -> String.valueOf(quorum());
                     case MESSAGE_TIMESTAMP_TYPE -> "CreateTime";
-                    case COMPRESSION_TYPE -> "uncompressed";
+                    case COMPRESSION_TYPE -> "producer";
                     case COMPRESSION_GZIP_LEVEL, REMOTE_COPY_LAG_BYTES -> "-1";
                     case COMPRESSION_LZ4_LEVEL -> "9";
                     case COMPRESSION_ZSTD_LEVEL -> "3";

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A frame from client to server. {@link Hello} comes first and {@link Bye} last; all others are commands to one
@@ -961,6 +962,7 @@ public sealed interface ClientFrame extends Frame {
      *     sequence here if it does not know the producer; not encoded, so false over a socket
      * @param transactional from version 3: whether the batch belongs to the producer's open Kafka transaction
      * @param producedBytes the size of the Kafka record batch that the messages come from; not encoded, so 0 over a socket
+     * @param kafkaBatch that batch, if the broker may store it instead of the messages; not encoded, so empty over a socket
      */
     record Append(
             int partition,
@@ -972,7 +974,8 @@ public sealed interface ClientFrame extends Frame {
             ByteBuffer messages,
             boolean resumes,
             boolean transactional,
-            int producedBytes)
+            int producedBytes,
+            Optional<ByteBuffer> kafkaBatch)
             implements Command {
         /** The producer ID of a batch that is not idempotent. */
         public static final long NO_PRODUCER = -1;
@@ -998,7 +1001,8 @@ public sealed interface ClientFrame extends Frame {
                     messages,
                     resumes,
                     transactional,
-                    0);
+                    0,
+                    Optional.empty());
         }
 
         /** A batch outside a transaction. */
@@ -1080,6 +1084,7 @@ public sealed interface ClientFrame extends Frame {
      * @param selector empty for all messages
      * @param inPlace whether the response may refer to the broker's memory; not encoded, so false over a socket
      * @param uncommitted from version 3: whether to go beyond the stable offset, to records of undecided Kafka transactions
+     * @param kafkaBatches whether a response in place may have stored Kafka batches; not encoded either
      */
     record Read(
             int partition,
@@ -1091,8 +1096,35 @@ public sealed interface ClientFrame extends Frame {
             int waitMs,
             String selector,
             boolean inPlace,
-            boolean uncommitted)
+            boolean uncommitted,
+            boolean kafkaBatches)
             implements Command {
+        /** Reads single messages. */
+        public Read(
+                int partition,
+                long requestId,
+                int destinationId,
+                int readerId,
+                long offset,
+                int maxBytes,
+                int waitMs,
+                String selector,
+                boolean inPlace,
+                boolean uncommitted) {
+            this(
+                    partition,
+                    requestId,
+                    destinationId,
+                    readerId,
+                    offset,
+                    maxBytes,
+                    waitMs,
+                    selector,
+                    inPlace,
+                    uncommitted,
+                    false);
+        }
+
         /** Reads up to the stable offset. */
         public Read(
                 int partition,

@@ -63,7 +63,8 @@ public final class KeptCommand {
                     copyOf(append.messages()),
                     append.resumes(),
                     append.transactional(),
-                    append.producedBytes());
+                    append.producedBytes(),
+                    append.kafkaBatch().map(KeptCommand::copyOf));
         }
         if (command instanceof ClientFrame.GroupCall call) {
             return new ClientFrame.GroupCall(call.partition(), call.requestId(), copyOf(call.request()));

@@ -17,6 +17,8 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.KafkaBatchDecoder;
+import io.corduroy.server.listener.ListenerService;
 import io.corduroy.server.metrics.PartitionSnapshot;
 import io.corduroy.server.partition.EngineTurns.FixedRole;
 import io.corduroy.transport.Loop;
@@ -298,6 +300,17 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     @Override
     public void submitRead(LogName name, ReadTask task) {
         disk.read(name, task);
+    }
+
+    @Override
+    public Optional<KafkaBatchDecoder> kafkaDecoder() {
+        return KafkaModule.DECODER;
+    }
+
+    /** Looked up at the first use, which most nodes never make. */
+    private static final class KafkaModule {
+        static final Optional<KafkaBatchDecoder> DECODER =
+                ListenerService.find("kafka").flatMap(ListenerService::decoder);
     }
 
     @Override

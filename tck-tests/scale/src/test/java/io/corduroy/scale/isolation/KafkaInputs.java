@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -93,6 +94,7 @@ final class KafkaInputs implements Catalogue {
                 input("Produce", "the most headers", KafkaInputs::mostHeaders),
                 input("Produce", "the most topics", KafkaInputs::mostTopics),
                 input("Fetch", "the most partitions, on many connections", KafkaInputs::mostPartitions),
+                input("Fetch", "stored batches that expand the most, for old clients", KafkaInputs::expanding),
                 input("Fetch", "many consumers that do not read", KafkaInputs::unread),
                 input("ListOffsets", "the most partitions", KafkaInputs::offsets)));
         all.addAll(KafkaGroupInputs.all());
@@ -225,6 +227,27 @@ final class KafkaInputs implements Catalogue {
         Request request = Request.of(produce(topic, size(1, 4), records(gzip, 4, 1_000_000)), 8);
         try (Crowd<KafkaPeer> crowd = crowd(target, size(8, 16))) {
             return Tally.sum(crowd.each(peer -> peer.ask(request))).is("NONE").toString();
+        }
+    }
+
+    /** Each client begins at another batch, which the server has to decode for it. */
+    private static String expanding(Target target) throws Exception {
+        String topic = create(target, "kafka-expanding", 1);
+        int count = 20;
+        MemoryRecords batch = records(Compression.gzip().build(), count, 100_000);
+        int clients = size(8, 32);
+        for (int i = 0; i < clients; i++) {
+            ask(target, produce(topic, 4, batch), 8).is("NONE");
+        }
+        AtomicLong offset = new AtomicLong();
+        try (Crowd<KafkaPeer> crowd = crowd(target, clients)) {
+            return Tally.sum(crowd.each(peer -> {
+                        FetchRequestData request = fetch(topic, 1, 60_000);
+                        request.topics().get(0).partitions().get(0).setFetchOffset(offset.getAndAdd(4L * count));
+                        return peer.ask(Request.of(request, 11));
+                    }))
+                    .is("NONE")
+                    .toString();
         }
     }
 

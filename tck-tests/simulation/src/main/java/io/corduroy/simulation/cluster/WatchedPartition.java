@@ -19,6 +19,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.KafkaBatchDecoder;
 import io.corduroy.replication.PeerMessage;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.partition.ClientLogin;
@@ -31,6 +32,7 @@ import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionFinalCheck;
 import io.corduroy.simulation.node.PassFaults;
 import io.corduroy.simulation.node.SimulatedPartition;
+import io.corduroy.simulation.node.StoredBatches;
 import io.corduroy.simulation.script.Stage;
 import io.corduroy.transport.Loop;
 import java.io.IOException;
@@ -220,7 +222,7 @@ final class WatchedPartition implements PartitionDoor {
                 cluster.totals().count("parts to prepare");
             }
         }
-        runner.execute(client, command);
+        runner.execute(client, StoredBatches.attachTo(command));
     }
 
     @Override
@@ -324,8 +326,13 @@ final class WatchedPartition implements PartitionDoor {
         }
 
         @Override
+        public Optional<KafkaBatchDecoder> kafkaDecoder() {
+            return StoredBatches.DECODER;
+        }
+
+        @Override
         public void submitRead(LogName log, ReadTask task) {
-            cluster.totals().count("reads");
+            cluster.totals().count(task.decodes() ? "Kafka batches decoded" : "reads");
             runner.submitRead(log, task);
         }
 

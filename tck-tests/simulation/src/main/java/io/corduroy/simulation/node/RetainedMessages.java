@@ -1,6 +1,8 @@
 package io.corduroy.simulation.node;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.record.KafkaBatchExpansion;
+import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.log.PartitionLog;
@@ -54,7 +56,11 @@ final class RetainedMessages {
     private RecordBatch batch(long position) {
         RecordBatch batch = log.cached(position);
         try {
-            return batch == null ? log.read(position, 1).run().batches().get(0) : batch;
+            RecordBatch stored =
+                    batch == null ? log.read(position, 1).run().batches().get(0) : batch;
+            return KafkaBatchRecord.isIn(stored)
+                    ? new KafkaBatchExpansion(StoredBatches.DECODER.orElseThrow()).decode(stored)
+                    : stored;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -20,6 +20,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.KafkaBatchDecoder;
 import io.corduroy.simulation.script.Feature;
 import io.corduroy.simulation.script.Stage;
 import io.corduroy.simulation.world.ScheduledEvent;
@@ -144,7 +145,7 @@ public final class SimulatedPartition {
         }
         process.mutant.onCommand(
                 command,
-                heard -> engine().onCommand(client, heard, process.world.nowMs()),
+                heard -> engine().onCommand(client, StoredBatches.attachTo(heard), process.world.nowMs()),
                 response -> say(client, response));
         endTurnSoon();
     }
@@ -287,8 +288,13 @@ public final class SimulatedPartition {
         }
 
         @Override
+        public Optional<KafkaBatchDecoder> kafkaDecoder() {
+            return StoredBatches.DECODER;
+        }
+
+        @Override
         public void submitRead(LogName name, ReadTask task) {
-            process.totals.count("reads");
+            process.totals.count(task.decodes() ? "Kafka batches decoded" : "reads");
             process.after(takes(), () -> {
                 try {
                     ReadTask.Result result = task.run();

@@ -16,9 +16,11 @@ import io.corduroy.log.storage.Storage;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.KafkaBatchDecoder;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.world.World;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * Checks that the live state has the same hash as the state recovered from a copy of the disk: from the newest
@@ -86,6 +88,11 @@ final class StateComparison {
     private static final class NoOpShell implements PartitionShell {
         @Override
         public void submitFlush(LogName log, FlushTask task) {}
+
+        @Override
+        public Optional<KafkaBatchDecoder> kafkaDecoder() {
+            return StoredBatches.DECODER;
+        }
 
         @Override
         public void submitRead(LogName log, ReadTask task) {}

@@ -91,6 +91,7 @@ import io.corduroy.broker.lane.LaneImage;
  * 117 TRANSACTIONAL_ID, 120 PRODUCER_JOINED, 121 PRODUCER_OFFSETS, 122 PRODUCER_ENDED as their records
  * 123 UNSETTLED     destination kind (0 undecided, 1 aborted, 2 committed) producerId (0 unless undecided)
  * 124 OFFSET_RANGES count { first offset delta, length } of the preceding UNSETTLED; may repeat
+ * 125 KAFKA_BATCHES - (the log has had KAFKA_BATCH records)
  * </pre>
  */
 public final class ItemType {
@@ -163,6 +164,8 @@ public final class ItemType {
     public static final int PRODUCER_ENDED = 122;
     public static final int UNSETTLED = 123;
     public static final int OFFSET_RANGES = 124;
+
+    public static final int KAFKA_BATCHES = 125;
 
     private ItemType() {}
 }

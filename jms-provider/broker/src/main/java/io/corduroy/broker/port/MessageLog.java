@@ -1,0 +1,62 @@
+package io.corduroy.broker.port;
+
+import io.corduroy.broker.record.KafkaBatchExpansion;
+import io.corduroy.broker.record.KafkaBatchRecord;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.ReadTask;
+import io.corduroy.log.RecordBatch;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A log as readers of messages see it: with a record for each message. A stored Kafka batch counts as missing until a reader
+ * thread has decoded it, so it may take two reads to get one.
+ */
+public final class MessageLog {
+    private static final int MAX_BATCHES_AHEAD = 256;
+
+    /** One task fills no more than this part of the cache. */
+    private static final int CACHE_PART = 4;
+
+    private static final int DECODE_AHEAD_BYTES = 1 << 20;
+
+    private MessageLog() {}
+
+    /** The batch at a position; null if it has to be {@link #read}. */
+    public static @Nullable RecordBatch cached(PartitionLog log, long position) {
+        RecordBatch stored = log.cached(position);
+        return stored == null || KafkaBatchRecord.isIn(stored) ? log.decoded(position) : stored;
+    }
+
+    /** The next task that brings an applied batch into the cache: a read from the disk, or its decoding. */
+    public static ReadTask read(PartitionLog log, long position, int readAheadBytes, Effects shell) {
+        RecordBatch stored = log.peek(position);
+        return stored == null || !KafkaBatchRecord.isIn(stored)
+                ? log.read(position, readAheadBytes)
+                : log.decode(withFollowing(log, stored), new KafkaBatchExpansion(shell.kafkaDecoder()));
+    }
+
+    /** A Kafka batch, and those of its stream that follow it in the cache. */
+    private static List<RecordBatch> withFollowing(PartitionLog log, RecordBatch first) {
+        KafkaBatchRecord wanted = KafkaBatchRecord.of(first);
+        long left = Math.min(DECODE_AHEAD_BYTES, log.config().decodedCacheBytes() / CACHE_PART)
+                - KafkaBatchExpansion.bytesOf(wanted);
+        List<RecordBatch> batches = new ArrayList<>(List.of(first));
+        RecordBatch next = first;
+        for (int i = 0; i < MAX_BATCHES_AHEAD && left > 0 && next.endPosition() < log.appliedPosition(); i++) {
+            next = log.peek(next.endPosition());
+            if (next == null || log.isDecoded(next.position())) {
+                break;
+            }
+            KafkaBatchRecord record = KafkaBatchRecord.isIn(next) ? KafkaBatchRecord.of(next) : null;
+            if (record != null && record.destination() == wanted.destination()) {
+                left -= KafkaBatchExpansion.bytesOf(record);
+                if (left >= 0) {
+                    batches.add(next);
+                }
+            }
+        }
+        return batches;
+    }
+}

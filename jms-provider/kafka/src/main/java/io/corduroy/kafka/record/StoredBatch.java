@@ -1,0 +1,79 @@
+package io.corduroy.kafka.record;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+
+/** A record batch in the form that the log keeps: the producer's records, with a header that fetches can return. */
+public final class StoredBatch {
+    /** Larger batches are stored as messages, which bounds the time and memory that decoding one takes. */
+    private static final int MAX_MESSAGE_BYTES = 2 << 20;
+
+    /** From this many records on, storing a batch whole saves work even if it saves no space. */
+    private static final int MANY_RECORDS = 32;
+
+    /** About what a log batch of its own costs. */
+    private static final int OVERHEAD_BYTES = 256;
+
+    private static final int HEADER_BYTES = DefaultRecordBatch.RECORD_BATCH_OVERHEAD;
+
+    private StoredBatch() {}
+
+    /** Whether to store a batch whose records take {@code recordBytes} as produced, and {@code messageBytes} as messages. */
+    static boolean isWorthwhile(int count, int recordBytes, int messageBytes) {
+        return messageBytes <= MAX_MESSAGE_BYTES
+                && (count >= MANY_RECORDS || recordBytes + OVERHEAD_BYTES < messageBytes);
+    }
+
+    /** Whether a batch is small enough that it may become worthwhile. */
+    static boolean mayHold(int uncompressedBytes) {
+        return uncompressedBytes <= MAX_MESSAGE_BYTES;
+    }
+
+    /**
+     * Copies a batch without its producer's identity, which fetches do not report: the broker itself removes duplicates and
+     * aborted records.
+     *
+     * @param records what follows the header
+     */
+    static ByteBuffer of(
+            ByteBuffer records, CompressionType compression, int count, long baseTimestampMs, long maxTimestampMs) {
+        ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + records.remaining());
+        out.put(HEADER_BYTES, records, records.position(), records.remaining());
+        DefaultRecordBatch.writeHeader(
+                out,
+                0,
+                count - 1,
+                out.capacity(),
+                RecordBatch.MAGIC_VALUE_V2,
+                compression,
+                TimestampType.CREATE_TIME,
+                baseTimestampMs,
+                maxTimestampMs,
+                RecordBatch.NO_PRODUCER_ID,
+                RecordBatch.NO_PRODUCER_EPOCH,
+                RecordBatch.NO_SEQUENCE,
+                false,
+                false,
+                false,
+                RecordBatch.NO_PARTITION_LEADER_EPOCH,
+                count);
+        return out.clear();
+    }
+
+    /** Converts a stored batch to the entries of a {@code MessageBatch}. */
+    public static ByteBuffer decode(ByteBuffer stored) throws IOException {
+        try {
+            BatchReader reader = new BatchReader(MAX_MESSAGE_BYTES, MAX_MESSAGE_BYTES, MAX_MESSAGE_BYTES, "", false);
+            reader.begin(MemoryRecords.readableRecords(stored.slice()), MAX_MESSAGE_BYTES);
+            return reader.convert(() -> false).orElseThrow().messages();
+        } catch (ApiException e) {
+            throw new IOException("cannot decode a stored Kafka batch: " + e.getMessage(), e);
+        }
+    }
+}
