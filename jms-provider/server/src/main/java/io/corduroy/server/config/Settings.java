@@ -287,7 +287,7 @@ public final class Settings {
             "log.read-cache",
             ValueType.bytes(MIB, 64 * GIB),
             32 * MIB,
-            "Read-ahead cache per partition, for consumers of a backlog. NON_PERSISTENT messages get a further quarter of it.");
+            "Read-ahead cache per partition, for consumers of a backlog. NON_PERSISTENT messages get a further quarter of it, and decompressed Kafka batches a further half.");
 
     public static final Setting<Long> BACKLOG_MEMORY = Setting.of(
             "log.backlog-memory",
