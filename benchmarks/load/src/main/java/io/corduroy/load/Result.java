@@ -49,6 +49,22 @@ public record Result(
                 both);
     }
 
+    /** This result together with that of another process in the same period. */
+    public Result beside(Result other) {
+        Result sum = plus(other);
+        Histogram timed = new Histogram(3);
+        timed.add(sends);
+        timed.add(other.sends);
+        return new Result(
+                sum.received,
+                Math.max(seconds, other.seconds),
+                sum.lost,
+                sum.duplicates,
+                sum.disordered,
+                sum.latencies,
+                timed);
+    }
+
     /** Messages per second. */
     public double perSecond() {
         return seconds <= 0 ? 0 : received / seconds;

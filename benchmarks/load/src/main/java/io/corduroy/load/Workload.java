@@ -55,6 +55,11 @@ public record Workload(
         int warmupMs,
         int measureMs) {
 
+    /** The system property for the first word of destination names, which differs between the drivers of one server. */
+    public static final String PREFIX_PROPERTY = "load.prefix";
+
+    private static final String PREFIX = System.getProperty(PREFIX_PROPERTY, "load") + ".";
+
     /** The kind of load. */
     public enum Shape {
         /** Sending and receiving at the same time. */
@@ -152,7 +157,7 @@ public record Workload(
 
     /** The name of a destination. */
     public String destinationName(int index) {
-        return "load." + index % destinations;
+        return PREFIX + index % destinations;
     }
 
     /** How many each producer sends to, in turn. */

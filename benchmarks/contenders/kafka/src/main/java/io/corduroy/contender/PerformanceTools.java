@@ -103,7 +103,9 @@ public final class PerformanceTools {
                 }
             }
             report(kafka, corduroy);
-            System.out.printf("disk, against Kafka: %.2f%n", (double) diskKib(directory.resolve("corduroy")) / (double) diskKib(directory.resolve("kafka")));
+            System.out.printf(
+                    "disk, against Kafka: %.2f%n",
+                    (double) diskKib(directory.resolve("corduroy")) / (double) diskKib(directory.resolve("kafka")));
         }
         Directories.delete(directory);
     }

@@ -40,6 +40,17 @@ final class DriverRequestHandler implements ChildProcess.Lines {
         this.profiler = profiler;
     }
 
+    /** Serves a further driver of the same run, whose resource use is not recorded. */
+    static ChildProcess.Lines unmeasured(ChildProcess driver, List<String> next) {
+        return line -> {
+            for (Request request : Request.values()) {
+                if (request.isLine(line)) {
+                    driver.tell(request == Request.NEXT ? Driver.RUN + " " + String.join(" ", next) : "");
+                }
+            }
+        };
+    }
+
     ResourceUsage server() {
         return serverCost;
     }

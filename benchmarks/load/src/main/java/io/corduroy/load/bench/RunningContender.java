@@ -2,15 +2,19 @@ package io.corduroy.load.bench;
 
 import io.corduroy.load.Driver;
 import io.corduroy.load.Result;
+import io.corduroy.load.Workload;
 import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 
-/** A running contender in one scenario: its server and its driver, on separate processors. */
+/** A running contender in one scenario: its server on one processor, and its drivers on another. */
 record RunningContender(
         Scenario scenario,
         Contender contender,
@@ -19,14 +23,14 @@ record RunningContender(
         Path log,
         List<String> options,
         Server server,
-        ChildProcess driver)
+        List<ChildProcess> drivers)
         implements AutoCloseable {
 
     private static final int DRIVER_PROCESSOR = 1;
     private static final String RESULT = "received=";
 
     /**
-     * Starts both processes.
+     * Starts the processes.
      *
      * @param number part of the log file's name
      * @param options of the workload
@@ -49,6 +53,7 @@ record RunningContender(
                 contender.announcements(),
                 log,
                 directory);
+        List<ChildProcess> drivers = new ArrayList<>();
         try {
             if (contender.isSecured()) {
                 new SecuredSetup(contender.beginning(contenders, List.of()), data, ports.get(0), log).start(server);
@@ -56,12 +61,19 @@ record RunningContender(
                 server.start();
                 server.awaitReady();
             }
-            List<String> line = ChildProcess.java(scenario.driverVm(), classPath);
-            line.addAll(List.of(Driver.class.getName(), contender.factory(), contender.urlOf(scenario, ports)));
-            line.addAll(options);
-            ChildProcess driver = ChildProcess.start(DRIVER_PROCESSOR, line, log, true);
-            return new RunningContender(scenario, contender, directory, data, log, options, server, driver);
+            for (int index = 0; index < scenario.processes(); index++) {
+                List<String> vm = new ArrayList<>(scenario.driverVm());
+                if (index > 0) {
+                    vm.add("-D" + Workload.PREFIX_PROPERTY + "=load" + index);
+                }
+                List<String> line = ChildProcess.java(vm, classPath);
+                line.addAll(List.of(Driver.class.getName(), contender.factory(), contender.urlOf(scenario, ports)));
+                line.addAll(options);
+                drivers.add(ChildProcess.start(DRIVER_PROCESSOR, line, log, true));
+            }
+            return new RunningContender(scenario, contender, directory, data, log, options, server, drivers);
         } catch (IOException | InterruptedException | RuntimeException e) {
+            drivers.forEach(ChildProcess::close);
             server.close();
             Directories.delete(data);
             throw e;
@@ -80,17 +92,28 @@ record RunningContender(
         if (!scenario.driverStarts()) {
             server.trace();
         }
-        DriverRequestHandler stage = new DriverRequestHandler(server, driver, Disk.of(directory), more, profiler);
-        String line = driver.awaitLine(RESULT, stage);
-        if (!line.startsWith(RESULT)) {
-            throw new IOException("the driver of " + contender.name() + " failed in " + scenario.name() + "; see " + log
-                    + (line.isEmpty() ? "" : "; its output: " + line));
+        DriverRequestHandler stage =
+                new DriverRequestHandler(server, drivers.get(0), Disk.of(directory), more, profiler);
+        List<FutureTask<Result>> others = new ArrayList<>();
+        for (ChildProcess other : drivers.subList(1, drivers.size())) {
+            FutureTask<Result> task =
+                    new FutureTask<>(() -> resultOf(other, DriverRequestHandler.unmeasured(other, more)));
+            others.add(task);
+            new Thread(task, "driver-" + other.pid()).start();
+        }
+        Result result = resultOf(drivers.get(0), stage);
+        for (FutureTask<Result> other : others) {
+            try {
+                result = result.beside(other.get());
+            } catch (ExecutionException e) {
+                throw new IOException(e.getMessage(), e);
+            }
         }
         return new Measurement(
                 scenario.name(),
                 contender.name(),
                 round,
-                Result.ofLine(line),
+                result,
                 stage.server(),
                 stage.driver(),
                 stage.calls(),
@@ -102,9 +125,18 @@ record RunningContender(
                         "load " + String.join(" ", options) + (more.isEmpty() ? "" : " " + String.join(" ", more))));
     }
 
+    private Result resultOf(ChildProcess driver, ChildProcess.Lines requests) throws IOException, InterruptedException {
+        String line = driver.awaitLine(RESULT, requests);
+        if (!line.startsWith(RESULT)) {
+            throw new IOException("the driver of " + contender.name() + " failed in " + scenario.name() + "; see " + log
+                    + (line.isEmpty() ? "" : "; its output: " + line));
+        }
+        return Result.ofLine(line);
+    }
+
     @Override
     public void close() throws IOException {
-        driver.close();
+        drivers.forEach(ChildProcess::close);
         server.close();
         Directories.delete(data);
     }

@@ -16,6 +16,11 @@ record Scenario(String name, Durability durability, List<String> options) {
     /** Ends the name of a scenario that measures the first minute of new processes. */
     private static final String FRESH = "-fresh";
 
+    /** Ends the name of a scenario whose load comes from several processes, each with a queue of its own. */
+    private static final String PROCESSES = "-processes";
+
+    private static final int PROCESS_COUNT = 4;
+
     private static final String BACKLOG = "shape=BACKLOG";
     private static final Map<String, Scenario> ALL = new LinkedHashMap<>();
 
@@ -37,6 +42,7 @@ record Scenario(String name, Durability durability, List<String> options) {
                 "warmup-ms=0",
                 "style=TRANSACTED",
                 "window=500");
+        add("blocking-32" + PROCESSES, Durability.FSYNC, "producers=" + 32 / PROCESS_COUNT, "warmup-ms=40000");
         add("hot-queue", Durability.FSYNC, "producers=32", "consumers=4");
         add("rate-1000", Durability.FSYNC, "producers=4", "rate=1000");
         add(HALF_RATE, Durability.FSYNC, "producers=8");
@@ -127,6 +133,11 @@ record Scenario(String name, Durability durability, List<String> options) {
         List<String> all = new ArrayList<>(options);
         all.add("rate=" + ratePerSecond);
         return new Scenario(name, durability, all);
+    }
+
+    /** How many drivers run its workload at once. */
+    int processes() {
+        return name.endsWith(PROCESSES) ? PROCESS_COUNT : 1;
     }
 
     /** Whether it sends at a fixed rate. */

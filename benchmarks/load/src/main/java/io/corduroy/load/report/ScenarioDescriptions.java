@@ -17,6 +17,9 @@ final class ScenarioDescriptions {
         say(
                 "backlog-(\\d+)-fresh",
                 "The rate at which four listeners drain $1 messages, on JVMs that have only stored them.");
+        say(
+                "blocking-(\\d+)-processes",
+                "$1 × one producer with synchronous sends, from four processes with a queue each.");
         say("rate-(\\d+)", "$1 messages a second, whether or not the earlier ones have been confirmed.");
         say("window-(\\d+)", "One producer with a CompletionListener and at most $1 messages unconfirmed.");
         say("transacted-(\\d+)", "One producer that commits synchronously after every $1 messages.");
