@@ -3,9 +3,12 @@ package io.corduroy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -44,5 +47,26 @@ class LauncherTest {
         assertThat(output)
                 .contains("-XX:+Use" + collector + "GC")
                 .doesNotContain("ServerClassMachine", "deprecated", "Ignoring option");
+    }
+
+    /** The JVM refuses to start with both. */
+    @ParameterizedTest
+    @CsvSource({"-Xmx64m, true", "-XX:AOTCache=server.aot, false", "-XX:AOTCacheOutput=server.aot, false"})
+    void usesItsClassArchiveUnlessTheUserHasAnAotCache(String options, boolean used, @TempDir Path home)
+            throws Exception {
+        Path script = Files.copy(Path.of("src/main/launcher/corduroy"), home.resolve("corduroy"));
+        Files.createFile(home.resolve("corduroy.jar"));
+        Files.createFile(home.resolve("corduroy.jsa"));
+        Path java = Files.writeString(
+                Files.createDirectory(home.resolve("bin")).resolve("java"), "#!/bin/sh\necho \"$@\"\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        ProcessBuilder launcher = new ProcessBuilder("sh", script.toString());
+        launcher.environment().put("JAVA_HOME", home.toString());
+        launcher.environment().put("JAVA_OPTS", options);
+
+        String arguments = new String(launcher.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(arguments).contains(options);
+        assertThat(arguments.contains("-XX:SharedArchiveFile")).isEqualTo(used);
     }
 }

@@ -93,6 +93,8 @@ public final class PerformanceTools {
                                 "--set",
                                 "listen.address=127.0.0.1:0",
                                 "--set",
+                                "kafka.initial-rebalance-delay=0s",
+                                "--set",
                                 "kafka.address=127.0.0.1:" + port))) {
             for (int round = 0; round <= ROUNDS; round++) {
                 for (String size : System.getProperty("sizes", "100,1024").split(",", -1)) {
