@@ -35,7 +35,20 @@ final class ArbitraryFrames {
 
     /** Fields that only frames within the broker's process have, with their values on a socket. */
     private static final Map<String, Object> IN_PROCESS = Map.of(
-            "resumes", false, "inPlace", false, "producedBytes", 0, "appendTimeMs", -1L, "stored", Optional.empty());
+            "resumes",
+            false,
+            "inPlace",
+            false,
+            "producedBytes",
+            0,
+            "appendTimeMs",
+            -1L,
+            "stored",
+            Optional.empty(),
+            "kafkaBatch",
+            Optional.empty(),
+            "kafkaBatches",
+            false);
 
     private ArbitraryFrames() {}
 
