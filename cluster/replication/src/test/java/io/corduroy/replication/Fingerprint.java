@@ -33,6 +33,7 @@ record Fingerprint(long high, long low) {
     private static final Set<String> IDLE = Set.of(
             // What is in memory is on the disk too, or on its way there: it is only found sooner.
             "io.corduroy.log.PartitionLog.cache",
+            "io.corduroy.log.PartitionLog.decoded",
             "io.corduroy.log.LiveRecords.cache",
             "io.corduroy.log.LogTail.cache",
             "io.corduroy.log.SegmentMaintenance.cache",
