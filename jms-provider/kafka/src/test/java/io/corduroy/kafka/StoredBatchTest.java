@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
@@ -166,10 +167,9 @@ class StoredBatchTest extends SharedBroker {
             }
             assertThat(ids).doesNotHaveDuplicates();
             TopicPartition partition = new TopicPartition("orders", 0);
-            assertThat(consumer.offsetsForTimes(Map.of(partition, 1_197L))
-                            .get(partition)
-                            .offset())
-                    .isEqualTo(57);
+            assertThat(consumer.offsetsForTimes(Map.of(partition, 1_197L)).values())
+                    .map(OffsetAndTimestamp::offset)
+                    .containsExactly(57L);
         }
     }
 }
