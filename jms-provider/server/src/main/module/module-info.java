@@ -31,6 +31,7 @@ module io.corduroy.server {
     exports io.corduroy.server.partition;
     exports io.corduroy.server.text;
 
+    uses io.corduroy.protocol.message.KafkaBatchDecoder;
     uses io.corduroy.server.HttpService;
     uses io.corduroy.server.listener.ListenerService;
 

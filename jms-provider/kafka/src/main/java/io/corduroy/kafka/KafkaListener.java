@@ -3,10 +3,8 @@ package io.corduroy.kafka;
 import io.corduroy.kafka.api.Apis;
 import io.corduroy.kafka.api.MemoryBudget;
 import io.corduroy.kafka.api.RequestMemory;
-import io.corduroy.kafka.record.StoredBatch;
 import io.corduroy.kafka.wire.KafkaCodec;
 import io.corduroy.kafka.wire.KafkaConnection;
-import io.corduroy.protocol.message.KafkaBatchDecoder;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.ListenerService;
@@ -16,7 +14,6 @@ import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.TcpTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Optional;
 
 /** Serves {@code kafka.address}. */
 public final class KafkaListener implements ListenerService {
@@ -39,11 +36,6 @@ public final class KafkaListener implements ListenerService {
     @Override
     public String protocol() {
         return "kafka";
-    }
-
-    @Override
-    public Optional<KafkaBatchDecoder> decoder() {
-        return Optional.of(StoredBatch::decode);
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -88,10 +89,14 @@ final class NodeListeners {
     }
 
     private static ListenerService service() {
-        return ListenerService.find(KAFKA)
-                .orElseThrow(
-                        () -> new ConfigException(
-                                "kafka.address needs io.corduroy:corduroy-kafka on the class path; add it or remove the setting"));
+        for (ListenerService service :
+                ServiceLoader.load(ListenerService.class, NodeListeners.class.getClassLoader())) {
+            if (service.protocol().equals(KAFKA)) {
+                return service;
+            }
+        }
+        throw new ConfigException(
+                "kafka.address needs io.corduroy:corduroy-kafka on the class path; add it or remove the setting");
     }
 
     /** The host to advertise for a listener on all interfaces. */

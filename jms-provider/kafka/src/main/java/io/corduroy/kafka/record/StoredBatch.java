@@ -1,5 +1,6 @@
 package io.corduroy.kafka.record;
 
+import io.corduroy.protocol.message.KafkaBatchDecoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.errors.ApiException;
@@ -10,7 +11,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** A record batch in the form that the log keeps: the producer's records, with a header that fetches can return. */
-public final class StoredBatch {
+public final class StoredBatch implements KafkaBatchDecoder {
     /** Larger batches are stored as messages, which bounds the time and memory that decoding one takes. */
     private static final int MAX_MESSAGE_BYTES = 2 << 20;
 
@@ -22,7 +23,8 @@ public final class StoredBatch {
 
     private static final int HEADER_BYTES = DefaultRecordBatch.RECORD_BATCH_OVERHEAD;
 
-    private StoredBatch() {}
+    /** For the service loader. */
+    public StoredBatch() {}
 
     /** Whether to store a batch whose records take {@code recordBytes} as produced, and {@code messageBytes} as messages. */
     static boolean isWorthwhile(int count, int recordBytes, int messageBytes) {
@@ -66,8 +68,8 @@ public final class StoredBatch {
         return out.clear();
     }
 
-    /** Converts a stored batch to the entries of a {@code MessageBatch}. */
-    public static ByteBuffer decode(ByteBuffer stored) throws IOException {
+    @Override
+    public ByteBuffer decode(ByteBuffer stored) throws IOException {
         try {
             BatchReader reader = new BatchReader(MAX_MESSAGE_BYTES, MAX_MESSAGE_BYTES, MAX_MESSAGE_BYTES, "", false);
             reader.begin(MemoryRecords.readableRecords(stored.slice()), MAX_MESSAGE_BYTES);

@@ -3,7 +3,7 @@ package io.corduroy.protocol.message;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Converts a stored Kafka record batch to messages. The Kafka module implements it. Any thread. */
+/** Converts a stored Kafka record batch to messages. The Kafka module provides it as a service. Any thread. */
 @FunctionalInterface
 public interface KafkaBatchDecoder {
 

@@ -18,13 +18,13 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.KafkaBatchDecoder;
-import io.corduroy.server.listener.ListenerService;
 import io.corduroy.server.metrics.PartitionSnapshot;
 import io.corduroy.server.partition.EngineTurns.FixedRole;
 import io.corduroy.transport.Loop;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -309,8 +309,9 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     /** Looked up at the first use, which most nodes never make. */
     private static final class KafkaModule {
-        static final Optional<KafkaBatchDecoder> DECODER =
-                ListenerService.find("kafka").flatMap(ListenerService::decoder);
+        static final Optional<KafkaBatchDecoder> DECODER = ServiceLoader.load(
+                        KafkaBatchDecoder.class, PartitionRunner.class.getClassLoader())
+                .findFirst();
     }
 
     @Override
