@@ -43,7 +43,7 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
         openings.whenWidened(consumers::onWidened);
         openings.whenWidened(home -> outbox.onDestinationDeleted(home.name)); // sessions resolve their routes again
         blockedSends = new BlockedSends(wire, registry);
-        reader = new FrameDispatcher(life, wire, registry, openings, blockedSends, credits, releases, ends, outbox);
+        reader = new FrameDispatcher(life, wire, registry, blockedSends, credits, releases, ends, outbox);
     }
 
     // The connection

@@ -12,7 +12,6 @@ final class FrameDispatcher implements ServerFrame.Handler {
     private final ConnectionLifecycle life;
     private final PendingRequests wire;
     private final Registry registry;
-    private final ResourceOpener openings;
     private final BlockedSends blocked;
     private final Credits credits;
     private final Releases releases;
@@ -24,7 +23,6 @@ final class FrameDispatcher implements ServerFrame.Handler {
             ConnectionLifecycle life,
             PendingRequests wire,
             Registry registry,
-            ResourceOpener openings,
             BlockedSends blocked,
             Credits credits,
             Releases releases,
@@ -33,7 +31,6 @@ final class FrameDispatcher implements ServerFrame.Handler {
         this.life = life;
         this.wire = wire;
         this.registry = registry;
-        this.openings = openings;
         this.blocked = blocked;
         this.credits = credits;
         this.releases = releases;
@@ -124,9 +121,6 @@ final class FrameDispatcher implements ServerFrame.Handler {
                 blocked.pump(producer);
             }
         });
-        if (frame.code() == ErrorCode.DESTINATION_UNKNOWN) {
-            openings.openForWaitingSends();
-        }
     }
 
     @Override

@@ -10,6 +10,7 @@ final class PendingSend implements Outgoing {
     final DestinationState destination;
     final Optional<TransactionState> transaction;
     final SendCompletion completion;
+    private final ResourceOpener openings;
     private Optional<Failure> failed = Optional.empty();
     private boolean done;
     private boolean repeated;
@@ -18,7 +19,9 @@ final class PendingSend implements Outgoing {
             SendRequest request,
             DestinationState destination,
             Optional<TransactionState> transaction,
-            SendCompletion completion) {
+            SendCompletion completion,
+            ResourceOpener openings) {
+        this.openings = openings;
         this.request = request;
         this.destination = destination;
         this.transaction = transaction;
@@ -33,6 +36,11 @@ final class PendingSend implements Outgoing {
     @Override
     public boolean isReady() {
         return destination.isOpen();
+    }
+
+    /** Does nothing if the destination is open or being opened. */
+    void openDestination() {
+        openings.open(destination);
     }
 
     @Override

@@ -137,6 +137,9 @@ final class ProducerState {
                 transientChunkSequence = next.isTransient() && next instanceof PendingChunk ? next.sequence() : 0;
                 unconfirmed.add(waiting.remove());
             } else {
+                if (live && next instanceof PendingSend message) {
+                    message.openDestination(); // it may have become unknown since the send was queued
+                }
                 return;
             }
         }
@@ -300,13 +303,6 @@ final class ProducerState {
         unconfirmed.forEach(send -> addDestination(send, used));
         waiting.forEach(send -> addDestination(send, used));
         return used;
-    }
-
-    /** Destinations of the sends that have not been sent yet. */
-    List<DestinationState> destinationsAwaited() {
-        List<DestinationState> awaited = new ArrayList<>();
-        waiting.forEach(send -> addDestination(send, awaited));
-        return awaited;
     }
 
     private static void addDestination(Outgoing send, List<DestinationState> used) {

@@ -163,15 +163,6 @@ final class ResourceOpener {
         }
     }
 
-    /** Reopens the destinations of queued sends after a deletion, so that the sends do not wait forever. */
-    void openForWaitingSends() {
-        for (SessionState session : registry.sessions()) {
-            for (ProducerState producer : List.copyOf(session.producers.values())) {
-                producer.destinationsAwaited().forEach(this::open);
-            }
-        }
-    }
-
     private void pumpAll(int partition) {
         for (ProducerState producer : registry.producersOn(partition)) {
             producer.pump(uplink, wire.isLive(partition));

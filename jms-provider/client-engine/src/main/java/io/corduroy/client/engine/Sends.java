@@ -78,7 +78,7 @@ final class Sends {
             tx.ifPresent(open -> open.decideAt(request.partition()));
         }
         ProducerState producer = session.producer(request.partition());
-        producer.add(new PendingSend(request, destination, tx, completion));
+        producer.add(new PendingSend(request, destination, tx, completion, openings));
         openings.open(destination);
         openings.open(producer);
         producer.pump(uplink, wire.isLive(request.partition()));

@@ -401,6 +401,11 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
     }
 
     @Override
+    public void onAwaitRoom(ClientFrame.AwaitRoom command) {
+        done(command, command.requestId());
+    }
+
+    @Override
     public void onSendPiece(ClientFrame.SendPiece command) {
         chunks.computeIfAbsent(command.sequence(), sequence -> new TreeMap<>())
                 .put(command.piece(), copy(command.bytes()));

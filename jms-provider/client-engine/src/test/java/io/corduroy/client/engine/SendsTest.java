@@ -6,6 +6,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -62,6 +63,26 @@ class SendsTest extends EngineFixture {
 
         assertThat(outcome.failure().code()).isEqualTo(ErrorCode.DESTINATION_UNKNOWN);
         assertThat(next.isDone()).isTrue();
+    }
+
+    @Test
+    void aBlockedSendResolvesItsDestinationAgainThatAnEarlierOneFoundDeleted() {
+        connect();
+        ArrayDeque<ErrorCode> rejections =
+                new ArrayDeque<>(List.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SEND_BLOCKED));
+        broker.rejects = command -> {
+            boolean rejected = !rejections.isEmpty();
+            broker.rejectionCode = rejected ? rejections.remove() : broker.rejectionCode;
+            return rejected;
+        };
+
+        Outcome<Nothing> first = send("a");
+        Outcome<Nothing> blocked = send("b");
+        broker.run();
+
+        assertThat(first.failure().code()).isEqualTo(ErrorCode.DESTINATION_UNKNOWN);
+        assertThat(blocked.isDone()).isTrue();
+        assertThat(broker.texts()).containsExactly("b");
     }
 
     @Test
