@@ -39,6 +39,9 @@ class OverloadTest {
     private static final List<String> SMALL_HEAP =
             List.of("-Xmx160m", "-XX:MaxDirectMemorySize=96m", "-XX:+ExitOnOutOfMemoryError");
 
+    /** The index of a non-persistent backlog is not paged, and its limit in this heap is about two million messages. */
+    private static final long MAX_NON_PERSISTENT = 1_500_000;
+
     @Test
     void persistentMessagesFillTheDiskAndNotTheHeap() throws Exception {
         flood(DeliveryMode.PERSISTENT);
@@ -113,7 +116,7 @@ class OverloadTest {
                 var producer = session.createProducer(null)) {
             producer.setDeliveryMode(mode);
             NumberedMessages letters = new NumberedMessages(session, producer, BODY_BYTES);
-            while (flooding.get()) {
+            while (flooding.get() && (mode == DeliveryMode.PERSISTENT || sent.get() < MAX_NON_PERSISTENT)) {
                 letters.send(session.createQueue("flood"), 0);
                 sent.incrementAndGet();
                 mostUnderWay.accumulateAndGet(letters.underWay(), Math::max);
