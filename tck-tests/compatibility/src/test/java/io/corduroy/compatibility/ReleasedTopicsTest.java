@@ -29,10 +29,33 @@ final class ReleasedTopicsTest {
     Path directory;
 
     @Test
-    void aGroupKeepsItsOrderForClientsOfTheSecondRelease() throws Exception {
+    void clientsOfBothReleasesShareTheTopicsThatTheyCreate() throws Exception {
+        Build first = Release.FIRST.build();
+        Build second = Release.SECOND.build();
+        try (BrokerProcess server = current.server(directory)) {
+            server.start();
+            try (JMSContext older = first.client(server.url()).createContext();
+                    JMSContext newer =
+                            second.client(server.url() + "?routing=true").createContext()) {
+                JMSConsumer subscriber = newer.createConsumer(newer.createTopic(">"));
+                for (String prefix : List.of("VirtualTopic.", "matched.")) {
+                    List<Integer> sent = new ArrayList<>(sendGroup(newer, prefix));
+                    sent.addAll(sendGroup(older, prefix));
+
+                    assertThat(receive(subscriber, sent.size())).containsExactlyInAnyOrderElementsOf(sent);
+                }
+            }
+        }
+    }
+
+    @Test
+    void aGroupKeepsItsOrderForClientsOfTheSecondReleaseOnGatheredTopics() throws Exception {
         Build released = Release.SECOND.build();
         try (BrokerProcess server = current.server(directory)) {
             server.start();
+            try (JMSContext creator = current.client(server.url()).createContext()) {
+                sendGroup(creator, "VirtualTopic.");
+            }
             try (JMSContext context =
                     released.client(server.url() + "?routing=true").createContext()) {
                 JMSConsumer queue = context.createConsumer(context.createQueue("Consumer.A.VirtualTopic.*"));

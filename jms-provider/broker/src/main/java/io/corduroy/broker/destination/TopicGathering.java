@@ -23,7 +23,8 @@ public final class TopicGathering {
      * The settings to create a destination with.
      *
      * @param given the creator's settings
-     * @param protocolVersion the creator's; version 1 could not use a gathered topic
+     * @param protocolVersion the creator's. Version 1 cannot use a gathered topic, and may rely on those that version 2
+     *     creates
      */
     public static Map<String, String> settingsFor(
             DestinationName name,
@@ -36,7 +37,7 @@ public final class TopicGathering {
         }
         Map<String, String> settings = new LinkedHashMap<>(given);
         if (name.kind() == DestinationName.Kind.TOPIC
-                && protocolVersion >= ProtocolVersion.V2
+                && protocolVersion >= ProtocolVersion.V3
                 && journal.configured(name).layout().isEmpty()
                 && (name.name().startsWith(VirtualQueue.TOPIC_PREFIX)
                         || state.routes().hasPatternFor(name))) {
