@@ -328,12 +328,14 @@ public final class Deliveries {
     }
 
     private void releaseSeen(Consumer consumer, List<LaneRange> ranges, boolean unsolicited) {
-        consumer.onSeen(ranges);
+        List<LaneRange> held = heldOf(consumer, ranges);
+        if (held.equals(ranges)) {
+            consumer.onRollingBack(held);
+        } else {
+            consumer.onSeen(ranges);
+        }
         RedeliveryPolicy policy = consumer.redelivery();
-        returnCounted(
-                consumer,
-                heldOf(consumer, ranges),
-                unsolicited ? policy.withoutDelay().withoutLimit() : policy);
+        returnCounted(consumer, held, unsolicited ? policy.withoutDelay().withoutLimit() : policy);
     }
 
     private void releaseUnseen(Consumer consumer, List<LaneRange> ranges, boolean respondsToRecall) {

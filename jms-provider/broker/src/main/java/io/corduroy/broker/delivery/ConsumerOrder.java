@@ -14,7 +14,7 @@ import java.util.List;
 final class ConsumerOrder {
     /** Dispatched to it and not settled; maintained by {@link Holdings}. */
     final LaneRangeSet held = new LaneRangeSet();
-    /** Returned unseen, or perhaps lost with a link or a leader. */
+    /** Returned unseen, rolled back, or perhaps lost with a link or a leader. */
     private LaneRangeSet reserved = new LaneRangeSet();
     /** The end of what it has acknowledged or rolled back. */
     private final LaneEnds seen = new LaneEnds();
@@ -83,6 +83,11 @@ final class ConsumerOrder {
     boolean onSettled(List<LaneRange> ranges) {
         seen.cover(ranges);
         return onReached(ranges);
+    }
+
+    /** Ends no reservation, because the messages come back behind those of the rollback's earlier slices. */
+    void onRollingBack(List<LaneRange> ranges) {
+        seen.cover(ranges);
     }
 
     /** After a reconnect, the client has these messages or has settled them. Returns whether a reservation has ended. */
