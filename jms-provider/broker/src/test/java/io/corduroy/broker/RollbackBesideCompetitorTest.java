@@ -2,17 +2,19 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A rolled-back message does not go to a competitor out of order while its own consumer prefetches. */
+/** A rolled-back message goes to a competitor, and does not return to its consumer behind later ones. */
 class RollbackBesideCompetitorTest {
     private final TestPartition partition = new TestPartition();
     private final TestClient sender = TestClient.attached(partition);
@@ -29,79 +31,72 @@ class RollbackBesideCompetitorTest {
         return IntStream.range(0, count).mapToObj(String::valueOf).toArray(String[]::new);
     }
 
-    private void resume(TestClient client, List<Deliver> held) {
+    private ClientFrame.OpenConsumer open(TestClient client, List<Deliver> held, Map<String, String> options) {
+        return new ClientFrame.OpenConsumer(
+                1,
+                client.nextRequest(),
+                1,
+                1,
+                queue,
+                SubscriptionSpec.OF_QUEUE,
+                "",
+                0,
+                ClientFrame.OpenConsumer.Mode.SHARED,
+                TestClient.rangesOf(held),
+                options);
+    }
+
+    private void resume(TestClient client, List<Deliver> held, ConsumerOptions options) {
         client.attach();
-        client.done(client.consumer(1, 1, queue, SubscriptionSpec.OF_QUEUE, "", 0, TestClient.rangesOf(held)));
+        client.done(open(client, held, options.map()));
         client.resumed();
     }
 
-    /** Rolls back all deliveries but the last, which it returns unseen in response to the recall. */
-    private static void rollBack(TestClient client) {
-        List<Deliver> held = client.takeDeliveries();
-        client.release(1, true, held.subList(0, held.size() - 1));
-        client.release(1, false, held.subList(held.size() - 1, held.size()));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 300, 9_000})
-    void theConsumerGetsItsMessagesAgainInOrder(int count) {
-        sender.send(producer, queue, numbers(count + 2));
-        TestClient failing = consuming(count + 1);
-        TestClient competitor = consuming(10);
-        assertThat(competitor.takeTexts()).containsExactly(String.valueOf(count + 1));
-
-        rollBack(failing);
-        failing.credit(1, count + 1);
-
-        assertThat(competitor.takeTexts()).isEmpty();
-        assertThat(failing.takeTexts()).isEqualTo(List.of(numbers(count + 1)));
-    }
-
     @Test
-    void aCrashDoesNotReturnItBehindLaterMessages() {
+    void aHealthyCompetitorTakesItAlthoughItHasLaterMessages() {
         sender.send(producer, queue, numbers(3));
         TestClient failing = consuming(2);
         TestClient competitor = consuming(10);
-        List<Deliver> later = competitor.takeDeliveries();
-        rollBack(failing);
-        failing.credit(1, 10);
-        List<Deliver> held = List.copyOf(failing.deliveries());
-        List<String> seen = new ArrayList<>(failing.takeTexts());
 
-        partition.crash();
-        resume(competitor, later);
-        resume(failing, held);
-        failing.credit(1, 10);
-        seen.addAll(failing.takeTexts());
+        failing.release(1, true, failing.takeDeliveries().subList(0, 1));
 
-        assertThat(seen).containsExactly("0", "1");
-    }
-
-    @Test
-    void aCompetitorThatHasSeenNothingLaterTakesIt() {
-        sender.send(producer, queue, numbers(2));
-        TestClient failing = consuming(2);
-        TestClient competitor = consuming(10);
-
-        rollBack(failing);
-
-        assertThat(competitor.takeTexts()).containsExactly("0", "1");
+        assertThat(competitor.takeTexts()).containsExactly("2", "0");
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void itDoesNotWaitForAConsumerThatIsStoppedOrDoesNotPrefetch(boolean stopped) {
-        sender.send(producer, queue, numbers(2));
-        TestClient failing = consuming(1);
+    @ValueSource(booleans = {true, false})
+    void afterACrashItWaitsForTheCompetitorUntilThatCloses(boolean competitorRuns) {
+        sender.send(producer, queue, numbers(6));
+        TestClient failing = consuming(5);
         TestClient competitor = consuming(10);
-        if (stopped) {
-            failing.credit(1, 10);
-            failing.tell(new ClientFrame.Suspend(1, 1));
-            failing.release(1, false, List.of());
+        List<Deliver> later = competitor.takeDeliveries();
+        List<Deliver> held = failing.takeDeliveries();
+        failing.release(1, true, held.subList(0, 4));
+        assertThat(competitor.takeTexts()).as("lost in the crash").containsExactly(numbers(4));
+
+        partition.crash();
+        ConsumerOptions rolledBack = ConsumerOptions.NONE.withRolledBack(TestClient.rangesOf(held.subList(0, 4)));
+        resume(failing, held.subList(4, 5), rolledBack);
+        failing.release(1, false, List.of()); // responds to the recall
+        failing.credit(1, 10);
+        resume(competitor, later, ConsumerOptions.NONE);
+        competitor.release(1, false, List.of());
+        if (competitorRuns) {
+            competitor.credit(1, 10);
+        } else {
+            competitor.done(new ClientFrame.CloseConsumer(1, competitor.nextRequest(), 1, TestClient.rangesOf(later)));
         }
 
-        failing.release(1, true, failing.takeDeliveries());
+        assertThat((competitorRuns ? failing : competitor).takeTexts()).isEmpty();
+        assertThat((competitorRuns ? competitor : failing).takeTexts()).containsExactly(numbers(4));
+    }
 
-        assertThat(competitor.takeTexts()).containsExactly("1", "0");
+    @Test
+    void malformedRangesAreRejected() {
+        for (String text : List.of("", "4:1", "4:1+", "30:1+0", "4:1+-1", "4:1+0,".repeat(1_024) + "4:1+0")) {
+            assertThat(sender.failed(open(sender, List.of(), Map.of("consumer.rolled-back", text)))
+                            .code())
+                    .isEqualTo(ErrorCode.INVALID_ARGUMENT);
+        }
     }
 }

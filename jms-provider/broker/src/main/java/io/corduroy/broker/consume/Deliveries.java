@@ -328,14 +328,12 @@ public final class Deliveries {
     }
 
     private void releaseSeen(Consumer consumer, List<LaneRange> ranges, boolean unsolicited) {
-        List<LaneRange> held = heldOf(consumer, ranges);
-        if (held.equals(ranges)) {
-            consumer.onRollingBack(held);
-        } else {
-            consumer.onSeen(ranges);
-        }
+        consumer.onSeen(ranges);
         RedeliveryPolicy policy = consumer.redelivery();
-        returnCounted(consumer, held, unsolicited ? policy.withoutDelay().withoutLimit() : policy);
+        returnCounted(
+                consumer,
+                heldOf(consumer, ranges),
+                unsolicited ? policy.withoutDelay().withoutLimit() : policy);
     }
 
     private void releaseUnseen(Consumer consumer, List<LaneRange> ranges, boolean respondsToRecall) {
@@ -498,7 +496,7 @@ public final class Deliveries {
             return;
         }
         ConsumerOptions options = new ConsumerOptions(command.redelivery());
-        delivery.onClaiming(consumer, command.held(), !options.hasNoCreditYet() && clients.isAwaited(client));
+        delivery.onClaiming(consumer, options.rolledBack(), !options.hasNoCreditYet() && clients.isAwaited(client));
         boolean[] accepted = {!command.held().isEmpty()};
         RangeSlices.ofRequest(client.work, command.held(), pendingOf(delivery), claims -> {
             Ranges.forEachPending(delivery.subscription(), claims, (progress, lane, s) -> {

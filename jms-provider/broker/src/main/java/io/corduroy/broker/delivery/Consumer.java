@@ -400,12 +400,6 @@ public final class Consumer implements Holder {
         onActive();
     }
 
-    /** Like {@link #onSeen}, for messages that it holds and is about to release. */
-    public void onRollingBack(List<LaneRange> ranges) {
-        order.onRollingBack(ranges);
-        onActive();
-    }
-
     /** Whether a crash of its client can be attributed to a message that it holds. */
     public boolean isPrimeSuspect(int lane, long sequence) {
         return evidence.wasSeen(lane, sequence);

@@ -14,7 +14,11 @@ import java.util.List;
 final class ConsumerOrder {
     /** Dispatched to it and not settled; maintained by {@link Holdings}. */
     final LaneRangeSet held = new LaneRangeSet();
-    /** Returned unseen, rolled back, or perhaps lost with a link or a leader. */
+    /** Whether deliveries to it may have been lost with the previous leader. */
+    boolean ofPreviousEpoch;
+    /** Rolled back under the previous leader, which may have dispatched them to a competitor. */
+    final LaneRangeSet rolledBack = new LaneRangeSet();
+    /** Returned unseen, or perhaps lost with a link or a leader. */
     private LaneRangeSet reserved = new LaneRangeSet();
     /** The end of what it has acknowledged or rolled back. */
     private final LaneEnds seen = new LaneEnds();
@@ -85,11 +89,6 @@ final class ConsumerOrder {
         return onReached(ranges);
     }
 
-    /** Ends no reservation, because the messages come back behind those of the rollback's earlier slices. */
-    void onRollingBack(List<LaneRange> ranges) {
-        seen.cover(ranges);
-    }
-
     /** After a reconnect, the client has these messages or has settled them. Returns whether a reservation has ended. */
     boolean onClaimed(List<LaneRange> claims) {
         LaneRangeSet settled = new LaneRangeSet();
@@ -119,6 +118,8 @@ final class ConsumerOrder {
 
     /** Continues from the same consumer on the previous link, whose deliveries may have been lost with that link. */
     void follow(ConsumerOrder before) {
+        ofPreviousEpoch |= before.ofPreviousEpoch;
+        rolledBack.addAll(before.rolledBack.toList());
         seen.cover(before.seen);
         passed.cover(before.passed);
         reserved = before.held.copy(); // it has just been opened, and has no reservations of its own

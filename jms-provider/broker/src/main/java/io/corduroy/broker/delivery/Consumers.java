@@ -62,9 +62,26 @@ public final class Consumers {
         return null;
     }
 
+    /** A consumer that may have lost a rolled-back message with the previous leader, null if there is none. */
+    @Nullable
+    Consumer takingOver(int lane, long sequence, Predicate<Consumer> selects) {
+        for (Consumer each : all) {
+            if (each.isCurrent()
+                    && each.order.ofPreviousEpoch
+                    && !each.order.rolledBack.contains(lane, sequence)
+                    && selects.test(each)) {
+                return each;
+            }
+        }
+        return null;
+    }
+
     /** Messages are released: their reservations end, except those of the holder and of its successor after a reconnect. */
     void endReservations(List<LaneRange> ranges, @Nullable Consumer holder) {
         for (Consumer each : all) {
+            if (!each.order.rolledBack.isEmpty()) {
+                each.order.rolledBack.removeAll(ranges);
+            }
             if (holder == null || each.owner != holder.owner) {
                 each.order.endReservations(ranges);
             }

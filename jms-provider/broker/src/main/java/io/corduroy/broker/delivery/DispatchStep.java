@@ -252,7 +252,7 @@ final class DispatchStep {
             return Step.BLOCKED;
         }
         reserverUndecided = false;
-        Consumer reserver = timers.reservedFor(consumer, lane, sequence, other -> {
+        Consumer reserver = timers.reservedFor(consumer, lane, sequence, group != Groups.NONE, other -> {
             Verdict verdict = test(other.selector(), consumer, lane, sequence, origin);
             reserverUndecided = verdict == Verdict.UNDECIDED;
             return verdict != Verdict.NO_MATCH;

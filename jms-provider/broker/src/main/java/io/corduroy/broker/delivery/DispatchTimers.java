@@ -36,13 +36,16 @@ final class DispatchTimers {
 
     /** Returns the consumer that a message is reserved for if it would be out of order for this one; otherwise null. */
     @Nullable
-    Consumer reservedFor(Consumer consumer, int lane, long sequence, Predicate<Consumer> selects) {
+    Consumer reservedFor(Consumer consumer, int lane, long sequence, boolean grouped, Predicate<Consumer> selects) {
         if (!consumer.order.isLate(lane, sequence)
                 || consumer.mode() == Mode.EXCLUSIVE
                 || consumer.order.reserves(lane, sequence)) {
             return null;
         }
         Consumer other = consumers.reserving(lane, sequence, selects);
+        if (other == null && !grouped && consumer.order.rolledBack.contains(lane, sequence)) {
+            other = consumers.takingOver(lane, sequence, selects);
+        }
         skippedReserved |= other != null;
         return other;
     }

@@ -14,9 +14,6 @@ import java.util.function.Predicate;
  * only consumer. The recall precedes the response to the rollback, so the application continues with an empty buffer,
  * which is then filled in lane order. With {@code redelivery-blocking}, a consumer also gets nothing during the
  * redelivery delay.
- *
- * <p>The messages are reserved like that prefetch, so a competitor takes them only in order. They are not reserved for a
- * consumer that is stopped or does not prefetch, which must not keep messages from others.
  */
 final class Redeliveries {
     private final SubscriptionDelivery delivery;
@@ -55,12 +52,6 @@ final class Redeliveries {
         for (Consumer each : concerned) {
             each.delayed.addAll(delayed.build());
             attributed.addAll(delayed.build());
-            if (returnedThem.test(each) && (each.credit() > 0 || each.heldCount() > 0)) {
-                each.order.reserve(pending.build());
-                if (isBlocked(each)) {
-                    each.order.reserve(delayed.build());
-                }
-            }
             if (isBlocked(each) || pending.build().stream().anyMatch(each.order::holdsLaterThan)) {
                 recallPrefetch(each);
             }
@@ -96,6 +87,7 @@ final class Redeliveries {
         attributed.remove(lane, sequence, sequence);
         for (Consumer each : consumers.all()) {
             each.delayed.remove(lane, sequence, sequence);
+            each.order.rolledBack.remove(lane, sequence, sequence);
         }
         delivery.signal();
     }

@@ -122,8 +122,14 @@ public final class SubscriptionDelivery
      *
      * @param ofPreviousEpoch whether deliveries to it may have been lost with the previous leader
      */
-    public void onClaiming(Consumer consumer, List<LaneRange> claimed, boolean ofPreviousEpoch) {
-        for (int lane = 0; lane < FIRST_TRANSIENT && ofPreviousEpoch; lane++) {
+    public void onClaiming(Consumer consumer, List<LaneRange> rolledBack, boolean ofPreviousEpoch) {
+        if (!ofPreviousEpoch) {
+            return;
+        }
+        consumer.order.ofPreviousEpoch = true;
+        consumer.order.rolledBack.clear();
+        consumer.order.rolledBack.addAll(rolledBack);
+        for (int lane = 0; lane < FIRST_TRANSIENT; lane++) {
             LaneProgress progress = subscription.lane(lane);
             if (progress != null && progress.redeliveredBelow() > 0) {
                 consumer.order.reserve(List.of(new LaneRange(lane, 0, progress.redeliveredBelow() - 1)));
