@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param rebalancing whether replicas and leaders are being rebalanced
  * @param releases the nodes' releases and the cluster level
  * @param settings added partitions, the replication factor and listener addresses
+ * @param zones the nodes' zones and the leader zone
  */
 public record ClusterImage(
         long position,
@@ -48,7 +49,8 @@ public record ClusterImage(
         NavigableMap<Integer, Partition> partitions,
         boolean rebalancing,
         Releases releases,
-        ClusterSettings settings) {
+        ClusterSettings settings,
+        Zones zones) {
     /** The node ID that means no node. */
     public static final int NOBODY = -1;
 
@@ -172,6 +174,19 @@ public record ClusterImage(
         partitions = Collections.unmodifiableNavigableMap(new TreeMap<>(partitions));
     }
 
+    /** An image without zones. */
+    public ClusterImage(
+            long position,
+            long id,
+            NavigableMap<Integer, Node> nodes,
+            NavigableMap<Integer, Long> left,
+            NavigableMap<Integer, Partition> partitions,
+            boolean rebalancing,
+            Releases releases,
+            ClusterSettings settings) {
+        this(position, id, nodes, left, partitions, rebalancing, releases, settings, Zones.NONE);
+    }
+
     /** An image of cluster level 1. */
     public ClusterImage(
             long position,
@@ -210,7 +225,8 @@ public record ClusterImage(
                 applier.partitions,
                 applier.rebalancing,
                 applier.releases,
-                applier.settings);
+                applier.settings,
+                applier.zones);
     }
 
     /** A mutable image to which records are applied. */
@@ -222,6 +238,7 @@ public record ClusterImage(
         private boolean rebalancing;
         private Releases releases;
         private ClusterSettings settings;
+        private Zones zones;
 
         Builder(ClusterImage from) {
             id = from.id;
@@ -231,10 +248,12 @@ public record ClusterImage(
             rebalancing = from.rebalancing;
             releases = from.releases;
             settings = from.settings;
+            zones = from.zones;
         }
 
         void add(Fact record) {
             settings = settings.with(record);
+            zones = zones.with(record);
             if (record instanceof Founded founded) {
                 id = id == 0 ? founded.id() : id;
             } else if (record instanceof NodeCame came) {
@@ -345,6 +364,7 @@ public record ClusterImage(
         }
         releases.byNode().forEach((node, release) -> records.add(new Runs(node, release)));
         records.addAll(settings.records());
+        records.addAll(zones.records());
         return records;
     }
 

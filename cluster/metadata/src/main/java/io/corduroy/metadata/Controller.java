@@ -8,6 +8,7 @@ import io.corduroy.metadata.Fact.Listens;
 import io.corduroy.metadata.Fact.NodeCame;
 import io.corduroy.metadata.Fact.NodeLeft;
 import io.corduroy.metadata.Fact.NodeWent;
+import io.corduroy.metadata.Fact.NodeZone;
 import io.corduroy.metadata.Fact.Nominated;
 import io.corduroy.metadata.Fact.Nomination;
 import io.corduroy.metadata.Fact.Placed;
@@ -17,6 +18,7 @@ import io.corduroy.metadata.Fact.Upgraded;
 import io.corduroy.metadata.Report.OfReplica;
 import io.corduroy.replication.Release;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -101,6 +103,7 @@ public final class Controller {
         comparePresence(image, records);
         compareReleases(image.with(records, image.position()), records);
         compareListeners(image.with(records, image.position()), records);
+        compareZones(image.with(records, image.position()), records);
         compareLeaders(image.with(records, image.position()), records);
         records.addAll(NewPartitionPlacement.place(image.with(records, image.position())));
         relocate(image.with(records, image.position()), records);
@@ -180,6 +183,19 @@ public final class Controller {
             if (isAsReported(image.node(report.node()), report)
                     && !report.listeners().equals(image.settings().listenersOf(report.node()))) {
                 records.add(new Listens(report.node(), report.listeners()));
+            }
+        }
+    }
+
+    private void compareZones(ClusterImage image, List<Fact> records) {
+        if (image.releases().level() < Zones.LEVEL) {
+            return;
+        }
+        for (NodeReport from : heard.values()) {
+            Report report = from.report();
+            if (isAsReported(image.node(report.node()), report)
+                    && !report.zone().equals(image.zones().of(report.node()))) {
+                records.add(new NodeZone(report.node(), report.zone()));
             }
         }
     }
@@ -364,9 +380,9 @@ public final class Controller {
         if (better >= 0 && image.isPresent(better) && isHeard(better)) {
             return better; // even if it is draining: no other node can lead without its data
         }
-        int next = next(partition, ClusterImage.NOBODY, node -> mayLead(image, node));
+        int next = next(image, partition, ClusterImage.NOBODY, node -> mayLead(image, node));
         // If only draining or leaving nodes are online, one must lead, or no other could take over from them.
-        return next >= 0 ? next : next(partition, ClusterImage.NOBODY, node -> isThere(image, node));
+        return next >= 0 ? next : next(image, partition, ClusterImage.NOBODY, node -> isThere(image, node));
     }
 
     /** Whether the first election must wait. It needs all initial voters and a cluster level. */
@@ -397,12 +413,14 @@ public final class Controller {
     private int drainSuccessor(ClusterImage image, Partition partition) {
         return mayLead(image, partition.leader())
                 ? ClusterImage.NOBODY
-                : next(partition, partition.leader(), node -> mayLead(image, node));
+                : next(image, partition, partition.leader(), node -> mayLead(image, node));
     }
 
-    /** The next eligible candidate in order, starting after a failed nominee. */
-    private static int next(Partition partition, int except, IntPredicate mayLead) {
-        List<Integer> candidates = partition.candidates();
+    /** The next eligible candidate in order, starting after a failed nominee. Those in the leader zone come first. */
+    private static int next(ClusterImage image, Partition partition, int except, IntPredicate mayLead) {
+        List<Integer> candidates = partition.candidates().stream()
+                .sorted(Comparator.comparing(node -> !image.zones().isInLeaderZone(node)))
+                .toList();
         boolean hadItsTurn = partition.nominatedEpoch() > partition.epoch();
         int after = hadItsTurn ? candidates.indexOf(partition.nominee()) : -1;
         for (int i = 1; i <= candidates.size(); i++) {

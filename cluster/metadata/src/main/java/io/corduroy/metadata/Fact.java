@@ -125,4 +125,12 @@ public sealed interface Fact {
 
     /** Every partition is to have this many replicas. */
     record ReplicationFactor(int factor) implements Fact {}
+
+    // From cluster level 3
+
+    /** The zone of a node's latest process; empty if it no longer has one. */
+    record NodeZone(int node, String zone) implements Fact {}
+
+    /** Leaders should be in this zone; empty for no preference. */
+    record LeaderZone(String zone) implements Fact {}
 }

@@ -4,12 +4,14 @@ import io.corduroy.metadata.Fact.Draining;
 import io.corduroy.metadata.Fact.Founded;
 import io.corduroy.metadata.Fact.Grown;
 import io.corduroy.metadata.Fact.Held;
+import io.corduroy.metadata.Fact.LeaderZone;
 import io.corduroy.metadata.Fact.Leads;
 import io.corduroy.metadata.Fact.Leaving;
 import io.corduroy.metadata.Fact.Listens;
 import io.corduroy.metadata.Fact.NodeCame;
 import io.corduroy.metadata.Fact.NodeLeft;
 import io.corduroy.metadata.Fact.NodeWent;
+import io.corduroy.metadata.Fact.NodeZone;
 import io.corduroy.metadata.Fact.Nominated;
 import io.corduroy.metadata.Fact.Nomination;
 import io.corduroy.metadata.Fact.Placed;
@@ -43,6 +45,8 @@ final class MetadataRecordCodec {
     private static final int LISTENS = 22;
     private static final int GROWN = 23;
     private static final int REPLICATION_FACTOR = 24;
+    private static final int NODE_ZONE = 25;
+    private static final int LEADER_ZONE = 26;
 
     private MetadataRecordCodec() {}
 
@@ -89,6 +93,10 @@ final class MetadataRecordCodec {
             out.writeByte(LISTENS);
             out.writeInt(listens.node());
             FieldCodec.writeTexts(out, listens.addresses());
+        } else if (record instanceof NodeZone located) {
+            out.writeByte(NODE_ZONE);
+            out.writeInt(located.node());
+            FieldCodec.writeText(out, located.zone());
         } else {
             writeMove(record, out);
         }
@@ -128,6 +136,9 @@ final class MetadataRecordCodec {
         } else if (metadataRecord instanceof ReplicationFactor set) {
             out.writeByte(REPLICATION_FACTOR);
             out.writeInt(set.factor());
+        } else if (metadataRecord instanceof LeaderZone preferred) {
+            out.writeByte(LEADER_ZONE);
+            FieldCodec.writeText(out, preferred.zone());
         }
     }
 
@@ -164,6 +175,8 @@ final class MetadataRecordCodec {
             case LISTENS -> new Listens(in.getInt(), FieldCodec.readTexts(in));
             case GROWN -> new Grown(new PartitionCounts(in.getInt(), in.getInt(), in.getInt()));
             case REPLICATION_FACTOR -> new ReplicationFactor(in.getInt());
+            case NODE_ZONE -> new NodeZone(in.getInt(), FieldCodec.readText(in));
+            case LEADER_ZONE -> new LeaderZone(FieldCodec.readText(in));
             default ->
                 throw new IllegalArgumentException(
                         "unknown metadata record type " + type + "; the log may have been written by a later release");

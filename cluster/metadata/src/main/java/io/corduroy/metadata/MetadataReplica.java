@@ -10,9 +10,8 @@ import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.SegmentInfo;
-import io.corduroy.metadata.Fact.Founded;
 import io.corduroy.metadata.Fact.Grown;
-import io.corduroy.metadata.Fact.Placed;
+import io.corduroy.metadata.Fact.LeaderZone;
 import io.corduroy.metadata.Fact.Rebalancing;
 import io.corduroy.metadata.Fact.ReplicationFactor;
 import io.corduroy.metadata.Fact.Upgraded;
@@ -55,7 +54,7 @@ public final class MetadataReplica {
     private final Map<Long, RecordBatch> found = new TreeMap<>();
 
     /** The first records of a new cluster, if this node is its first leader. */
-    private final List<Fact> foundation = new ArrayList<>();
+    private final Bootstrap bootstrap;
 
     private final ClusterImage foundImage;
 
@@ -94,7 +93,7 @@ public final class MetadataReplica {
      *
      * @param opened the recovered log
      * @param first the membership of a new log
-     * @param placement the initial assignment of the other partitions, used if this node is the first leader
+     * @param placement the initial assignment of the other partitions, used if this node is the first leader and no node has a zone
      * @param saved the durable vote record
      */
     public MetadataReplica(
@@ -117,8 +116,7 @@ public final class MetadataReplica {
                 entry -> records.add(Fact.decode(entry)),
                 batch -> found.put(batch.position(), batch));
         image = ClusterImage.EMPTY.with(records, log.appliedPosition());
-        foundation.add(new Founded(saved.disk()));
-        placement.forEach((partition, replicas) -> foundation.add(new Placed(partition, replicas)));
+        bootstrap = new Bootstrap(saved.disk(), first, placement);
         List<Fact> last = new ArrayList<>();
         found.values().forEach(batch -> collect(batch, last));
         foundImage = image.with(last, log.endPosition());
@@ -158,6 +156,16 @@ public final class MetadataReplica {
                         + " are in the membership view";
     }
 
+    /** The nodes whose zones this node, as the first leader of a new cluster, needs before it can assign the replicas. */
+    public List<Integer> awaitedNodes() {
+        return image.id() == 0 && replica.isLeading() ? bootstrap.awaited() : List.of();
+    }
+
+    /** Sets this node's zone. Call it before the first event. */
+    public void setZone(String zone) {
+        bootstrap.onZone(node, zone);
+    }
+
     // Cluster events
 
     /** Sets the live nodes, oldest first. */
@@ -171,8 +179,11 @@ public final class MetadataReplica {
         onTick(nowMs, nowNs);
     }
 
-    /** Handles a node's report. Ignored unless this node is the controller. */
+    /** Handles a node's report. Once the cluster has formed, only the controller uses it. */
     public void onReport(Report report, long nowMs, long nowNs) {
+        if (image.id() == 0) {
+            bootstrap.onZone(report.node(), report.zone());
+        }
         if (controller != null) {
             hasNewInput |= controller.onReport(report, nowNs);
             process(nowMs, nowNs);
@@ -339,15 +350,19 @@ public final class MetadataReplica {
         if (log.appliedPosition() < log.endPosition() || log.admission() != Admission.OPEN) {
             return;
         }
+        if (!awaitedNodes().isEmpty()) {
+            proposals.clear(); // their commands time out
+            return;
+        }
         if (!hasNewInput && nowNs - lookedNs < LOOK_NS) {
             return; // a large cluster reports constantly
         }
         hasNewInput = false;
         lookedNs = nowNs;
-        List<Fact> records = new ArrayList<>(image.id() == 0 ? foundation : List.of());
+        List<Fact> records = new ArrayList<>(image.id() == 0 ? bootstrap.records() : List.of());
         proposals.stream().filter(this::isPossible).forEach(records::add);
-        if (records.stream().anyMatch(ReplicationFactor.class::isInstance)) {
-            records.add(new Rebalancing(true)); // adds and removes the replicas
+        if (records.stream().anyMatch(record -> record instanceof ReplicationFactor || record instanceof LeaderZone)) {
+            records.add(new Rebalancing(true)); // carries out the change
         }
         proposals.clear();
         controller.onVoters(replica.membership().voters());
@@ -359,6 +374,9 @@ public final class MetadataReplica {
     private boolean isPossible(Fact proposal) {
         if (proposal instanceof Grown || proposal instanceof ReplicationFactor) {
             return image.releases().level() >= ClusterSettings.LEVEL;
+        }
+        if (proposal instanceof LeaderZone) {
+            return image.releases().level() >= Zones.LEVEL;
         }
         return proposal instanceof Upgraded upgraded
                 ? upgraded.level() <= image.possibleLevel()

@@ -32,7 +32,7 @@ final class NewPartitionPlacement {
         image.partitions().values().forEach(partition -> load.count(partition.replicas()));
         List<Placed> placed = new ArrayList<>();
         for (int number = image.partitions().size() + 1; number <= created; number++) {
-            List<Integer> replicas = load.choose(online, factor);
+            List<Integer> replicas = load.choose(online, factor, image.zones());
             load.count(replicas);
             placed.add(new Placed(number, replicas));
         }
@@ -44,15 +44,26 @@ final class NewPartitionPlacement {
         leaderCounts.merge(replicas.get(0), 1, Integer::sum);
     }
 
-    /** The nodes with the fewest replicas; the one that leads the fewest partitions comes first. */
-    private List<Integer> choose(List<Node> online, int factor) {
+    /** In each zone, the nodes with the fewest replicas. The first is in the leader zone, or leads the fewest partitions. */
+    private List<Integer> choose(List<Node> online, int factor, Zones zones) {
         Comparator<Node> inService = Comparator.comparing(Node::leaving).thenComparing(Node::draining);
         ToIntFunction<Node> replicas = node -> replicaCounts.getOrDefault(node.number(), 0);
         ToIntFunction<Node> leaders = node -> leaderCounts.getOrDefault(node.number(), 0);
-        return online.stream()
+        List<Node> ranked = online.stream()
                 .sorted(inService.thenComparingInt(replicas).thenComparingInt(leaders))
-                .limit(factor)
-                .sorted(inService.thenComparingInt(leaders))
+                .toList();
+        List<Integer> staying = ranked.stream()
+                .filter(node -> !node.leaving())
+                .map(Node::number)
+                .toList();
+        List<Integer> all = ranked.stream().map(Node::number).toList();
+        List<Integer> chosen = zones.fill(zones.fill(List.of(), staying, factor), all, factor);
+        return ranked.stream()
+                .filter(node -> chosen.contains(node.number()))
+                .sorted(Comparator.comparing(Node::leaving)
+                        .thenComparing(node -> !zones.isInLeaderZone(node.number()))
+                        .thenComparing(Node::draining)
+                        .thenComparingInt(leaders))
                 .map(Node::number)
                 .toList();
     }

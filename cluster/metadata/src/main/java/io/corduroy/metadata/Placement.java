@@ -3,8 +3,10 @@ package io.corduroy.metadata;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.replication.Membership;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -42,6 +44,30 @@ public final class Placement {
         return placed;
     }
 
+    /** Like {@link #spread(int, List)}, with the replicas of each partition spread over the zones. */
+    static NavigableMap<Integer, List<Integer>> spread(int partitions, List<Integer> nodes, Zones zones) {
+        List<Integer> alternating = zones.fill(List.of(), nodes, nodes.size());
+        Map<Integer, Integer> load = new TreeMap<>();
+        for (int i = 0; i < partitions; i++) {
+            load.merge(alternating.get(i % nodes.size()), 1, Integer::sum);
+        }
+        NavigableMap<Integer, List<Integer>> placed = new TreeMap<>();
+        for (int i = 0; i < partitions; i++) {
+            int first = i % nodes.size();
+            List<Integer> successors = new ArrayList<>(alternating);
+            int leader = successors.remove(first);
+            Collections.rotate(successors, -(first + i / nodes.size()));
+            List<Integer> byLoad = successors.stream()
+                    .sorted(Comparator.comparingInt(node -> load.getOrDefault(node, 0)))
+                    .toList();
+            successors.retainAll(zones.fill(List.of(leader), byLoad, COPIES));
+            successors.forEach(node -> load.merge(node, 1, Integer::sum));
+            placed.put(
+                    i + 1, Stream.concat(Stream.of(leader), successors.stream()).toList());
+        }
+        return placed;
+    }
+
     /**
      * The voters of partition 0: up to three, or five if there are at least five nodes. The others are learners.
      *
@@ -56,8 +82,8 @@ public final class Placement {
     }
 
     /**
-     * The target membership of partition 0. A voter keeps its vote, even offline, unless it is leaving or there are too
-     * many. A new voter must be online.
+     * The target membership of partition 0. A voter keeps its vote, even offline, unless it is leaving, there are too
+     * many, or another node is in a less crowded zone. A new voter must be online.
      *
      * @param now the current membership
      */
@@ -72,17 +98,24 @@ public final class Placement {
                     return node == null || !node.leaving();
                 })
                 .toList();
-        List<Integer> voters = Stream.concat(
+        List<Integer> candidates = Stream.concat(
                         staying.stream()
                                 .filter(now::isVoter)
                                 .sorted(Comparator.comparing(node -> !image.isPresent(node))),
                         staying.stream().filter(node -> !now.isVoter(node) && image.isPresent(node)))
-                .limit(seats(staying.size()))
                 .toList();
+        List<Integer> voters = chooseVoters(candidates, seats(staying.size()), image.zones());
         if (voters.isEmpty()) {
             return now;
         }
         voters.forEach(all::remove);
         return new Membership(voters, List.copyOf(all));
+    }
+
+    /** Fills the seats, or only three of them if that is the only way to survive the loss of a zone. */
+    private static List<Integer> chooseVoters(List<Integer> candidates, int seats, Zones zones) {
+        List<Integer> all = zones.fill(List.of(), candidates, seats);
+        List<Integer> three = all.subList(0, Math.min(COPIES, all.size()));
+        return zones.surviveAnyLoss(three) && !zones.surviveAnyLoss(all) ? three : all;
     }
 }

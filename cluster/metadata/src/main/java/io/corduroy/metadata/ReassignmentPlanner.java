@@ -16,12 +16,16 @@ import java.util.TreeMap;
 /**
  * Plans replica reassignments for decommissioning and rebalancing, one step and a few partitions at a time. Each step
  * follows from the current image, so no plan is stored and node changes need no special handling.
+ *
+ * <p>Zones come before load: no step that evens out replicas or leaders undoes one that was made for a zone, so a
+ * rebalance ends.
  */
 final class ReassignmentPlanner {
     /** Limit on concurrent reassignments, which share disks and links with client traffic. */
     private static final int MOST_MOVING = 2;
 
     private final ClusterImage image;
+    private final Zones zones;
     /** Replicas and preferred leaderships per node, excluding leaving nodes. */
     private final Map<Integer, Integer> replicaList = new TreeMap<>();
 
@@ -29,6 +33,7 @@ final class ReassignmentPlanner {
 
     private ReassignmentPlanner(ClusterImage image) {
         this.image = image;
+        zones = image.zones();
         for (Node node : image.nodes().values()) {
             if (!node.leaving()) {
                 replicaList.put(node.number(), 0);
@@ -56,7 +61,12 @@ final class ReassignmentPlanner {
         }
         Optional<Placed> step = relocation.moveOffLeavingNode();
         if (step.isEmpty() && image.rebalancing()) {
-            step = relocation.addCopy().or(relocation::dropCopy).or(relocation::evenOut);
+            step = relocation
+                    .addCopy()
+                    .or(relocation::dropCopy)
+                    .or(relocation::spreadOverZones)
+                    .or(relocation::evenOut)
+                    .or(relocation::preferLeaderZone);
         }
         return step.isPresent() || !image.rebalancing() ? step.stream().toList() : relocation.evenOutLeaders();
     }
@@ -95,12 +105,35 @@ final class ReassignmentPlanner {
         return node != null && node.leaving();
     }
 
-    /** The eligible node with the fewest replicas that has none of this partition. */
+    /** The node for an additional replica. */
     private Optional<Integer> target(Partition partition) {
-        return replicaList.entrySet().stream()
-                .filter(node -> isFit(node.getKey()) && !partition.replicas().contains(node.getKey()))
-                .min(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey);
+        return target(partition, ClusterImage.NOBODY);
+    }
+
+    /** Of the eligible nodes without a replica of this partition, the least loaded one in the least crowded zone. */
+    private Optional<Integer> target(Partition partition, int replaced) {
+        List<Integer> kept = without(partition, replaced);
+        return replicaList.keySet().stream()
+                .filter(node -> isFit(node) && !partition.replicas().contains(node))
+                .min(Comparator.<Integer>comparingInt(node -> zones.crowding(node, kept))
+                        .thenComparingInt(this::load));
+    }
+
+    /** The replicas that stay if one is replaced. */
+    private List<Integer> without(Partition partition, int replaced) {
+        return partition.replicas().stream()
+                .filter(node -> node != replaced && !isLeaving(node))
+                .toList();
+    }
+
+    private int load(int node) {
+        return replicaList.getOrDefault(node, 0);
+    }
+
+    /** Positive if a move improves a partition's spread over the zones, negative if it harms it. */
+    private int zoneGain(Partition partition, int from, int to) {
+        List<Integer> kept = without(partition, from);
+        return zones.crowding(from, kept) - zones.crowding(to, kept);
     }
 
     /** The partitions with no reassignment in progress. */
@@ -126,7 +159,7 @@ final class ReassignmentPlanner {
                 Optional<Integer> instead = former.stream()
                         .filter(this::isFit)
                         .findFirst()
-                        .or(() -> target(partition))
+                        .or(() -> target(partition, target.get()))
                         .or(() -> former.stream().findFirst());
                 return Optional.of(replace(partition, target.get(), instead));
             }
@@ -139,7 +172,7 @@ final class ReassignmentPlanner {
         for (Partition partition : settled()) {
             Optional<Integer> leaver =
                     partition.replicas().stream().filter(this::isLeaving).findFirst();
-            Optional<Integer> taker = leaver.isEmpty() ? Optional.empty() : target(partition);
+            Optional<Integer> taker = leaver.flatMap(node -> target(partition, node));
             if (leaver.isPresent() && taker.isPresent()) {
                 return Optional.of(replace(partition, leaver.get(), taker));
             }
@@ -169,7 +202,8 @@ final class ReassignmentPlanner {
     }
 
     /**
-     * Removes a replica after the replication factor was lowered. Keeps healthy replicas and the leader if possible.
+     * Removes a replica after the replication factor was lowered. Keeps healthy replicas, the spread over zones and
+     * the leader if possible.
      */
     private Optional<Placed> dropCopy() {
         int most = image.settings().replicationFactor().orElse(Integer.MAX_VALUE);
@@ -179,26 +213,59 @@ final class ReassignmentPlanner {
                 .map(partition -> {
                     Comparator<Integer> byValue = Comparator.<Integer, Boolean>comparing(image::isPresent)
                             .thenComparing(node -> !partition.copies().isCatchingUp(node))
+                            .thenComparing(node -> -zones.crowding(node, partition.replicas()))
                             .thenComparing(this::isFit)
                             .thenComparing(node -> node == partition.leader())
-                            .thenComparing(node -> -replicaList.getOrDefault(node, 0));
+                            .thenComparing(node -> -load(node));
                     return replace(partition, Collections.min(partition.replicas(), byValue), Optional.empty());
                 });
     }
 
+    /** Moves a replica to a less crowded zone. */
+    private Optional<Placed> spreadOverZones() {
+        return zones.areConfigured()
+                ? firstMove((partition, from, to) -> zoneGain(partition, from, to) > 0)
+                : Optional.empty();
+    }
+
     /** Moves a replica to a node that has at least two fewer. */
     private Optional<Placed> evenOut() {
+        return firstMove((partition, from, to) -> load(from) - load(to) >= 2 && zoneGain(partition, from, to) >= 0);
+    }
+
+    private interface MoveRule {
+        boolean accepts(Partition partition, int from, int to);
+    }
+
+    /** The first move that a rule accepts, starting with the replicas of the most loaded node. */
+    private Optional<Placed> firstMove(MoveRule rule) {
+        List<Partition> settled = settled();
         for (int from : byCount(replicaList)) {
-            for (Partition partition : settled()) {
-                Optional<Integer> taker = target(partition);
-                if (partition.replicas().contains(from)
-                        && taker.isPresent()
-                        && replicaList.getOrDefault(from, 0) - replicaList.getOrDefault(taker.get(), 0) >= 2) {
+            for (Partition partition : settled) {
+                Optional<Integer> taker =
+                        partition.replicas().contains(from) ? target(partition, from) : Optional.empty();
+                if (taker.isPresent() && rule.accepts(partition, from, taker.get())) {
                     return Optional.of(replace(partition, from, taker));
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /** Makes a replica in the leader zone the preferred leader. One that is offline or drained leads when it is back. */
+    private Optional<Placed> preferLeaderZone() {
+        return image.partitions().values().stream()
+                .filter(partition -> !zones.isInLeaderZone(partition.replicas().get(0)))
+                .flatMap(partition -> partition.replicas().stream()
+                        .filter(node -> zones.isInLeaderZone(node) && !isLeaving(node))
+                        .map(node -> withPreferredLeader(partition, node)))
+                .findFirst();
+    }
+
+    private static Placed withPreferredLeader(Partition partition, int node) {
+        List<Integer> replicas = new ArrayList<>(partition.replicas());
+        Collections.swap(replicas, 0, replicas.indexOf(node));
+        return new Placed(partition.number(), replicas);
     }
 
     /** The nodes by descending count. */
@@ -227,6 +294,7 @@ final class ReassignmentPlanner {
                         if (partition.replicas().get(0) == node
                                 && other != from
                                 && isFit(other)
+                                && (zones.isInLeaderZone(other) || !zones.isInLeaderZone(node))
                                 && reachedBy.putIfAbsent(other, partition) == null) {
                             reached.add(other);
                         }
@@ -244,9 +312,7 @@ final class ReassignmentPlanner {
             if (partition == null) {
                 throw new IllegalStateException("no chain of leader moves reaches node " + node);
             }
-            List<Integer> replicas = new ArrayList<>(partition.replicas());
-            Collections.swap(replicas, 0, replicas.indexOf(node));
-            steps.add(new Placed(partition.number(), replicas));
+            steps.add(withPreferredLeader(partition, node));
             node = partition.replicas().get(0);
         }
         return steps;

@@ -15,6 +15,7 @@ import java.util.Map;
  * @param replicas the status of its replicas
  * @param release its software release
  * @param listeners the {@code host:port} of each additional listener, by name
+ * @param zone empty if it has none
  */
 public record Report(
         int node,
@@ -24,7 +25,8 @@ public record Report(
         String peerAddress,
         List<OfReplica> replicas,
         Release release,
-        Map<String, String> listeners) {
+        Map<String, String> listeners,
+        String zone) {
 
     /**
      * The status of one replica.
@@ -41,6 +43,19 @@ public record Report(
     public Report {
         replicas = List.copyOf(replicas);
         listeners = Map.copyOf(listeners);
+    }
+
+    /** The report of a node without a zone. */
+    public Report(
+            int node,
+            long incarnation,
+            boolean leaving,
+            String clientAddress,
+            String peerAddress,
+            List<OfReplica> replicas,
+            Release release,
+            Map<String, String> listeners) {
+        this(node, incarnation, leaving, clientAddress, peerAddress, replicas, release, listeners, "");
     }
 
     /** The report of a node without additional listeners. */
@@ -73,8 +88,11 @@ public record Report(
                 replica.copies().write(out);
             }
             Releases.write(release, out);
-            if (!listeners.isEmpty()) {
+            if (!listeners.isEmpty() || !zone.isEmpty()) {
                 FieldCodec.writeTexts(out, listeners);
+            }
+            if (!zone.isEmpty()) {
+                FieldCodec.writeText(out, zone);
             }
         });
     }
@@ -103,6 +121,7 @@ public record Report(
                                         each.getInt(),
                                         Copies.read(each))),
                         Releases.read(in),
-                        in.hasRemaining() ? FieldCodec.readTexts(in) : Map.of()));
+                        in.hasRemaining() ? FieldCodec.readTexts(in) : Map.of(),
+                        in.hasRemaining() ? FieldCodec.readText(in) : ""));
     }
 }

@@ -26,6 +26,8 @@
  * 22 LISTENS         node:4  listeners                          from level 2
  * 23 GROWN           hashModulus:4  active:4  created:4         from level 2
  * 24 REPLICATION_FACTOR  factor:4                               from level 2
+ * 25 NODE_ZONE       node:4  zone:text                          from level 3
+ * 26 LEADER_ZONE     zone:text                                  from level 3
  *
  * listeners          count:4 { name:text  address:text }
  *
@@ -35,7 +37,7 @@
  *
  * report of a node   node:4  incarnation:8  leaving:1  clientAddress:text  peerAddress:text
  *                    count:4 { partition:4  promisedEpoch:8  leadingEpoch:8 (0 if it does not lead)  logId:8  better:4 (-1 if none)  copies }  release
- *                    listeners (absent if there are none)
+ *                    listeners (absent if there are none and no zone follows)  zone:text (absent if there is none)
  * </pre>
  *
  * <p>Records and fields of a higher level are written only once the cluster is at that level (decisions/0003). Reports

@@ -37,6 +37,8 @@ final class ClusterTwin {
     private final Map<Integer, Long> incarnations = new TreeMap<>();
     /** What nodes run that run something else than the first release. */
     final Map<Integer, Release> releases = new TreeMap<>();
+    /** The zones that nodes report. */
+    final Map<Integer, String> zones = new TreeMap<>();
     /** The current or last epoch and leader of each partition. */
     private final Map<Integer, Nomination> epochs = new TreeMap<>();
 
@@ -201,7 +203,9 @@ final class ClusterTwin {
                 "host" + node + ":9750",
                 "host" + node + ":9760",
                 own,
-                releases.getOrDefault(node, release(1)));
+                releases.getOrDefault(node, release(1)),
+                Map.of(),
+                zones.getOrDefault(node, ""));
     }
 
     /** Whether every partition with an online quorum has an online leader, and the image records it. */
