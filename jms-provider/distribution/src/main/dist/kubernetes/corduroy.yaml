@@ -70,6 +70,13 @@ spec:
           nodeTaintsPolicy: Honor
           labelSelector:
             matchLabels: {app: corduroy}
+        # DoNotSchedule enforces it, but excludes machines without a zone label.
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+          nodeTaintsPolicy: Honor
+          labelSelector:
+            matchLabels: {app: corduroy}
       containers:
         - name: corduroy
           image: corduroy:local
@@ -80,6 +87,11 @@ spec:
             - name: CORDUROY_NODE_ID
               valueFrom:
                 fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}
+            # Pods have this label from Kubernetes 1.35; see docs/zones.md.
+            # Remove the variable if all machines are in one zone.
+            - name: CORDUROY_NODE_ZONE
+              valueFrom:
+                fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}
             - {name: DOMAIN, value: "corduroy-nodes.$(NAMESPACE).svc"}
             - {name: CORDUROY_NODE_PARTITIONS, value: "6"}
             - name: CORDUROY_CLUSTER_NODES

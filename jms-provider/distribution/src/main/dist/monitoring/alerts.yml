@@ -26,6 +26,14 @@ groups:
         annotations:
           summary: '{{ $value }} partitions have a replica that is not in sync.'
           description: 'Run "corduroy cluster partitions". Do not stop another node.'
+      - alert: CorduroyPartitionsDependOnOneZone
+        expr: max by (job) (corduroy_node_zone_risk_partitions) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $value }} partitions would not survive the loss of a zone.'
+          description: 'Run "corduroy cluster status". Start missing nodes, then run "corduroy cluster rebalance".'
       - alert: CorduroyPartitionFailed
         expr: corduroy_partition_failed == 1
         for: 0s

@@ -29,6 +29,15 @@ final class AdminCall implements Callable<Integer> {
     static final Set<String> READ_ONLY =
             Set.of("list", "stat", "status", "partitions", "moves", "diagnose", "describe", "lag", "trace");
 
+    /** A table omits these columns unless the server fills them; JSON keeps every field. */
+    private static final List<AdminColumn> OPTIONAL_COLUMNS = List.of(
+            AdminColumn.BYTES,
+            AdminColumn.ZONE,
+            AdminColumn.ZONE_RISK,
+            AdminColumn.ZONES,
+            AdminColumn.CRITICAL_ZONES,
+            AdminColumn.LEADER_ZONE);
+
     final ConnectionOptions server = new ConnectionOptions();
     final OutputOption output = new OutputOption();
 
@@ -53,6 +62,7 @@ final class AdminCall implements Callable<Integer> {
         } catch (InvalidArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }
+        ClusterCheck.validate(spec);
         ConnectionOptions.Work work = connection -> execute(connection, arguments);
         return READ_ONLY.contains(spec.name()) ? server.read(work) : server.run(work);
     }
@@ -81,22 +91,21 @@ final class AdminCall implements Callable<Integer> {
                     : rows.stream().limit(Long.parseLong(limit.strip())).toList();
         }
         print(rows);
-        if (spec.commandLine().getParseResult().matchedOptionValue(ClusterCheck.OPTION, false)) {
-            ClusterCheck.require(rows);
-        }
+        ClusterCheck.run(spec, rows);
         return ExitCode.OK;
     }
 
-    /** A table omits the size column unless the server fills it; JSON keeps every field. */
     private void print(List<Map<String, String>> rows) {
-        String bytes = AdminColumn.BYTES.key();
         List<String> columns = new ArrayList<>(verb.columns());
         List<Map<String, String>> shown = new ArrayList<>();
         rows.forEach(row -> shown.add(new LinkedHashMap<>(row)));
-        if (!output.isJson()
-                && rows.stream().allMatch(row -> row.getOrDefault(bytes, "").isEmpty())) {
-            columns.remove(bytes);
-            shown.forEach(row -> row.remove(bytes));
+        for (AdminColumn optional : OPTIONAL_COLUMNS) {
+            String key = optional.key();
+            if (!output.isJson()
+                    && rows.stream().allMatch(row -> row.getOrDefault(key, "").isEmpty())) {
+                columns.remove(key);
+                shown.forEach(row -> row.remove(key));
+            }
         }
         output.print(columns, shown, spec);
     }

@@ -146,7 +146,7 @@ final class AdminCommands {
         spec.mixinStandardHelpOptions(true);
         spec.usageMessage().description(verb.description());
         if (verb == AdminVerb.CLUSTER_STATUS) {
-            spec.addOption(ClusterCheck.option());
+            ClusterCheck.addOptions(spec);
         }
         if (RewindPrompt.isFor(verb)) {
             spec.addOption(RewindPrompt.option());

@@ -45,6 +45,11 @@ final class Json {
             "record",
             "target",
             "product",
+            "zone",
+            "zones",
+            "zone-risk",
+            "critical-zones",
+            "leader-zone",
             "transaction");
 
     private static final JsonFactory FACTORY =

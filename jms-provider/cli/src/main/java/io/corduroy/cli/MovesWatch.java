@@ -21,6 +21,7 @@ final class MovesWatch {
             AdminVerb.CLUSTER_JOIN,
             AdminVerb.CLUSTER_LEAVE,
             AdminVerb.CLUSTER_GROW,
+            AdminVerb.CLUSTER_LEADER_ZONE,
             AdminVerb.CLUSTER_REPLICATION_FACTOR);
 
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(300);

@@ -318,6 +318,32 @@ class ConsoleTest {
 
     @ParameterizedTest
     @EnumSource
+    void showsThePartitionsThatDependOnOneZone(Browser.Input input, @TempDir Path directory) throws IOException {
+        browser.input = input;
+        String nodes = TestNode.clusterNodes();
+        try (TestNode first = TestNode.member(1, "east", nodes, directory);
+                TestNode second = TestNode.member(2, "east", nodes, directory);
+                TestNode third = TestNode.member(3, "west", nodes, directory)) {
+            List.of(first, second, third).forEach(each -> each.awaitReadiness(200));
+            browser.open(first, "")
+                    .press("4 partitions would not survive the loss of a zone")
+                    .sees("Needs east", "0 1 2 3")
+                    .press("Set leader zone")
+                    .type("zone", "west")
+                    .press("Set leader zone")
+                    .sees("Leader zone\nwest")
+                    .screenshot("zones");
+            TestNode.await(
+                    () -> "the metric",
+                    () -> first.get("/metrics")
+                            .text()
+                            .lines()
+                            .anyMatch(line -> line.matches("corduroy_node_zone_risk_partitions\\S* 4(\\.0)?")));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void liveUpdatesCanBeStoppedAndReportAnOutage(Browser.Input input) {
         browser.input = input;
         browser.open(node, "").press("live", "Nodes").sees("standalone node", "Segments");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.http.transport.Request;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -52,6 +53,28 @@ class KubernetesManifestTest {
         assertThat(at(container(), "readinessProbe", "httpGet", "path")).isEqualTo("/health/ready");
     }
 
+    @Test
+    void podsSpreadOverTheZonesThatTheirNodesAreTold() throws IOException {
+        String label = "topology.kubernetes.io/zone";
+
+        assertThat((List<?>) at(pod(), "topologySpreadConstraints"))
+                .extracting(each -> at(each, "topologyKey"))
+                .contains(label);
+        assertThat((List<?>) at(container(), "env"))
+                .filteredOn(each -> at(each, "name").equals("CORDUROY_NODE_ZONE"))
+                .extracting(each -> at(each, "valueFrom", "fieldRef", "fieldPath"))
+                .containsExactly("metadata.labels['" + label + "']");
+    }
+
+    /** The variable is empty in a pod without the label. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "eu-west-1a", "0"})
+    void theZoneLabelBecomesTheSetting(String label) {
+        NodeConfig config = NodeConfig.defaults().withEnvironment(Map.of("CORDUROY_NODE_ZONE", label));
+
+        assertThat(config.get(Settings.NODE_ZONE)).isEqualTo(label);
+    }
+
     private static void checkHost(String host) throws IOException {
         Map<String, String> environment = new HashMap<>(Map.of("NAMESPACE", "shop", "CORDUROY_NODE_ID", "2"));
         for (Object entry : (List<?>) at(container(), "env")) {
@@ -76,9 +99,13 @@ class KubernetesManifestTest {
     }
 
     private static Object container() throws IOException {
+        return ((List<?>) at(pod(), "containers")).get(0);
+    }
+
+    private static Object pod() throws IOException {
         for (Object document : new Load(LoadSettings.builder().build()).loadAllFromString(Files.readString(MANIFEST))) {
             if (at(document, "kind").equals("StatefulSet")) {
-                return ((List<?>) at(document, "spec", "template", "spec", "containers")).get(0);
+                return at(document, "spec", "template", "spec");
             }
         }
         throw new AssertionError("no StatefulSet");

@@ -104,7 +104,12 @@ final class TestNode implements AutoCloseable {
     }
 
     static TestNode member(int id, String clusterNodes, Path directory) throws IOException {
-        return new TestNode("node.id=" + id, clusterNodes, "node.data=" + directory.resolve("node-" + id));
+        return member(id, "", clusterNodes, directory);
+    }
+
+    static TestNode member(int id, String zone, String clusterNodes, Path directory) throws IOException {
+        return new TestNode(
+                "node.id=" + id, "node.zone=" + zone, clusterNodes, "node.data=" + directory.resolve("node-" + id));
     }
 
     static String basic(String user) {

@@ -25,7 +25,10 @@ public enum AdminArgument {
     PARTITION("partition", Type.COUNT, "Partition number."),
     HELD("held", Type.FLAG, "Also streams that have a partition, but not their home, on the log partition."),
     NODES("to", Type.NODES, "IDs of the nodes that hold the replicas, preferred leader first: 4,2,3."),
-    FEWER("force", Type.FLAG, "Proceed even if this lowers the replication factor."),
+    FEWER(
+            "force",
+            Type.FLAG,
+            "Proceed even if this lowers the replication factor or makes a quorum depend on one zone."),
     LABEL("label", Type.FILE_NAME, "Name of the backup directory to create under node.backups."),
     PRINCIPAL(
             "principal",
@@ -65,7 +68,8 @@ public enum AdminArgument {
     BEFORE(
             "before",
             Type.RESTRICTION,
-            "The first position to keep: an offset, a time such as 2026-03-01T08:00:00Z, or latest to keep nothing.");
+            "The first position to keep: an offset, a time such as 2026-03-01T08:00:00Z, or latest to keep nothing."),
+    ZONE("zone", Type.ZONE, "A zone, as in node.zone; none removes the preference.");
 
     private enum Type {
         POINT,
@@ -78,7 +82,8 @@ public enum AdminArgument {
         COUNT,
         BRANCH,
         FILE_NAME,
-        NODES
+        NODES,
+        ZONE
     }
 
     private static final Pattern NODE_LIST = Pattern.compile("[1-9][0-9]{0,4}(,[1-9][0-9]{0,4}){0,255}");
@@ -145,6 +150,7 @@ public enum AdminArgument {
                         value,
                         "up to 100 letters, digits, dots, dashes and underscores, not starting with a dot");
             case NODES -> require(NODE_LIST.matcher(value).matches(), value, "up to 256 node IDs, separated by commas");
+            case ZONE -> require(ZoneName.isValid(value) || value.equals(ZoneName.NONE), value, ZoneName.FORM);
             case COUNT -> {
                 long number = SettingText.parseNumber(value).orElse(0);
                 boolean isId = this == NODE || this == PARTITION;

@@ -75,6 +75,11 @@ public enum AdminColumn {
     OUT_OF_SYNC(
             "out-of-sync", "Replicas that are not in sync, as NODE:STATE; lagging, unreachable, damaged or stopped."),
     LAG_BYTES("lag-bytes", "Committed bytes that the slowest replica has not acknowledged; empty if unknown."),
+    ZONE("zone", "Zone of the node; empty if it has none."),
+    ZONE_RISK("zone-risk", "Partitions that would have no quorum without this node's zone; 0 is the metadata."),
+    ZONES("zones", "Zones of the replicas, in their order; none for a node without a zone."),
+    CRITICAL_ZONES("critical-zones", "Zones without which the partition would have no quorum."),
+    LEADER_ZONE("leader-zone", "Preferred zone of the leaders; empty if there is none."),
     PRINCIPAL("principal", "User, group or role that the rule applies to."),
     RULE("rule", "A right, role, connections or rate."),
     RULE_VALUE("value", "Destination pattern, role name or limit."),
@@ -228,12 +233,34 @@ public enum AdminColumn {
                 SENT,
                 ACKNOWLEDGED);
         static final List<String> NODE_BACKUP = keys(PARTITION, END_POSITION, DIRECTORY);
-        static final List<String> CLUSTER_STATUS =
-                keys(NODE, PRESENCE, ADDRESS, LEADS, BEHIND, RELEASE, LEVEL, NEWEST_LEVEL, OFFLINE, UNDER_REPLICATED);
-        static final List<String> CLUSTER_PARTITIONS =
-                keys(PARTITION, LEADER, EPOCH, REPLICAS, MOVE, PROGRESS, HEALTH, OUT_OF_SYNC, LAG_BYTES);
+        static final List<String> CLUSTER_STATUS = keys(
+                NODE,
+                PRESENCE,
+                ADDRESS,
+                LEADS,
+                BEHIND,
+                RELEASE,
+                LEVEL,
+                NEWEST_LEVEL,
+                OFFLINE,
+                UNDER_REPLICATED,
+                ZONE,
+                ZONE_RISK);
+        static final List<String> CLUSTER_PARTITIONS = keys(
+                PARTITION,
+                LEADER,
+                EPOCH,
+                REPLICAS,
+                MOVE,
+                PROGRESS,
+                HEALTH,
+                OUT_OF_SYNC,
+                LAG_BYTES,
+                ZONES,
+                CRITICAL_ZONES);
         static final List<String> CLUSTER_UPGRADE = keys(LEVEL);
-        static final List<String> CLUSTER_SETTINGS = keys(PARTITION_COUNT, HASH_MODULUS, REPLICATION_FACTOR);
+        static final List<String> CLUSTER_SETTINGS =
+                keys(PARTITION_COUNT, HASH_MODULUS, REPLICATION_FACTOR, LEADER_ZONE);
         static final List<String> CLUSTER_MOVES = keys(MOVE, PROGRESS);
         static final List<String> ACL_STATUS = keys(ENFORCEMENT, RULES);
         static final List<String> ACL_LIST = keys(PRINCIPAL, RULE, RULE_VALUE);

@@ -44,6 +44,7 @@ import static io.corduroy.protocol.AdminArgument.SUBSCRIPTION;
 import static io.corduroy.protocol.AdminArgument.TO;
 import static io.corduroy.protocol.AdminArgument.TOPIC;
 import static io.corduroy.protocol.AdminArgument.UNDO;
+import static io.corduroy.protocol.AdminArgument.ZONE;
 import static io.corduroy.protocol.VerbSpec.Scope.ACCESS_RULES;
 import static io.corduroy.protocol.VerbSpec.Scope.ALL_PARTITIONS;
 import static io.corduroy.protocol.VerbSpec.Scope.CLUSTER;
@@ -226,7 +227,7 @@ public enum AdminVerb {
     /** One row. A standalone server responds too. */
     CLUSTER_SETTINGS(
             "cluster.settings",
-            "Show the number of log partitions and the replication factor.",
+            "Show the number of log partitions, the replication factor and the leader zone.",
             reads(CLUSTER).returns(Columns.CLUSTER_SETTINGS)),
     /**
      * A cluster responds when the change is committed, a standalone server when it is done. Idempotent. Returns
@@ -241,6 +242,11 @@ public enum AdminVerb {
             "cluster.replication-factor",
             "Set the number of replicas of every partition.",
             changes(CLUSTER).requires(FACTOR).accepts(FEWER)),
+    /** Starts a rebalance. Returns nothing. */
+    CLUSTER_LEADER_ZONE(
+            "cluster.leader-zone",
+            "Prefer one zone for the leaders of all partitions.",
+            changes(CLUSTER).requires(ZONE)),
     /** A row per change in progress. */
     CLUSTER_MOVES(
             "cluster.moves",

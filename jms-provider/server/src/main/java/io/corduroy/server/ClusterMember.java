@@ -59,7 +59,7 @@ final class ClusterMember implements NodeMode {
                 Optional.of(host));
         resources.onClose("the links to other nodes", cluster);
         readiness = new Readiness(node);
-        topology = new Topology(node, cluster::image, Optional.of(cluster));
+        topology = new Topology(node, config.get(Settings.NODE_ZONE), cluster::image, Optional.of(cluster));
         if (countsOnPower) {
             afterLastWrite.onClose(
                     "the power-loss marker", () -> power.end(host.firstFailed().isPresent()));

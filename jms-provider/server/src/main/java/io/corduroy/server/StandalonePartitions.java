@@ -71,7 +71,7 @@ final class StandalonePartitions implements NodeMode, ClusterDoor {
         activation = new PartitionActivation(partitions.runners().get(0), partitions.neighbours(), prepared::set);
         startUpTo(counts().created());
         image = currentImage();
-        topology = new Topology(node, this::image, Optional.empty());
+        topology = new Topology(node, partitions.config().get(Settings.NODE_ZONE), this::image, Optional.empty());
         PowerLossMarker power = partitions.powerMark();
         boolean countsOnPower = partitions.config().get(Settings.LOG_DURABILITY) != Durability.FSYNC
                 && partitions.config().dataDirectory().isPresent()

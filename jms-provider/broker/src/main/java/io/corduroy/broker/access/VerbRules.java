@@ -72,6 +72,7 @@ public final class VerbRules {
                     CLUSTER_LEAVE,
                     CLUSTER_GROW,
                     CLUSTER_REPLICATION_FACTOR,
+                    CLUSTER_LEADER_ZONE,
                     CLUSTER_UPGRADE -> user.denial(Right.ADMIN);
             case ACL_LIST, ACL_GRANT, ACL_REVOKE, ACL_ASSIGN, ACL_UNASSIGN, ACL_LIMIT, ACL_ENABLE, ACL_DISABLE ->
                 user.denial(Right.ADMIN);

@@ -272,6 +272,7 @@ public final class Administration {
                     CLUSTER_SETTINGS,
                     CLUSTER_GROW,
                     CLUSTER_REPLICATION_FACTOR,
+                    CLUSTER_LEADER_ZONE,
                     CLUSTER_MOVES ->
                 throw new Refused(ErrorCode.INVALID_ARGUMENT, "cluster commands must be sent to partition 0");
         }

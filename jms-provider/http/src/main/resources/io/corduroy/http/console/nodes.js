@@ -4,7 +4,7 @@ import {rowsOf, session} from './api.js';
 import {action} from './dialogs.js';
 import {badge, fill, h, panel, tiles} from './dom.js';
 import {bytes, label} from './format.js';
-import {actions, amount, table, text} from './table.js';
+import {actions, amount, optional, table, text} from './table.js';
 
 function presence(row) {
   const status = row.presence.replace('here', 'Online').replace('gone', 'Offline');
@@ -13,6 +13,10 @@ function presence(row) {
 
 function health(row) {
   return row.health === 'ok' ? badge('In sync', 'good') : badge(label(row.health), row.health === 'offline' ? 'bad' : 'warn');
+}
+
+function zoneLoss({'critical-zones': zones}) {
+  return zones ? badge(`Needs ${zones.replaceAll(' ', ', ')}`, 'warn') : badge('Survives', 'good');
 }
 
 function drain({node, presence: status}) {
@@ -31,10 +35,16 @@ const growButton = () => action('Add log partitions', 'cluster/grow', {
 const factorButton = () => action('Set replication factor', 'cluster/replication-factor',
   {done: (result, {factor}) => `Changing the replication factor to ${factor}.`});
 
+const leaderZoneButton = () => action('Set leader zone', 'cluster/leader-zone',
+  {done: (result, {zone}) => zone === 'none' ? 'Leaders prefer no zone.' : `Moving the leaders to zone ${zone}.`});
+
 function settings() {
   const figures = h('dl', {class: 'tiles'});
   return panel(h('div', {class: 'stack'}, figures), () => rowsOf('cluster/settings'), ([row]) =>
-    fill(figures, tiles({'Log partitions': row['partition-count'], 'Replication factor': row['replication-factor']})));
+    fill(figures, tiles({
+      'Log partitions': row['partition-count'], 'Replication factor': row['replication-factor'],
+      ...(row['leader-zone'] && {'Leader zone': row['leader-zone']}),
+    })));
 }
 
 function usage(name, used, total, summary) {
@@ -61,14 +71,16 @@ export const nodes = () => ({
   title: 'Nodes and partitions',
   buttons: [
     growButton(),
-    session.clustered && [factorButton(), action('Rebalance', 'cluster/rebalance', {done: () => 'Rebalancing has started.'})],
+    session.clustered && [factorButton(), leaderZoneButton(),
+      action('Rebalance', 'cluster/rebalance', {done: () => 'Rebalancing has started.'})],
   ],
   parts: [
     settings(),
     session.clustered && table({
       title: 'Nodes', operation: 'cluster/status', keys: ['node'], empty: 'The cluster has not formed yet.',
-      columns: [text('node'), {title: 'Status', cell: presence}, text('address'), text('leads', 'Leader of'),
-        text('under-replicated', 'Out of sync on'), text('release'), text('level'), actions(drain)],
+      columns: [text('node'), {title: 'Status', cell: presence}, optional(text('zone')), text('address'), text('leads', 'Leader of'),
+        text('under-replicated', 'Out of sync on'), optional(text('zone-risk', 'Zone needed by')),
+        text('release'), text('level'), actions(drain)],
     }),
     resources(),
     session.clustered && table({
@@ -77,7 +89,8 @@ export const nodes = () => ({
     }),
     session.clustered && table({
       title: 'Replication', operation: 'cluster/partitions', keys: ['partition'], empty: 'No partition is assigned yet.',
-      columns: [text('partition'), {title: 'Health', cell: health}, text('leader'), text('replicas'), text('out-of-sync'),
+      columns: [text('partition'), {title: 'Health', cell: health}, text('leader'), text('replicas'),
+        optional(text('zones')), optional({title: 'Loss of a zone', cell: zoneLoss}, 'zones'), text('out-of-sync'),
         text('move', 'Reassignment'), text('progress'), amount('lag-bytes', 'Lag', bytes)],
     }),
     table({

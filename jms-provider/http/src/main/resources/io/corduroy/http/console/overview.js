@@ -27,11 +27,15 @@ function totals() {
 
 function replication() {
   const line = h('p', {});
-  return panel(h('div', {class: 'stack'}, line), () => rowsOf('cluster/partitions'), rows => {
+  const load = () => Promise.all([rowsOf('cluster/partitions'), rowsOf('cluster/status')]);
+  return panel(h('div', {class: 'stack'}, line), load, ([rows, nodes]) => {
     const problems = Object.entries({'offline': 'bad', 'under-replicated': 'warn'}).flatMap(([health, tone]) => {
       const count = rows.filter(row => row.health === health).length;
       return count > 0 ? [badge(`${counted(count, 'partition')} ${health}`, tone), ' '] : [];
     });
+    // The rows of the nodes include the metadata partition.
+    const atRisk = new Set(nodes.flatMap(node => node['zone-risk']?.match(/\d+/g) ?? [])).size;
+    if (atRisk > 0) problems.push(badge(`${counted(atRisk, 'partition')} would not survive the loss of a zone`, 'warn'));
     fill(line, link('nodes', {}, problems.length > 0 ? problems : badge('All replicas in sync', 'good')));
   });
 }

@@ -12,6 +12,9 @@ export const amount = (key, title = label(key), format = number) =>
 /** Without digit grouping, so that it can be copied into a field. */
 export const offset = (key, title) => amount(key, title, value => String(value ?? '') || '–');
 export const unsorted = column => ({...column, sort: undefined});
+/** A column that is hidden while no row has a value for the key. */
+export const optional = (column, key = column.sort) => ({...column, needs: key});
+
 export const actions = cell => ({title: 'Actions', align: 'right', cell});
 
 /** `keys` names the columns that identify a row. */
@@ -42,6 +45,11 @@ export function grid(title, columns, keys, onSort) {
       next.set(key, line);
     });
     while (body.rows.length > rows.length) body.lastChild.remove();
+    columns.forEach(({needs}, i) => {
+      if (!needs) return;
+      const isEmpty = rows.every(row => !row[needs]);
+      for (const line of table.rows) line.cells[i].hidden = isEmpty;
+    });
     shown = next;
     table.hidden = rows.length === 0;
     if (focused !== document.activeElement) {

@@ -94,6 +94,15 @@ record ConfigDefaults(NodeConfig config, Topology topology, IntSupplier level) {
                 });
     }
 
+    /** The zone of the node with this ID, if there is such a node and it has one. */
+    Optional<String> rackOf(String brokerId) {
+        return topology.nodes().stream()
+                .map(Topology.NodeInfo::node)
+                .filter(node -> node.toString().equals(brokerId))
+                .findFirst()
+                .flatMap(topology::zoneOf);
+    }
+
     /** The broker configs that clients and tools read, sorted by name. */
     Map<String, Object> ofBroker() {
         Map<String, Object> all = new TreeMap<>();

@@ -59,13 +59,7 @@ record ConfigHandlers(ConfigDefaults defaults) {
     private CompletableFuture<List<DescribeConfigsResourceResult>> read(
             Call call, DescribeConfigsResource resource, boolean synonyms) {
         if (resource.resourceType() == ConfigResource.Type.BROKER.id()) {
-            return CompletableFuture.completedFuture(defaults.ofBroker().entrySet().stream()
-                    .map(each -> new DescribeConfigsResourceResult()
-                            .setName(each.getKey())
-                            .setValue(String.valueOf(each.getValue()))
-                            .setConfigSource(ConfigSource.DEFAULT_CONFIG.id())
-                            .setReadOnly(true))
-                    .toList());
+            return CompletableFuture.completedFuture(describeBroker(resource.resourceName()));
         }
         if (resource.resourceType() == ConfigResource.Type.GROUP.id()) {
             return CompletableFuture.completedFuture(
@@ -75,6 +69,23 @@ record ConfigHandlers(ConfigDefaults defaults) {
                 .thenApply(configs -> configs.entries().stream()
                         .map(entry -> describe(entry, synonyms))
                         .toList());
+    }
+
+    /** The name is a node ID, or empty for the defaults of the cluster. */
+    private List<DescribeConfigsResourceResult> describeBroker(String name) {
+        List<DescribeConfigsResourceResult> entries = new ArrayList<>();
+        defaults.ofBroker().forEach((key, value) -> entries.add(readOnly(key, value, ConfigSource.DEFAULT_CONFIG)));
+        defaults.rackOf(name)
+                .ifPresent(rack -> entries.add(readOnly("broker.rack", rack, ConfigSource.STATIC_BROKER_CONFIG)));
+        return entries;
+    }
+
+    private static DescribeConfigsResourceResult readOnly(String key, Object value, ConfigSource source) {
+        return new DescribeConfigsResourceResult()
+                .setName(key)
+                .setValue(String.valueOf(value))
+                .setConfigSource(source.id())
+                .setReadOnly(true);
     }
 
     private static DescribeConfigsResourceResult describe(TopicConfigs.Entry entry, boolean synonyms) {

@@ -111,6 +111,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
             response.brokers()
                     .add(new DescribeClusterBroker()
                             .setBrokerId(broker.id())
+                            .setRack(topology.zoneOf(broker.id()).orElse(null))
                             .setHost(broker.host())
                             .setPort(broker.port()));
         }
@@ -159,6 +160,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
             response.brokers()
                     .add(new MetadataResponseBroker()
                             .setNodeId(broker.id())
+                            .setRack(topology.zoneOf(broker.id()).orElse(null))
                             .setHost(broker.host())
                             .setPort(broker.port()));
         }

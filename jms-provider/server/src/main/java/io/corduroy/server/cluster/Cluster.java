@@ -4,6 +4,7 @@ import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionMessageCodec;
 import io.corduroy.broker.Replication;
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.ClusterImage;
@@ -11,6 +12,7 @@ import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.metadata.Placement;
 import io.corduroy.metadata.Report;
+import io.corduroy.metadata.Zones;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.replication.PeerMessage;
@@ -62,6 +64,7 @@ public final class Cluster implements AutoCloseable {
     private final int node;
     private final long incarnation;
     private final String peerAddress;
+    private final String zone;
     private final Release release;
     private final LocalReplicas replicas;
     private final Neighbours neighbours;
@@ -130,6 +133,7 @@ public final class Cluster implements AutoCloseable {
             throws IOException {
         this.node = node;
         incarnation = around.nowMs();
+        zone = config.get(Settings.NODE_ZONE);
         this.neighbours = neighbours;
         runners = new CopyOnWriteArrayList<>(initial);
         int hashModulus = neighbours.counts().hashModulus();
@@ -153,6 +157,7 @@ public final class Cluster implements AutoCloseable {
         monitor = new ReplicaMonitor(node, peers, budget, loop, () -> image, this::metadataLeader);
         zero = new MetadataPartition(
                 node,
+                zone,
                 replication,
                 numbers,
                 placement,
@@ -276,7 +281,11 @@ public final class Cluster implements AutoCloseable {
 
     /** Whether the metadata records the start of this process. */
     public boolean hasCaughtUp() {
-        ClusterImage.Node own = image.nodes().get(node);
+        return recordsThisStart(image);
+    }
+
+    private boolean recordsThisStart(ClusterImage known) {
+        ClusterImage.Node own = known.nodes().get(node);
         return own != null && own.incarnation() == incarnation;
     }
 
@@ -316,7 +325,7 @@ public final class Cluster implements AutoCloseable {
 
     private Report report() {
         return new Report(
-                node, incarnation, leaving, clientAddress, peerAddress, replicas.reports(), release, listeners);
+                node, incarnation, leaving, clientAddress, peerAddress, replicas.reports(), release, listeners, zone);
     }
 
     // Metadata
@@ -334,12 +343,20 @@ public final class Cluster implements AutoCloseable {
         peers.onImage(newer);
         replicas.onImage(newer);
         noteLevels(before, newer);
+        if (isZoneUnused(newer) && !isZoneUnused(before)) {
+            LOG.warn("node.zone has no effect on replicas yet: {}", ClusterLevel.required("a zone", Zones.LEVEL));
+        }
         formerMembership.warningOn(newer).ifPresent(LOG::warn);
         MetadataImage forClients = forClients(newer);
         if (!forClients.partitions().equals(told.partitions())) {
             whenChanged.accept(forClients);
         }
         desk.onImage(newer);
+    }
+
+    private boolean isZoneUnused(ClusterImage known) {
+        int level = known.releases().level();
+        return !zone.isEmpty() && level > 0 && level < Zones.LEVEL && recordsThisStart(known);
     }
 
     private static void noteLevels(ClusterImage before, ClusterImage newer) {
@@ -370,9 +387,12 @@ public final class Cluster implements AutoCloseable {
 
     /** Offline and under-replicated partitions and the lag of each replica. Does not block, and needs no quorum. */
     public ClusterHealth health() {
-        return new ClusterHealth(IntStream.rangeClosed(MetadataPartition.NUMBER, runners.size())
-                .mapToObj(monitor::health)
-                .toList());
+        return ClusterHealth.of(
+                IntStream.rangeClosed(MetadataPartition.NUMBER, runners.size())
+                        .mapToObj(monitor::health)
+                        .toList(),
+                image.zones(),
+                zero.voters());
     }
 
     /** The handler of cluster administration commands. */
@@ -436,8 +456,13 @@ public final class Cluster implements AutoCloseable {
         zero.reportSoon();
     }
 
-    /** Why this node rejects clients; empty if it is in contact with the metadata leader. */
+    /** Why this node rejects clients; empty if it is in contact with the metadata leader. With zones, there can be a
+     * leader long before the cluster has formed. */
     public Optional<String> elsewhere() {
+        if (!zone.isEmpty() && image.id() == 0) {
+            return Optional.of(
+                    "this node has not joined a cluster yet; the first start of a cluster needs all of cluster.nodes");
+        }
         return zero.leader() >= 0
                 ? Optional.empty()
                 : Optional.of(

@@ -78,10 +78,13 @@ final class ClusterAdmin implements ClusterDoor {
             case CLUSTER_LEAVE -> leave(asked, known);
             case CLUSTER_UPGRADE -> upgrade(known);
             case CLUSTER_SETTINGS ->
-                CompletableFuture.completedFuture(
-                        GrowthRequests.settings(GrowthRequests.counts(known), known.replicationFactor()));
+                CompletableFuture.completedFuture(GrowthRequests.settings(
+                        GrowthRequests.counts(known),
+                        known.replicationFactor(),
+                        known.zones().leaderZone()));
             case CLUSTER_GROW -> grow(GrowthRequests.grown(asked, known));
             case CLUSTER_REPLICATION_FACTOR -> setReplicationFactor(GrowthRequests.factor(asked, known));
+            case CLUSTER_LEADER_ZONE -> setLeaderZone(ZoneRequests.leaderZone(asked, known));
             default ->
                 throw new InvalidArgumentException(
                         "not a cluster command: " + asked.verb().key());
@@ -161,6 +164,7 @@ final class ClusterAdmin implements ClusterDoor {
             throw new InvalidArgumentException("partition " + number + " would have " + nodes.size()
                     + " replicas instead of " + partition.replicas().size() + ": list more nodes, or use --force");
         }
+        ZoneRequests.checkMove(asked, known, partition, nodes);
         return proposeAndAwait(new Placed(number, nodes), newer -> {
             Partition placed = newer.partitions().get(number);
             return placed != null && placed.replicas().equals(nodes);
@@ -179,6 +183,12 @@ final class ClusterAdmin implements ClusterDoor {
                 newer -> newer.settings().replicationFactor().orElse(0) == factor
                         && (newer.rebalancing()
                                 || newer.awaitingReplicationFactor().isEmpty()));
+    }
+
+    private CompletableFuture<List<Map<String, String>>> setLeaderZone(String zone) {
+        return proposeAndAwait(
+                new Fact.LeaderZone(zone),
+                newer -> newer.zones().leaderZone().equals(zone) && (newer.rebalancing() || newer.isBalanced()));
     }
 
     private CompletableFuture<List<Map<String, String>>> rebalance() {
@@ -224,6 +234,7 @@ final class ClusterAdmin implements ClusterDoor {
                         partition, (int) holders, node -> node == number || is(known, node, Node::leaving)));
             }
         }
+        ZoneRequests.checkLeave(asked, known, number);
         fewer.forEach(propose);
         return proposeAndAwait(
                 new Leaving(number, true),

@@ -1,21 +1,51 @@
 package io.corduroy.server.cluster;
 
+import io.corduroy.metadata.Zones;
 import io.corduroy.server.metrics.Availability;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
  * The replication state of all partitions as one node sees it, at most two seconds old.
  *
  * @param partitions in ascending order, starting with the metadata partition 0
+ * @param criticalZones for each partition that has any, the zones without which its in-sync replicas are no quorum; the
+ *     empty name stands for the nodes without a zone
  */
-public record ClusterHealth(List<PartitionHealth> partitions) {
+public record ClusterHealth(List<PartitionHealth> partitions, Map<Integer, List<String>> criticalZones) {
 
     public ClusterHealth {
         partitions = List.copyOf(partitions);
+        criticalZones = Map.copyOf(criticalZones);
+    }
+
+    /** The health of a cluster without zones. */
+    public ClusterHealth(List<PartitionHealth> partitions) {
+        this(partitions, Map.of());
+    }
+
+    /** Derives the critical zones. Every node has a replica of partition 0, so its voters are given separately. */
+    static ClusterHealth of(List<PartitionHealth> partitions, Zones zones, List<Integer> metadataVoters) {
+        if (!zones.areConfigured()) {
+            return new ClusterHealth(partitions);
+        }
+        Map<Integer, List<String>> critical = new TreeMap<>();
+        for (PartitionHealth each : partitions) {
+            List<Integer> voters = each.partition() == MetadataPartition.NUMBER
+                    ? metadataVoters
+                    : each.replicas().stream().map(ReplicaHealth::node).toList();
+            IntPredicate isInSync =
+                    node -> each.replicaOn(node).filter(ReplicaHealth::isInSync).isPresent();
+            critical.put(each.partition(), zones.critical(voters, isInSync));
+        }
+        critical.values().removeIf(List::isEmpty);
+        return new ClusterHealth(partitions, critical);
     }
 
     /** The state of one replica. */
@@ -90,6 +120,15 @@ public record ClusterHealth(List<PartitionHealth> partitions) {
         return numbers(PartitionHealth::isUnderReplicated);
     }
 
+    /** Numbers of the partitions that would not survive the loss of some zone; empty if no node has a zone. */
+    public List<Integer> zoneRiskPartitions() {
+        return numbers(each -> criticalZones.containsKey(each.partition()));
+    }
+
+    List<String> criticalZonesOf(int partition) {
+        return criticalZones.getOrDefault(partition, List.of());
+    }
+
     /** Whether no partition is offline or under-replicated. */
     public boolean isHealthy() {
         return offlinePartitions().isEmpty() && underReplicatedPartitions().isEmpty();
@@ -106,7 +145,7 @@ public record ClusterHealth(List<PartitionHealth> partitions) {
                                 replica.lagBytes().orElse(-1))))
                 .toList();
         return new Availability(
-                offlinePartitions().size(), underReplicatedPartitions().size(), replicas);
+                offlinePartitions().size(), underReplicatedPartitions().size(), replicas, criticalZones.size());
     }
 
     List<Integer> numbers(Predicate<PartitionHealth> condition) {

@@ -4,6 +4,7 @@ import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.ZoneName;
 import io.corduroy.replication.Release;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
 import java.util.ArrayList;
@@ -59,6 +60,12 @@ final class ClusterTables {
                                     .replicaOn(node.number())
                                     .filter(replica -> !replica.isInSync())
                                     .isPresent())));
+            String zone = known.zones().of(node.number());
+            row.put(AdminColumn.ZONE.key(), zone);
+            row.put(
+                    AdminColumn.ZONE_RISK.key(),
+                    numbers(health.numbers(
+                            each -> health.criticalZonesOf(each.partition()).contains(zone))));
             rows.add(row);
         }
         return rows;
@@ -77,6 +84,10 @@ final class ClusterTables {
             health.partitions().stream()
                     .filter(each -> each.partition() == partition.number())
                     .forEach(each -> addHealth(each, row));
+            List<String> zones =
+                    partition.candidates().stream().map(known.zones()::of).toList();
+            row.put(AdminColumn.ZONES.key(), known.zones().areConfigured() ? names(zones) : "");
+            row.put(AdminColumn.CRITICAL_ZONES.key(), names(health.criticalZonesOf(partition.number())));
             rows.add(row);
         }
         return rows;
@@ -154,6 +165,10 @@ final class ClusterTables {
     private static String progress(Partition partition) {
         boolean copying = partition.isMoving() && !partition.copies().learners().isEmpty();
         return copying ? Integer.toString(partition.copies().percent()) : "";
+    }
+
+    private static String names(List<String> zones) {
+        return zones.stream().map(ZoneName::orNone).collect(Collectors.joining(" "));
     }
 
     private static String numbers(List<Integer> nodes) {

@@ -44,6 +44,9 @@ public final class GrowthRequests {
             throw new InvalidArgumentException("a new partition needs " + needed
                     + " online nodes for its replicas, and " + online + " are online; start the others first");
         }
+        if (!grown.equals(counts(known))) {
+            ZoneRequests.checkGrowth(known);
+        }
         return grown;
     }
 
@@ -65,6 +68,7 @@ public final class GrowthRequests {
                         + (factor < 3 ? " and tolerate no node failure" : "") + "; use --force to proceed");
             }
         }
+        ZoneRequests.checkFactor(request, known, (int) factor);
         return (int) factor;
     }
 
@@ -82,10 +86,15 @@ public final class GrowthRequests {
 
     /** The response to {@code cluster.settings}. */
     public static List<Map<String, String>> settings(PartitionCounts counts, int replicationFactor) {
+        return settings(counts, replicationFactor, "");
+    }
+
+    static List<Map<String, String>> settings(PartitionCounts counts, int replicationFactor, String leaderZone) {
         Map<String, String> row = new LinkedHashMap<>();
         row.put(AdminColumn.PARTITION_COUNT.key(), Integer.toString(counts.active()));
         row.put(AdminColumn.HASH_MODULUS.key(), Integer.toString(counts.hashModulus()));
         row.put(AdminColumn.REPLICATION_FACTOR.key(), Integer.toString(replicationFactor));
+        row.put(AdminColumn.LEADER_ZONE.key(), leaderZone);
         return List.of(row);
     }
 

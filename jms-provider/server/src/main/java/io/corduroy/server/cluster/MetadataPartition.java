@@ -58,6 +58,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
     private static final long WARNING_REPEAT_NS = 300_000_000_000L;
 
     private final int node;
+    private final String zone;
     private final ReplicaConfig config;
     private final Membership first;
     private final Map<Integer, List<Integer>> placement;
@@ -83,6 +84,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
     private boolean decommissioned;
     private @Nullable Throwable failure;
     private volatile int leader = ClusterImage.NOBODY;
+    private volatile List<Integer> voters = List.of();
 
     /**
      * Opens the log. Blocks on the disk.
@@ -94,6 +96,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
      */
     MetadataPartition(
             int node,
+            String zone,
             ReplicaConfig config,
             List<Integer> nodes,
             Map<Integer, List<Integer>> placement,
@@ -106,6 +109,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
             Consumer<ClusterImage> whenChanged)
             throws IOException {
         this.node = node;
+        this.zone = zone;
         this.config = config;
         this.placement = placement;
         this.disks = disks;
@@ -116,10 +120,11 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
         this.whenChanged = whenChanged;
         this.storage = storage.directory("partition-" + NUMBER);
         disk = new ReplicaDisk(NUMBER, this.storage, around::newIdentity, disks, loop);
-        List<Integer> voters = Placement.voters(nodes);
+        List<Integer> founders = Placement.voters(nodes);
         complaintNs = loop.nowNs() + NO_LEADER_WARNING_NS;
         first = new Membership(
-                voters, nodes.stream().filter(each -> !voters.contains(each)).toList());
+                founders,
+                nodes.stream().filter(each -> !founders.contains(each)).toList());
         repair = new ReplicaRepair(NUMBER, this, config, monitor, disk, this.storage);
         monitor.register(NUMBER, repair);
         try {
@@ -131,6 +136,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
 
     private void attach(MetadataReplica opened) {
         replica = opened;
+        opened.setZone(zone);
         if (repair.isRebuilding()) {
             opened.forbidFounding();
         }
@@ -191,23 +197,29 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
     private void tick() {
         withReplica(mine -> {
             mine.onTick(nowMs(), loop.nowNs());
+            voters = mine.replica().membership().voters();
             int now = mine.leader(loop.nowNs());
             if (now != leader || ++ticks % TICKS_PER_REPORT == 0) {
                 leader = now;
                 reportNow(mine);
             }
-            warnIfLeaderless(mine);
+            warnIfUnavailable(mine);
         });
         repair.onTick(failure != null);
         disk.later(TICK_MS, this::tick);
     }
 
-    private void warnIfLeaderless(MetadataReplica mine) {
+    private void warnIfUnavailable(MetadataReplica mine) {
         long nowNs = loop.nowNs();
-        if (leader >= 0 || decommissioned) {
+        List<Integer> awaited = mine.awaitedNodes();
+        if ((leader >= 0 && awaited.isEmpty()) || decommissioned) {
             complaintNs = nowNs + NO_LEADER_WARNING_NS;
         } else if (nowNs - complaintNs >= 0) {
-            LOG.warn("no known leader for metadata partition 0; rejecting client connections: {}", mine.obstacle());
+            if (awaited.isEmpty()) {
+                LOG.warn("no known leader for metadata partition 0; rejecting client connections: {}", mine.obstacle());
+            } else {
+                LOG.warn("the first start of a cluster with zones needs all of cluster.nodes: start nodes {}", awaited);
+            }
             complaintNs = nowNs + WARNING_REPEAT_NS;
         }
     }
@@ -225,6 +237,11 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
     /** The known leader of partition 0, or {@link ClusterImage#NOBODY}. Any thread. */
     int leader() {
         return leader;
+    }
+
+    /** The voters of partition 0 according to this node's log. Any thread. */
+    List<Integer> voters() {
+        return voters;
     }
 
     /** Schedules a report after a change. Any thread. */

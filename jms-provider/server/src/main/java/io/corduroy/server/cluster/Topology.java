@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 /** Nodes, leaders and replicas as this node knows them. A standalone node is a cluster of one. Any thread; nothing blocks. */
 public final class Topology {
     private final int node;
+    private final String zone;
     private final Supplier<MetadataImage> image;
     private final Optional<Cluster> cluster;
     private final Map<String, String> ownListeners = new ConcurrentHashMap<>();
@@ -36,8 +37,14 @@ public final class Topology {
     public record PartitionReplicas(
             int partition, int leader, long epoch, List<Integer> replicas, List<Integer> inSync) {}
 
-    /** The view of the given node. */
+    /** The view of a node without a zone. */
     public Topology(int node, Supplier<MetadataImage> image, Optional<Cluster> cluster) {
+        this(node, "", image, cluster);
+    }
+
+    /** The view of the given node; its zone is empty if it has none. */
+    public Topology(int node, String zone, Supplier<MetadataImage> image, Optional<Cluster> cluster) {
+        this.zone = zone;
         this.node = node;
         this.image = image;
         this.cluster = cluster;
@@ -52,6 +59,14 @@ public final class Topology {
     /** The ID of this node. */
     public int node() {
         return node;
+    }
+
+    /** A node's zone, if it has one. Those of other nodes are unknown below cluster level 3. */
+    public Optional<String> zoneOf(int number) {
+        Optional<String> known = number == node
+                ? Optional.of(zone)
+                : cluster.map(member -> member.metadata().zones().of(number));
+        return known.filter(name -> !name.isEmpty());
     }
 
     /** All nodes in ascending order, including this one. */

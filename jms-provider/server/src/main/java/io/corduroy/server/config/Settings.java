@@ -22,6 +22,12 @@ public final class Settings {
     public static final Setting<Integer> NODE_ID =
             Setting.of("node.id", ValueType.integer(1, 65_535), 1, "ID of this node; unique within a cluster.");
 
+    public static final Setting<String> NODE_ZONE = Setting.of(
+            "node.zone",
+            ValueType.zone(),
+            "",
+            "Availability zone or rack of this node. A cluster spreads replicas over zones, and Kafka clients see it as broker.rack.");
+
     public static final Setting<Optional<Path>> NODE_DATA = Setting.of(
             "node.data",
             ValueType.path(),
@@ -390,6 +396,7 @@ public final class Settings {
 
     private static final List<Setting<?>> BEFORE_CLUSTER_TLS = List.of(
             NODE_ID,
+            NODE_ZONE,
             NODE_DATA,
             NODE_BACKUPS,
             NODE_MEMORY,

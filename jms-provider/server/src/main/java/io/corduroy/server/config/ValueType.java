@@ -6,6 +6,7 @@ import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.SettingText;
+import io.corduroy.protocol.ZoneName;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -130,6 +131,13 @@ public final class ValueType<T> {
     }
 
     /** Where nodes look for each other. */
+    static ValueType<String> zone() {
+        return new ValueType<>(
+                "empty, or " + ZoneName.FORM + "; not \"" + ZoneName.NONE + "\"",
+                text -> Optional.of(text).filter(name -> name.isEmpty() || ZoneName.isValid(name)),
+                Function.identity());
+    }
+
     static ValueType<Discovery> discovery() {
         return new ValueType<>("nodes, dns:NAME, or a URL jdbc:…", Discovery::parse, Discovery::toString);
     }

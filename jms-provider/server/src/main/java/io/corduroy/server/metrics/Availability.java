@@ -8,10 +8,16 @@ import java.util.List;
  * @param offline partitions without a working leader
  * @param underReplicated partitions with a leader and a replica that is not in sync
  * @param replicas empty for a standalone node
+ * @param zoneRisk partitions that would not survive the loss of a zone
  */
-public record Availability(int offline, int underReplicated, List<Replica> replicas) {
+public record Availability(int offline, int underReplicated, List<Replica> replicas, int zoneRisk) {
     public Availability {
         replicas = List.copyOf(replicas);
+    }
+
+    /** The availability without zones. */
+    public Availability(int offline, int underReplicated, List<Replica> replicas) {
+        this(offline, underReplicated, replicas, 0);
     }
 
     /**

@@ -30,6 +30,10 @@ final class MetricDefinitions {
                     "under.replicated.partitions",
                     "Partitions with a replica that is not in sync, as this node sees the cluster.",
                     node -> node.availability().underReplicated()),
+            gauge(
+                    "zone.risk.partitions",
+                    "Partitions that would have no quorum after the loss of one zone; 0 if no node has a zone.",
+                    node -> node.availability().zoneRisk()),
             gauge("uptime.ms", "Time since the node started.", NodeSnapshot::uptimeMs));
 
     static final List<Metric<PartitionSnapshot>> OF_PARTITION = List.of(

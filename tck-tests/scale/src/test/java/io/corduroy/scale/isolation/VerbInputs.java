@@ -12,6 +12,7 @@ import static io.corduroy.protocol.AdminVerb.ACL_UNASSIGN;
 import static io.corduroy.protocol.AdminVerb.CLUSTER_DRAIN;
 import static io.corduroy.protocol.AdminVerb.CLUSTER_GROW;
 import static io.corduroy.protocol.AdminVerb.CLUSTER_JOIN;
+import static io.corduroy.protocol.AdminVerb.CLUSTER_LEADER_ZONE;
 import static io.corduroy.protocol.AdminVerb.CLUSTER_LEAVE;
 import static io.corduroy.protocol.AdminVerb.CLUSTER_MOVE;
 import static io.corduroy.protocol.AdminVerb.CLUSTER_MOVES;
@@ -137,6 +138,7 @@ final class VerbInputs implements Catalogue {
                         CLUSTER_SETTINGS,
                         CLUSTER_GROW,
                         CLUSTER_REPLICATION_FACTOR,
+                        CLUSTER_LEADER_ZONE,
                         CLUSTER_MOVES),
                 input(
                         "costly selectors",
