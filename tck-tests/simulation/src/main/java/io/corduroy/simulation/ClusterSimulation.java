@@ -11,6 +11,7 @@ import io.corduroy.simulation.cluster.ClusterMutant;
 import io.corduroy.simulation.cluster.OperationWorkload;
 import io.corduroy.simulation.cluster.PartitionAdditions;
 import io.corduroy.simulation.cluster.SimulatedCluster;
+import io.corduroy.simulation.cluster.ZoneFaults;
 import io.corduroy.simulation.history.FinalCheck;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.RetentionCheck;
@@ -25,6 +26,7 @@ import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.Sizes;
 import io.corduroy.simulation.world.World;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -59,7 +61,7 @@ public final class ClusterSimulation implements Run {
     /**
      * Prepares a run.
      *
-     * @param nodes an odd number of nodes
+     * @param nodes the number of founding nodes
      * @param partitions the number of log partitions
      */
     public ClusterSimulation(long seed, int nodes, int partitions, boolean keepsTrace, ClusterMutant mutant) {
@@ -109,13 +111,15 @@ public final class ClusterSimulation implements Run {
                 .toList();
         storms = new ClusterFaults(world, cluster);
         administrator = new Administrator(world, cluster);
-        if (mix == Mix.ORDINARY) {
+        if (mix != Mix.KAFKA) {
             administrator.whenQueueIsPlaced(population::addQueue);
         }
     }
 
     @Override
     public ClusterSimulation run() {
+        Optional<ZoneFaults> zones =
+                mix == Mix.ZONES ? Optional.of(new ZoneFaults(world, cluster).sometimesLate()) : Optional.empty();
         cluster.start();
         world.after(chance.oneIn(4) ? 0 : USUAL_START_US, () -> {
             population.start();
@@ -125,6 +129,7 @@ public final class ClusterSimulation implements Run {
                 population.add(new OperationWorkload(stage, cluster).start());
             }
             storms.start();
+            zones.ifPresent(faults -> faults.start(() -> calm));
             administrator.start();
             PartitionAdditions.start(world, cluster, streams, () -> calm);
             repeat(chance.pick(List.of(1_000L, 10_000L, 100_000L)), network::disturb);
@@ -135,6 +140,7 @@ public final class ClusterSimulation implements Run {
         storms.calmDown();
         administrator.calmDown();
         untilEnoughIsCommitted();
+        zones.ifPresent(faults -> faults.spreadAndCutOffEach(administrator::isContent));
         population.calmDown();
         QuietPhase ofApplications = new QuietPhase(world, totals, population, quietUs, cluster::lastDisruptionUs);
         long idleSinceUs;

@@ -87,7 +87,14 @@ public final class Servers implements AutoCloseable {
     /** Prepares a cluster on the loopback interface, with settings that depend on the node's number. */
     static Servers onLoopback(Path directory, int count, List<String> jvmOptions, IntFunction<List<String>> settings)
             throws IOException {
-        return new Servers(loopbackPlaces(directory, count), count, jvmOptions, settings);
+        return onLoopback(directory, count, 0, jvmOptions, settings);
+    }
+
+    /** The same, with further nodes that join when they are started. */
+    static Servers onLoopback(
+            Path directory, int founders, int later, List<String> jvmOptions, IntFunction<List<String>> settings)
+            throws IOException {
+        return new Servers(loopbackPlaces(directory, founders + later), founders, jvmOptions, settings);
     }
 
     private static List<Place> loopbackPlaces(Path directory, int count) throws IOException {

@@ -115,6 +115,16 @@ final class SteadyLoad implements AutoCloseable {
         return latenciesUs.getIntervalHistogram();
     }
 
+    /** How many messages have been sent. */
+    long sent() {
+        return sent;
+    }
+
+    /** How many messages have arrived. */
+    long received() {
+        return received.get();
+    }
+
     /** Sends no more, and waits for what is on its way. */
     @Override
     public void close() {

@@ -208,7 +208,7 @@ public final class Scenario {
     }
 
     boolean mayHaveReplays() {
-        return mix == Mix.ORDINARY;
+        return mix != Mix.KAFKA;
     }
 
     /** Adds a queue during the run, and returns further applications, which use it together with the others. */

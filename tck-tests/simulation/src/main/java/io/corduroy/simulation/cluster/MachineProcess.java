@@ -12,10 +12,12 @@ import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.Cluster;
+import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.PartitionHost;
 import io.corduroy.server.cluster.Peers;
 import io.corduroy.server.cluster.Surroundings;
 import io.corduroy.server.config.ListenAddress;
+import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.GrowingPartitions;
 import io.corduroy.server.link.LinkContext;
@@ -110,7 +112,7 @@ final class MachineProcess implements Surroundings {
                 .mapToObj(host::add)
                 .toList();
         Cluster joining = new Cluster(
-                machine.config,
+                machine.config.with(Settings.NODE_ZONE, cluster.zoneOf.apply(machine.number)),
                 machine.number,
                 runners,
                 neighbours,
@@ -200,6 +202,11 @@ final class MachineProcess implements Surroundings {
         if (told != null) {
             whenAwake(() -> told.noteAll(SimulatedPeers.PROPOSAL, record.encode()));
         }
+    }
+
+    /** The health of the cluster as this process sees it; empty while it starts. */
+    Optional<ClusterHealth> health() {
+        return Optional.ofNullable(node).map(Cluster::health);
     }
 
     void forget(NodeLink link) {

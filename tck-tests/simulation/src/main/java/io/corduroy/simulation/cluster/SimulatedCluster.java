@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -57,6 +58,9 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
     private final List<Machine> machines = new ArrayList<>();
     private final TreeMap<Integer, PartitionView> thrones = new TreeMap<>();
     private int policyChanges;
+
+    /** The zone with which a node starts. */
+    IntFunction<String> zoneOf = node -> "";
 
     /** The observed state of a partition, across its leaders. */
     private static final class PartitionView {

@@ -5,7 +5,9 @@ public enum Mix {
     /** JMS applications, and the {@linkplain Feature workloads} that the seed draws. */
     ORDINARY,
     /** The Kafka workload, and in one run of eight a JMS producer and a consumer of other destinations. */
-    KAFKA;
+    KAFKA,
+    /** Like {@link #ORDINARY}, on a cluster whose nodes are in three zones. */
+    ZONES;
 
     /** How much longer than usual faults go on. Compaction leaves records alone for five seconds. */
     public long extraTroubleUs() {

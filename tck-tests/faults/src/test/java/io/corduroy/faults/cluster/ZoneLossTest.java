@@ -1,0 +1,128 @@
+package io.corduroy.faults.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.harness.Await;
+import io.corduroy.protocol.AdminVerb;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Six server processes in three zones, with a sender and a receiver on every partition. Each zone in turn is frozen,
+ * which to the others is a cut network: its sockets stay open and nothing responds.
+ */
+@Tag("full")
+class ZoneLossTest {
+    /** By node. The last node joins later. */
+    private static final List<String> ZONES = List.of("a", "a", "b", "b", "c", "c", "a");
+
+    private static final int FOUNDERS = 6;
+    private static final int PER_SECOND = 20;
+
+    private final List<SteadyLoad> loads = new ArrayList<>();
+
+    @Test
+    @Timeout(1_200)
+    void everyPartitionSurvivesTheLossOfAnyZoneAlsoAfterGrowth() throws Exception {
+        Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "zones-");
+        try (Servers servers = Servers.onLoopback(
+                directory,
+                FOUNDERS,
+                1,
+                List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"),
+                node -> List.of("node.partitions=6", "log.segment-size=8MiB", "node.zone=" + ZONES.get(node - 1)))) {
+            for (int node = 1; node <= FOUNDERS; node++) {
+                servers.start(node);
+            }
+            Operator operator = new Operator(servers.url());
+            awaitSafe(operator, FOUNDERS);
+            try {
+                loadUpTo(6, operator);
+                loseEachZone(servers, operator, FOUNDERS);
+
+                servers.start(ZONES.size());
+                operator.run(AdminVerb.CLUSTER_JOIN, Map.of("node", "" + ZONES.size()));
+                awaitSafe(operator, ZONES.size());
+                operator.grow(9);
+                loadUpTo(9, operator);
+                loseEachZone(servers, operator, ZONES.size());
+            } finally {
+                loads.forEach(SteadyLoad::close);
+            }
+        }
+
+        System.out.println(loads.stream().mapToLong(SteadyLoad::received).sum() + " messages received");
+        assertThat(loads).as("logs in %s", directory).allSatisfy(load -> {
+            assertThat(load.faults()).isEmpty();
+            assertThat(load.received()).isEqualTo(load.sent());
+        });
+    }
+
+    private void loadUpTo(int partitions, Operator operator) {
+        for (int partition = loads.size() + 1; partition <= partitions; partition++) {
+            String queue = "on-" + partition;
+            operator.run(AdminVerb.QUEUE_CREATE, Map.of("name", queue, "layout", "" + partition));
+            loads.add(new SteadyLoad(operator.url(), queue, PER_SECOND));
+        }
+    }
+
+    private void loseEachZone(Servers servers, Operator operator, int nodes) throws IOException {
+        for (String zone : new TreeSet<>(ZONES)) {
+            awaitSafe(operator, nodes);
+            awaitNewMessages("before zone " + zone + " is lost");
+            List<Integer> lost = IntStream.rangeClosed(1, nodes)
+                    .filter(node -> ZONES.get(node - 1).equals(zone))
+                    .boxed()
+                    .toList();
+            for (int node : lost) {
+                servers.signal(node, "STOP");
+            }
+            long lostNs = System.nanoTime();
+            awaitNewMessages("without zone " + zone);
+            System.out.printf(
+                    "%d nodes without zone %s: all %d partitions deliver after %d ms%n",
+                    nodes, zone, loads.size(), (System.nanoTime() - lostNs) / 1_000_000);
+            for (int node : lost) {
+                servers.signal(node, "CONT");
+            }
+        }
+        awaitSafe(operator, nodes);
+    }
+
+    /** Waits until every partition has delivered a message that is sent from now on. */
+    private void awaitNewMessages(String when) {
+        List<Long> begun = loads.stream().map(load -> load.sent() + 1).toList();
+        Await.until(
+                "every partition delivers " + when,
+                () -> IntStream.range(0, loads.size())
+                        .allMatch(i -> loads.get(i).received() > begun.get(i)));
+    }
+
+    /** Also waits until the preferred leaders are back, so that each outage takes leaders with it. */
+    private static void awaitSafe(Operator operator, int nodes) {
+        Await.until("the cluster is in sync and reports no risk", () -> {
+            List<Map<String, String>> status = operator.run(AdminVerb.CLUSTER_STATUS, Map.of());
+            return status.size() == nodes
+                    && status.stream().allMatch(ZoneLossTest::isSafe)
+                    && operator.run(AdminVerb.CLUSTER_MOVES, Map.of()).isEmpty()
+                    && operator.run(AdminVerb.CLUSTER_PARTITIONS, Map.of()).stream()
+                            .allMatch(row -> row.getOrDefault("replicas", "").startsWith(row.get("leader") + " "));
+        });
+    }
+
+    private static boolean isSafe(Map<String, String> node) {
+        return "here".equals(node.get("presence"))
+                && Stream.of("offline", "under-replicated", "zone-risk")
+                        .allMatch(column -> "".equals(node.get(column)));
+    }
+}
