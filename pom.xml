@@ -47,6 +47,7 @@
         <jspecify.version>1.0.0</jspecify.version>
         <picocli.version>4.7.7</picocli.version>
         <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
         <micrometer.version>1.16.8</micrometer.version>
         <jackson.version>2.22.4</jackson.version>
         <!-- The listener uses internal classes of kafka-clients, which move between releases. -->
@@ -69,6 +70,8 @@
         <narayana.version>7.3.4.Final</narayana.version>
         <jboss-logging.version>3.6.1.Final</jboss-logging.version>
         <unboundid.version>7.0.6</unboundid.version>
+    <mock-oauth2-server.version>3.0.1</mock-oauth2-server.version>
+    <jose4j.version>0.9.7</jose4j.version>
         <jazzer.version>0.30.0</jazzer.version>
         <artemis.version>2.56.0</artemis.version>
         <artemis-javax.version>2.42.0</artemis-javax.version>
@@ -282,6 +285,11 @@
                 <groupId>org.snakeyaml</groupId>
                 <artifactId>snakeyaml-engine</artifactId>
                 <version>${snakeyaml-engine.version}</version>
+            </dependency>
+            <dependency>
+              <groupId>com.nimbusds</groupId>
+              <artifactId>nimbus-jose-jwt</artifactId>
+              <version>${nimbus-jose-jwt.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.micrometer</groupId>

@@ -5,9 +5,11 @@ module io.corduroy.transport {
     requires io.netty.handler;
     requires io.netty.transport;
     requires io.netty.transport.classes.epoll;
+    requires java.net.http;
     requires org.slf4j;
     requires static org.jspecify;
 
     exports io.corduroy.transport;
+    exports io.corduroy.transport.web;
     exports io.corduroy.transport.channel;
 }

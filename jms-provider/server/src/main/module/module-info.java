@@ -1,5 +1,6 @@
 module io.corduroy.server {
     requires HdrHistogram;
+    requires com.nimbusds.jose.jwt;
     requires io.corduroy.broker;
     requires io.corduroy.client.engine;
     requires io.corduroy.log;

@@ -1,6 +1,7 @@
 package io.corduroy.http;
 
 import io.corduroy.http.transport.Request;
+import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
@@ -21,7 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Authenticates requests by password, client certificate or session token. A session keeps its credentials in memory and checks
+ * Authenticates requests by password, client certificate, access token or session token. A session keeps its credentials in memory and checks
  * them again periodically, so it ends when the user is removed or the password changes. A token starts with the ID of
  * the node that keeps its session. Never blocks.
  */
@@ -52,7 +53,13 @@ final class Logins {
 
     CompletableFuture<Identity> authenticate(Request request) {
         requireEnabled(request);
-        return token(request).isEmpty() ? identify(login(request)) : resume(token(request));
+        String bearer = token(request);
+        if (bearer.isEmpty()) {
+            return identify(login(request));
+        }
+        return authenticator.acceptsTokens() && !TOKEN.matcher(bearer).matches()
+                ? identify(new Authenticator.Login("", bearer, request.peer()))
+                : resume(bearer);
     }
 
     /** Throws if this listener serves no caller with such a connection, whatever the credentials. */
@@ -96,6 +103,10 @@ final class Logins {
         if (credentials(request, "Basic ").isEmpty()) {
             return token(request);
         }
+        String password = login(request).password();
+        if (authenticator.acceptsTokens() && AccessTokens.isJwt(password.strip())) {
+            return password.strip(); // it is valid on every node, and a session could outlive it
+        }
         long nowNs = clockNs.getAsLong();
         sessions.values().removeIf(each -> nowNs - each.checkedNs() > IDLE_NS);
         if (sessions.size() >= MAX_SESSIONS) { // the user's own oldest session goes first
@@ -130,12 +141,14 @@ final class Logins {
         return authenticator.identify(login).toCompletableFuture().thenApply(result -> {
             if (result.verdict() == Authenticator.Verdict.BUSY) {
                 throw new ApiException(
-                        ErrorCode.RESOURCE_EXHAUSTED, "credentials cannot be checked now; try again later");
+                        ErrorCode.RESOURCE_EXHAUSTED,
+                        result.reasonOr("credentials cannot be checked now; try again later"));
             }
             if (!result.isAccepted() || (!loopback && result.identity().isAnonymous())) {
                 throw new ApiException(
                         ErrorCode.AUTHENTICATION_FAILED,
-                        login.user().isEmpty() ? "authentication is required" : "wrong user name or password");
+                        result.reasonOr(
+                                login.user().isEmpty() ? "authentication is required" : "wrong user name or password"));
             }
             return result.identity();
         });

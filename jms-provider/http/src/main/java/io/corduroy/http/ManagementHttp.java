@@ -2,6 +2,7 @@ package io.corduroy.http;
 
 import io.corduroy.http.transport.HttpRefusals;
 import io.corduroy.http.transport.HttpServer;
+import io.corduroy.protocol.AccessTokens;
 import io.corduroy.server.HttpService;
 import io.corduroy.server.config.HttpSettings;
 import io.corduroy.server.config.ListenAddress;
@@ -39,8 +40,9 @@ public final class ManagementHttp implements HttpService {
         HttpRefusals refusals = new HttpRefusals();
         Router router = new Router(
                 context, new Logins(context.config(), context.authenticator(), loopback, System::nanoTime), refusals);
-        HttpServer server =
-                new HttpServer(socket, tls, HttpLimits.OF_THIS_HEAP.bufferBytes(), refusals, router::handle);
+        int tokenBytes = context.authenticator().acceptsTokens() ? AccessTokens.MAX_BYTES : 0;
+        HttpServer server = new HttpServer(
+                socket, tls, HttpLimits.OF_THIS_HEAP.bufferBytes(), tokenBytes, refusals, router::handle);
         String url = (tls.isPresent() ? "https://" : "http://") + new ListenAddress(address.host(), server.port());
         LOG.info("HTTP listening: url={}", url);
         return new Running(url, server, router);

@@ -217,14 +217,21 @@ final class Router implements AutoCloseable {
                 .filter(cause -> rejected.status() != 401 || hasCredentials(request))
                 .ifPresent(cause -> refusals.report(request.peer(), cause, String.valueOf(rejected.getMessage())));
         Response response = rejected.response();
-        // A Basic challenge would open the browser's password prompt over the console's form.
-        String scheme = request.header("x-requested-with").isEmpty() ? "Basic" : "Bearer";
         return CompletableFuture.completedFuture(
                 switch (response.status()) {
-                    case 401 -> response.with("WWW-Authenticate", scheme + " realm=\"Corduroy\", charset=\"UTF-8\"");
+                    case 401 -> response.with("WWW-Authenticate", challenge(request));
                     case 405 -> response.with("Allow", isCall(request.path()) ? "POST" : "GET, HEAD");
                     default -> response;
                 });
+    }
+
+    private String challenge(Request request) {
+        if (context.authenticator().acceptsTokens() && !Logins.token(request).isEmpty()) {
+            return "Bearer realm=\"Corduroy\", error=\"invalid_token\""; // RFC 6750, 3.1
+        }
+        // A Basic challenge would open the browser's password prompt over the console's form.
+        String scheme = request.header("x-requested-with").isEmpty() ? "Basic" : "Bearer";
+        return scheme + " realm=\"Corduroy\", charset=\"UTF-8\"";
     }
 
     /** Browsers and many libraries send credentials only after a first request without them was rejected. */

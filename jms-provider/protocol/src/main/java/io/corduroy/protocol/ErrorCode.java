@@ -11,7 +11,7 @@ public enum ErrorCode {
     PROTOCOL(2),
     /** Client and server have no protocol version in common. */
     UNSUPPORTED_VERSION(3),
-    /** Wrong user name or password, or anonymous access is disabled. */
+    /** Wrong user name, password or access token, or anonymous access is disabled. */
     AUTHENTICATION_FAILED(4),
     /** The user is authenticated, but the operation is not permitted. */
     NOT_AUTHORIZED(5),
@@ -52,7 +52,9 @@ public enum ErrorCode {
     /** The data was restored from a backup, or the cluster recovered, after this connection used it; open a new one. */
     RESTORED(23),
     /** The destination is full and its policy is {@code block}; the client waits for room and sends again. */
-    SEND_BLOCKED(24);
+    SEND_BLOCKED(24),
+    /** The access token has expired, or a renewed one has other groups; the client reconnects with a current token. */
+    TOKEN_OUTDATED(25);
 
     private static final ErrorCode[] BY_NUMBER = byNumber();
 
@@ -73,7 +75,7 @@ public enum ErrorCode {
 
     /** Whether the error is transient, so that a retry on this or another node can succeed. */
     public boolean passes() {
-        return this == NOT_LEADER || this == PARTITION_FAILED || this == SHUTTING_DOWN;
+        return this == NOT_LEADER || this == PARTITION_FAILED || this == SHUTTING_DOWN || this == TOKEN_OUTDATED;
     }
 
     /**

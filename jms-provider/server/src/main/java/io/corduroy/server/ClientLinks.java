@@ -1,7 +1,9 @@
 package io.corduroy.server;
 
+import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.OAuthSettings;
 import io.corduroy.server.config.Settings;
 import io.corduroy.transport.LinkOptions;
 
@@ -26,8 +28,9 @@ final class ClientLinks {
 
     static LinkOptions options(NodeConfig config) {
         int high = Math.toIntExact(config.get(Settings.LISTEN_WRITE_BUFFER));
+        int helloBytes = HANDSHAKE_FRAME_BYTES + (OAuthSettings.isEnabled(config) ? AccessTokens.MAX_BYTES : 0);
         LinkOptions options = LinkOptions.defaults()
-                .withHandshake(Math.toIntExact(config.get(Settings.LISTEN_HANDSHAKE_TIMEOUT)), HANDSHAKE_FRAME_BYTES)
+                .withHandshake(Math.toIntExact(config.get(Settings.LISTEN_HANDSHAKE_TIMEOUT)), helloBytes)
                 .withIdle(Math.toIntExact(config.get(Settings.LISTEN_IDLE_TIMEOUT)), heartbeatMs(config))
                 .withWaterMarks(high / 4, high);
         return config.get(Settings.TLS_ENABLED) ? options.withTls(TlsSettings.of(config)) : options;

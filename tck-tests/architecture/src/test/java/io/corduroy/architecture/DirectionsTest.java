@@ -139,6 +139,14 @@ class DirectionsTest {
             .resideInAPackage("org.jgroups..");
 
     @ArchTest
+    static final ArchRule nimbusIsTheLogins = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.corduroy.server.login")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("com.nimbusds..");
+
+    @ArchTest
     static final ArchRule picocliIsTheCommandLines = noClasses()
             .that()
             .resideOutsideOfPackage("io.corduroy.cli..")

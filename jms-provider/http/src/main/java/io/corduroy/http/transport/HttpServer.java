@@ -40,6 +40,7 @@ public final class HttpServer implements AutoCloseable {
      * Starts listening.
      *
      * @param bufferBytes what the request bodies in transit may take, and the responses again
+     * @param tokenBytes additional room in the headers, for an access token
      * @param handler called on the event loop, so it must not block
      * @throws IOException if the address cannot be bound
      */
@@ -47,6 +48,7 @@ public final class HttpServer implements AutoCloseable {
             InetSocketAddress address,
             Optional<ReloadingTls> tls,
             long bufferBytes,
+            int tokenBytes,
             HttpRefusals refusals,
             Function<Request, CompletableFuture<Response>> handler)
             throws IOException {
@@ -54,7 +56,7 @@ public final class HttpServer implements AutoCloseable {
         BodyBudget responses = new BodyBudget(bufferBytes);
         HttpDecoderConfig decoding = new HttpDecoderConfig()
                 .setMaxInitialLineLength(MAX_LINE_BYTES)
-                .setMaxHeaderSize(MAX_LINE_BYTES)
+                .setMaxHeaderSize(MAX_LINE_BYTES + tokenBytes)
                 .setMaxChunkSize(MAX_LINE_BYTES)
                 .setHeadersFactory(new LimitedHeaders())
                 .setTrailersFactory(new LimitedHeaders());

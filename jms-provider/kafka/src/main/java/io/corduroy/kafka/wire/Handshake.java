@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  *   NEW --SaslHandshake--&gt; NEGOTIATED -----the tokens-----&gt; AUTHENTICATED
  *    `-----------------------any other API-----------------------^           FAILED from each
  * </pre>
+ *
+ * <p>A client with an access token returns to NEGOTIATED with another SaslHandshake, to renew it (KIP-368).
  */
 final class Handshake {
 
@@ -90,7 +92,10 @@ final class Handshake {
         short version = request.header().apiVersion();
         ApiMessage data = request.body().data();
         if (data instanceof SaslAuthenticateRequestData token) {
-            return onToken(token.authBytes()).thenApply(new SaslAuthenticateResponseData()::setAuthBytes);
+            return onToken(token.authBytes())
+                    .thenApply(next -> new SaslAuthenticateResponseData()
+                            .setAuthBytes(next)
+                            .setSessionLifetimeMs(version == 0 ? 0 : session.lifetimeMs()));
         }
         return CompletableFuture.completedFuture(
                 data instanceof SaslHandshakeRequestData offer
@@ -120,7 +125,12 @@ final class Handshake {
         List<String> mechanisms = SaslLogin.mechanisms(authenticator);
         Errors error = Errors.NONE;
         if (state != State.NEW) {
-            error = Errors.ILLEGAL_SASL_STATE;
+            boolean renews = isAuthenticated()
+                    && version > 0
+                    && !bareTokens
+                    && sasl != null
+                    && sasl.isRenewableBy(request.mechanism());
+            error = renews ? Errors.NONE : Errors.ILLEGAL_SASL_STATE;
         } else if (!mechanisms.contains(request.mechanism())) {
             error = Errors.UNSUPPORTED_SASL_MECHANISM;
         } else {

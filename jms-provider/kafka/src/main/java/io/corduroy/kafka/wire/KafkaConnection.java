@@ -367,7 +367,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         if (ended) {
             return;
         }
-        byte[] token = new byte[Math.min(bytes.remaining(), SaslLogin.MAX_TOKEN_BYTES + 1)];
+        byte[] token = new byte[Math.min(bytes.remaining(), SaslLogin.maxTokenBytes(context.authenticator()) + 1)];
         bytes.get(token);
         loggingIn = true;
         Futures.attempt(() -> handshake.onToken(token)).whenComplete((next, failure) -> {

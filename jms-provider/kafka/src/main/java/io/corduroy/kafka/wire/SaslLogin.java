@@ -2,6 +2,7 @@ package io.corduroy.kafka.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.listener.NativeSession;
 import io.corduroy.server.listener.RequestFailure;
@@ -17,16 +18,18 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a client's SASL tokens until its session is logged in: one for PLAIN (RFC 4616), two for SCRAM. */
+/** Takes a client's SASL tokens until its session is logged in: one for PLAIN (RFC 4616) and OAUTHBEARER, two for SCRAM. */
 final class SaslLogin {
 
-    static final int MAX_TOKEN_BYTES = 16 << 10;
+    private static final int MAX_TOKEN_BYTES = 16 << 10;
 
     private static final String PLAIN = "PLAIN";
+    private static final String OAUTHBEARER = "OAUTHBEARER";
 
     private final Authenticator authenticator;
     private final NativeSession session;
     private final Optional<ScramAlgorithm> scram;
+    private final String mechanism;
     private final String product;
     private @Nullable ScramExchange exchange;
     private boolean complete;
@@ -38,6 +41,7 @@ final class SaslLogin {
         this.scram = Arrays.stream(ScramAlgorithm.values())
                 .filter(each -> each.mechanism().equals(mechanism))
                 .findFirst();
+        this.mechanism = mechanism;
         this.product = product;
     }
 
@@ -46,7 +50,19 @@ final class SaslLogin {
         if (authenticator.scram().isPresent()) {
             Arrays.stream(ScramAlgorithm.values()).forEach(each -> all.add(each.mechanism()));
         }
+        if (authenticator.acceptsTokens()) {
+            all.add(OAUTHBEARER);
+        }
         return all;
+    }
+
+    static int maxTokenBytes(Authenticator authenticator) {
+        return MAX_TOKEN_BYTES + (authenticator.acceptsTokens() ? AccessTokens.MAX_BYTES : 0);
+    }
+
+    /** Whether the client may authenticate again: its login expires, and it keeps the mechanism (KIP-368). */
+    boolean isRenewableBy(String offered) {
+        return mechanism.equals(offered) && session.lifetimeMs() > 0;
     }
 
     boolean isComplete() {
@@ -55,8 +71,13 @@ final class SaslLogin {
 
     /** The server's next token. No token may follow a failure, or come before the previous result. */
     CompletableFuture<byte[]> onToken(byte[] token) {
-        if (token.length > MAX_TOKEN_BYTES) {
-            throw Errors.SASL_AUTHENTICATION_FAILED.exception("the token has more than " + MAX_TOKEN_BYTES + " bytes");
+        int maxBytes = maxTokenBytes(authenticator);
+        if (token.length > maxBytes) {
+            throw Errors.SASL_AUTHENTICATION_FAILED.exception("the token has more than " + maxBytes + " bytes");
+        }
+        if (mechanism.equals(OAUTHBEARER)) {
+            BearerMessage message = BearerMessage.parse(token);
+            return logIn(message.user(), message.token());
         }
         if (scram.isEmpty()) {
             return plain(token);
@@ -71,7 +92,15 @@ final class SaslLogin {
             throw Errors.SASL_AUTHENTICATION_FAILED.exception(
                     "a PLAIN token needs a user name, a password and no other authorization ID");
         }
-        return completeWith(session.logIn(fields[1], fields[2], product), new byte[0]);
+        return logIn(fields[1], fields[2]);
+    }
+
+    /** If a renewed token cannot be checked now, the client gets the rest of its old lifetime and tries again in it. */
+    private CompletableFuture<byte[]> logIn(String user, String password) {
+        if (complete && !user.isEmpty() && !user.equals(session.welcome().user())) {
+            throw Errors.SASL_AUTHENTICATION_FAILED.exception("re-authentication cannot change the user");
+        }
+        return completeWith(complete ? session.renew(password) : session.logIn(user, password, product), new byte[0]);
     }
 
     private CompletableFuture<byte[]> challenge(ScramLogins users, ScramAlgorithm algorithm, byte[] token) {

@@ -49,6 +49,10 @@ final class ClientFrameReader {
                 in.string("product", Limits.NAME_BYTES));
     }
 
+    static ClientFrame reauthenticate(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.Reauthenticate(in.string("token", Limits.TEXT_BYTES));
+    }
+
     static ClientFrame attach(FieldReader in) throws MalformedFrameException {
         return new ClientFrame.Attach(in.number("partition"), in.longNumber("requestId"), in.longNumber("client"));
     }

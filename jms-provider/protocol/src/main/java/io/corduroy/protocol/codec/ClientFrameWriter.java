@@ -27,6 +27,11 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
     }
 
     @Override
+    public void onReauthenticate(ClientFrame.Reauthenticate frame) {
+        out.string("token", frame.token(), Limits.TEXT_BYTES);
+    }
+
+    @Override
     public void onBye(ClientFrame.Bye frame) {
         // It has no fields.
     }

@@ -101,6 +101,9 @@ final class FrameSize {
         if (frame instanceof ClientFrame.Processing processing) {
             return withRanges(processing.ranges());
         }
+        if (frame instanceof ClientFrame.Reauthenticate renewal) {
+            return FIXED_BYTES + renewal.token().length();
+        }
         if (frame instanceof ClientFrame.Read read) {
             return FIXED_BYTES + read.selector().length();
         }

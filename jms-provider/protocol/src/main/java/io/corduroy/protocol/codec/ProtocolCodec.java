@@ -107,6 +107,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case HEARTBEAT -> Heartbeat.INSTANCE;
             case HELLO -> ClientFrameReader.hello(in);
             case BYE -> new ClientFrame.Bye();
+            case REAUTHENTICATE -> ClientFrameReader.reauthenticate(in);
             case ATTACH -> ClientFrameReader.attach(in);
             case RESUMED -> ClientFrameReader.resumed(in);
             case OPEN_DESTINATION -> ClientFrameReader.openDestination(in);
@@ -161,6 +162,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case BRANCH_DECIDED -> ServerFrameReader.branchDecided(in);
             case BRANCHES -> ServerFrameReader.branches(in);
             case CLOCK -> ServerFrameReader.clock(in);
+            case REAUTHENTICATED -> ServerFrameReader.reauthenticated(in);
             case DESTINATION_DELETED -> ServerFrameReader.destinationDeleted(in);
             case APPENDED -> ServerFrameReader.appended(in);
             case GROUP_REPLY -> ServerFrameReader.groupReply(in);

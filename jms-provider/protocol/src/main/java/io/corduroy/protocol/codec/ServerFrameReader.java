@@ -67,6 +67,10 @@ final class ServerFrameReader {
         return new ServerFrame.Clock(in.signed("timeMs"));
     }
 
+    static ServerFrame reauthenticated(FieldReader in) throws MalformedFrameException {
+        return new ServerFrame.Reauthenticated(in.bool("renewed"));
+    }
+
     static ServerFrame refused(FieldReader in) throws MalformedFrameException {
         return new ServerFrame.Refused(in.errorCode(), in.errorText());
     }

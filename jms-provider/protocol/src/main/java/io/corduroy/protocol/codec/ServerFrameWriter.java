@@ -45,6 +45,11 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     }
 
     @Override
+    public void onReauthenticated(ServerFrame.Reauthenticated frame) {
+        out.bool(frame.renewed());
+    }
+
+    @Override
     public void onRefused(ServerFrame.Refused frame) {
         out.error(frame.code(), frame.text());
     }

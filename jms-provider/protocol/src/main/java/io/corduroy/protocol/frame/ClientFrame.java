@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A frame from client to server. {@link Hello} comes first and {@link Bye} last; all others are commands to one
- * partition, which executes a link's commands in arrival order.
+ * A frame from client to server. {@link Hello} comes first and {@link Bye} last; all others but
+ * {@link Reauthenticate} are commands to one partition, which executes a link's commands in arrival order.
  *
  * <p>A command with a {@code requestId} gets exactly one response with that ID, unless the link breaks first:
  * {@link ServerFrame.Done}, {@link ServerFrame.Failed} or the frame that its description names. Request IDs start at 1
@@ -29,6 +29,11 @@ public sealed interface ClientFrame extends Frame {
         void onHello(Hello frame);
 
         void onBye(Bye frame);
+
+        /** Only a handler that accepts access tokens needs it. */
+        default void onReauthenticate(Reauthenticate frame) {
+            throw new UnsupportedOperationException("Reauthenticate");
+        }
 
         void onCommand(Command frame);
     }
@@ -88,6 +93,23 @@ public sealed interface ClientFrame extends Frame {
         @Override
         public void dispatch(Handler handler) {
             handler.onBye(this);
+        }
+    }
+
+    /**
+     * Replaces the link's access token with a newer one of the same user. Commands continue meanwhile. The response is
+     * {@link ServerFrame.Reauthenticated}, or {@link ServerFrame.Refused} and a closed link. Only one may be outstanding.
+     */
+    record Reauthenticate(String token) implements ClientFrame {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onReauthenticate(this);
+        }
+
+        /** Without the token. */
+        @Override
+        public String toString() {
+            return "Reauthenticate";
         }
     }
 

@@ -14,6 +14,7 @@ public enum FrameType {
 
     HELLO(2, OLDEST, ClientFrame.Hello.class),
     BYE(3, OLDEST, ClientFrame.Bye.class),
+    REAUTHENTICATE(4, V3, ClientFrame.Reauthenticate.class),
     ATTACH(10, OLDEST, ClientFrame.Attach.class),
     RESUMED(11, OLDEST, ClientFrame.Resumed.class),
     OPEN_DESTINATION(12, OLDEST, ClientFrame.OpenDestination.class),
@@ -68,6 +69,7 @@ public enum FrameType {
     BRANCH_DECIDED(81, OLDEST, ServerFrame.BranchDecided.class),
     BRANCHES(82, OLDEST, ServerFrame.Branches.class),
     CLOCK(83, V2, ServerFrame.Clock.class),
+    REAUTHENTICATED(84, V3, ServerFrame.Reauthenticated.class),
     DESTINATION_DELETED(89, V2, ServerFrame.DestinationDeleted.class),
     APPENDED(100, V2, ServerFrame.Appended.class),
     GROUP_REPLY(101, V2, ServerFrame.GroupReply.class),

@@ -27,6 +27,8 @@ public sealed interface ServerFrame extends Frame {
 
         default void onClock(Clock frame) {}
 
+        default void onReauthenticated(Reauthenticated frame) {}
+
         void onAttached(Attached frame);
 
         void onDone(Done frame);
@@ -195,6 +197,18 @@ public sealed interface ServerFrame extends Frame {
         @Override
         public void dispatch(Handler handler) {
             handler.onClock(this);
+        }
+    }
+
+    /**
+     * The response to {@link ClientFrame.Reauthenticate}.
+     *
+     * @param renewed false if the token cannot be checked now; the previous one stays in effect
+     */
+    record Reauthenticated(boolean renewed) implements ServerFrame {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onReauthenticated(this);
         }
     }
 

@@ -49,6 +49,8 @@ final class SampleFrames {
                 Heartbeat.INSTANCE,
                 new ClientFrame.Hello(1, 2, INSTANCE, "id", "user", "secret", 10_000, true, "test 1"),
                 new ClientFrame.Bye(),
+                new ClientFrame.Reauthenticate("a.b.c"),
+                new ServerFrame.Reauthenticated(true),
                 new ClientFrame.Attach(1, 200, 300),
                 new ClientFrame.Resumed(1, 201),
                 new ClientFrame.OpenDestination(

@@ -7,6 +7,8 @@ import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.SettingText;
 import io.corduroy.protocol.ZoneName;
+import io.corduroy.transport.web.WebClient;
+import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -140,6 +142,13 @@ public final class ValueType<T> {
 
     static ValueType<Discovery> discovery() {
         return new ValueType<>("nodes, dns:NAME, or a URL jdbc:…", Discovery::parse, Discovery::toString);
+    }
+
+    static ValueType<Optional<URI>> urlOrNone() {
+        return new ValueType<>(
+                "an https or http URL without credentials, or empty",
+                text -> Optional.of(WebClient.parseUrl(text.strip())).filter(url -> url.isPresent() || text.isBlank()),
+                url -> url.map(URI::toString).orElse(""));
     }
 
     static ValueType<String> text(String allowed) {

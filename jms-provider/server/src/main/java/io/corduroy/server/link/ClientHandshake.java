@@ -1,6 +1,7 @@
 package io.corduroy.server.link;
 
 import io.corduroy.broker.access.AuditLog;
+import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -30,6 +31,7 @@ final class ClientHandshake {
     private final LinkContext context;
     private final ClientRegistry registry;
     private final ClientFrame.Hello hello;
+    private long lifetimeMs;
 
     ClientHandshake(ServerLink owner, LinkContext context, ClientRegistry registry, ClientFrame.Hello hello) {
         this.owner = owner;
@@ -83,19 +85,22 @@ final class ClientHandshake {
         if (result.verdict() == Authenticator.Verdict.BUSY) {
             owner.refuseNow(
                     ErrorCode.RESOURCE_EXHAUSTED,
-                    "too many pending authentication requests, or the user directory is unavailable; try again later");
+                    result.reasonOr(
+                            "too many pending authentication requests, or the user directory is unavailable; try again later"));
             return;
         }
         if (!result.isAccepted()) {
-            owner.audit(AuditLog.Outcome.DENIED, hello.user(), "authentication failed");
+            owner.audit(AuditLog.Outcome.DENIED, AccessTokens.masked(hello.user()), "authentication failed");
             owner.refuseNow(
                     ErrorCode.AUTHENTICATION_FAILED,
-                    hello.user().isEmpty() && link.peerCertificate().isEmpty()
-                            ? "the client gave no user name and no client certificate, and anonymous access is disabled"
-                            : "wrong user name or password, or anonymous access is disabled");
+                    result.reasonOr(
+                            hello.user().isEmpty() && link.peerCertificate().isEmpty()
+                                    ? "the client gave no user name and no client certificate, and anonymous access is disabled"
+                                    : "wrong user name or password, or anonymous access is disabled"));
             return;
         }
         OlderClients.allowOwnHeartbeat(link, version, hello.heartbeatMs());
+        lifetimeMs = result.lifetimeMs();
         Identity identity = result.identity();
         ClientLogin client = new ClientLogin(
                 hello.instance(),
@@ -147,6 +152,7 @@ final class ClientHandshake {
                     client.vouchedUser(),
                     client.instance().toString());
         }
+        owner.lease().start(lifetimeMs);
         owner.open(client, granted.get(), welcome(client));
     }
 

@@ -110,6 +110,11 @@ public final class FrontDoor {
         return ((ServerLink) handler).permissions();
     }
 
+    /** How long the login of a link's handler stays valid; 0 if it does not expire. On the link's loop only. */
+    public static long loginLifetimeMs(LinkHandler<Frame> handler) {
+        return ((ServerLink) handler).lease().remainingMs();
+    }
+
     /** Sends a new metadata image to all connected clients. */
     public void tell(MetadataImage image) {
         registry.links().forEach(link -> link.tell(image));

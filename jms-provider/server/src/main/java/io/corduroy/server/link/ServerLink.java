@@ -66,6 +66,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private final AdminEndpoint admin;
     private final LongSupplier clockMs;
     private final long openedMs;
+    private final LoginLease lease;
     private final List<Runnable> whenGone = new ArrayList<>();
 
     // Set once: link and pauses by onOpen, before this object is published; login before it is registered.
@@ -91,6 +92,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         this.admin = admin;
         this.clockMs = clockMs;
         this.openedMs = clockMs.getAsLong();
+        this.lease = new LoginLease(this, context.authenticator());
     }
 
     // Transport events
@@ -204,6 +206,11 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         return state == State.ADMITTING;
     }
 
+    /** Whether the client is accepted and is not leaving. */
+    boolean isOpen() {
+        return state == State.OPEN;
+    }
+
     /** Registers the link under the client's instance and client identifier. */
     ClientRegistry.Entry register(ClientLogin client) {
         login = client;
@@ -234,17 +241,29 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     @Override
     public void onCommand(ClientFrame.Command command) {
+        if (allows(command)) {
+            Objects.requireNonNull(attachments).onCommand(command);
+        }
+    }
+
+    @Override
+    public void onReauthenticate(ClientFrame.Reauthenticate frame) {
+        if (allows(frame)) {
+            lease.renew(frame.token());
+        }
+    }
+
+    /** Closes the link if a frame does not fit its state or its protocol version. */
+    private boolean allows(ClientFrame frame) {
         if (state != State.OPEN) {
-            if (state != State.ENDED) {
-                refuseNow(ErrorCode.PROTOCOL, name(command) + " is not allowed before Hello or after Bye");
-            }
-            return;
+            refuseNow(ErrorCode.PROTOCOL, name(frame) + " is not allowed before Hello or after Bye");
+            return false;
         }
-        if (command.sinceVersion() > Objects.requireNonNull(login).protocolVersion()) {
-            refuseNow(ErrorCode.PROTOCOL, name(command) + " requires protocol version " + command.sinceVersion());
-            return;
+        if (frame.sinceVersion() > Objects.requireNonNull(login).protocolVersion()) {
+            refuseNow(ErrorCode.PROTOCOL, name(frame) + " requires protocol version " + frame.sinceVersion());
+            return false;
         }
-        Objects.requireNonNull(attachments).onCommand(command);
+        return true;
     }
 
     /** 0 if the client shares our clock or cannot read the time. */
@@ -362,6 +381,8 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private void logRefusal(ErrorCode code, String reason) {
         if (isInternal() || code == ErrorCode.SHUTTING_DOWN || code == ErrorCode.NOT_LEADER) {
             LOG.debug("connection ended: peer={} code={} reason={}", link().peer(), code, Printable.line(reason));
+        } else if (code == ErrorCode.TOKEN_OUTDATED) { // routine for an idle Kafka connection
+            LOG.info("connection ended: client={} peer={} reason={}", describe(), link().peer(), reason);
         } else {
             String client = login == null ? "" : " (client " + describe() + ")";
             counters.refusals.refused(link().peer(), code, Printable.line(reason) + client);
@@ -369,6 +390,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     }
 
     private void detach() {
+        lease.cancel();
         if (attachments != null) {
             attachments.disconnect(false);
         }
@@ -390,6 +412,10 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     Link<Frame> link() {
         return Objects.requireNonNull(link, "the link has not opened");
+    }
+
+    LoginLease lease() {
+        return lease;
     }
 
     ReadingPauses pauses() {

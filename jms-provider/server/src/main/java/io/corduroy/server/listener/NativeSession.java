@@ -65,6 +65,7 @@ public final class NativeSession {
     private final Map<Integer, Attachment> attachments = new HashMap<>();
     private final CompletableFuture<ServerFrame.Welcome> welcome = new CompletableFuture<>();
     private MetadataImage image = new MetadataImage(0, List.of());
+    private CompletableFuture<ServerFrame.Reauthenticated> renewal = new CompletableFuture<>();
     private long lastRequestId;
 
     private boolean paused;
@@ -96,6 +97,20 @@ public final class NativeSession {
             String user, CompletionStage<Authentication> result, String product) {
         link.authenticateWith(result);
         return logIn(user, "", product);
+    }
+
+    /** Presents a newer access token, after the previous call has completed. A refusal ends the session. */
+    public CompletableFuture<ServerFrame.Reauthenticated> renew(String token) {
+        if (!ended) {
+            renewal = new CompletableFuture<>();
+            send(new ClientFrame.Reauthenticate(token));
+        }
+        return renewal;
+    }
+
+    /** How long the login stays valid; 0 if it does not expire. */
+    public long lifetimeMs() {
+        return FrontDoor.loginLifetimeMs(server);
     }
 
     /** The result of the login, which must have succeeded. */
@@ -253,6 +268,8 @@ public final class NativeSession {
         } else if (frame instanceof ServerFrame.Welcome accepted) {
             image = accepted.image();
             welcome.complete(accepted);
+        } else if (frame instanceof ServerFrame.Reauthenticated response) {
+            renewal.complete(response);
         } else if (frame instanceof ServerFrame.Image changed) {
             image = changed.image();
         } else if (frame instanceof ServerFrame.Refused refused) {
@@ -296,6 +313,7 @@ public final class NativeSession {
             outgoing.clear();
             server.onClosed(link, new CloseReason(CloseReason.Kind.LOCAL, reason));
             welcome.completeExceptionally(new RequestFailure(code, reason));
+            renewal.completeExceptionally(new RequestFailure(code, reason));
             fail(request -> true, ErrorCode.NOT_LEADER, reason);
             whenEnded.accept(reason);
         }

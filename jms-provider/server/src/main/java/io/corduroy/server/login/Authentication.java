@@ -7,14 +7,25 @@ import io.corduroy.server.login.Authenticator.Verdict;
  *
  * @param verdict whether the client is accepted
  * @param identity anonymous unless the client is accepted
+ * @param lifetimeMs how long the credentials stay valid; 0 if they do not expire
+ * @param reason why the client is not accepted, if it may know that; otherwise empty
  */
-public record Authentication(Verdict verdict, Identity identity) {
+public record Authentication(Verdict verdict, Identity identity, long lifetimeMs, String reason) {
 
     /** The credentials are wrong. */
     public static final Authentication REJECTED = new Authentication(Verdict.REJECTED, Identity.ANONYMOUS);
 
     /** The credentials cannot be checked now; the client may try again. */
     public static final Authentication BUSY = new Authentication(Verdict.BUSY, Identity.ANONYMOUS);
+
+    /** Without an expiry and a reason. */
+    public Authentication(Verdict verdict, Identity identity) {
+        this(verdict, identity, 0, "");
+    }
+
+    static Authentication ofInvalidToken(String problem) {
+        return new Authentication(Verdict.REJECTED, Identity.ANONYMOUS, 0, "the access token is refused: " + problem);
+    }
 
     /** The client is accepted with this identity. */
     public static Authentication accepted(Identity identity) {
@@ -24,5 +35,10 @@ public record Authentication(Verdict verdict, Identity identity) {
     /** Whether the client may proceed. */
     public boolean isAccepted() {
         return verdict == Verdict.ACCEPTED;
+    }
+
+    /** The reason, or a general text if there is none. */
+    public String reasonOr(String general) {
+        return reason.isEmpty() ? general : reason;
     }
 }

@@ -1,12 +1,13 @@
 package io.corduroy.server.login;
 
+import io.corduroy.protocol.AccessTokens;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Authenticates clients. Called once per link on its event loop, so it must not block; the result may complete later,
+ * Authenticates clients. Called on a link's event loop, so it must not block; the result may complete later,
  * on any thread.
  */
 @FunctionalInterface
@@ -49,7 +50,8 @@ public interface Authenticator {
         /** For logs: omits the password and masks control characters. */
         @Override
         public String toString() {
-            String shown = user.length() > LONGEST_SHOWN ? user.substring(0, LONGEST_SHOWN) + "…" : user;
+            String name = AccessTokens.masked(user);
+            String shown = name.length() > LONGEST_SHOWN ? name.substring(0, LONGEST_SHOWN) + "…" : name;
             return (user.isEmpty() ? "anonymous" : shown.replaceAll("\\p{Cntrl}", "?")) + " from " + peer;
         }
     }
@@ -86,6 +88,11 @@ public interface Authenticator {
     /** The users who can log in with SCRAM; empty if there is no source that stores their keys. */
     default Optional<ScramLogins> scram() {
         return Optional.empty();
+    }
+
+    /** Whether the password may be an OAuth access token. */
+    default boolean acceptsTokens() {
+        return false;
     }
 
     /** Whether accepted user names are verified, so that messages may carry them as JMSXUserID. */

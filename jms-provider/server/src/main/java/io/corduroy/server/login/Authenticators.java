@@ -4,6 +4,7 @@ import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.LoginSettings;
 import io.corduroy.server.config.LoginSettings.CertificateName;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.OAuthSettings;
 import io.corduroy.server.config.Settings;
 import io.corduroy.transport.TlsOptions.ClientAuth;
 import java.io.IOException;
@@ -19,6 +20,7 @@ public final class Authenticators {
     public static boolean isEnabled(NodeConfig config) {
         return config.get(Settings.LOGIN_USERS).isPresent()
                 || config.get(LoginSettings.JAAS).isPresent()
+                || OAuthSettings.isEnabled(config)
                 || config.get(LoginSettings.CERTIFICATE) != CertificateName.NONE;
     }
 
@@ -29,6 +31,7 @@ public final class Authenticators {
      * @throws ConfigException if the settings or the JAAS file are invalid
      */
     public static Authenticator of(NodeConfig config) throws IOException {
+        OAuthSettings.requireIssuerIfUsed(config);
         if (!isEnabled(config)) {
             return Authenticator.ANYBODY;
         }
@@ -46,6 +49,7 @@ public final class Authenticators {
                                 new JaasFile(file, config.get(LoginSettings.JAAS_ENTRY)),
                                 config.get(LoginSettings.JAAS_GROUP_CLASSES)))
                         .orElse(null),
+                OAuthSettings.isEnabled(config) ? TokenLogins.start(config) : null,
                 config.get(Settings.LOGIN_ANONYMOUS));
     }
 }

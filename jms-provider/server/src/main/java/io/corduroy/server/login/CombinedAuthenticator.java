@@ -1,5 +1,6 @@
 package io.corduroy.server.login;
 
+import io.corduroy.protocol.AccessTokens;
 import io.corduroy.server.config.LoginSettings.CertificateName;
 import io.corduroy.server.text.Printable;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import javax.naming.NamingException;
 import javax.naming.directory.Attribute;
 import javax.naming.ldap.LdapName;
@@ -25,16 +27,19 @@ final class CombinedAuthenticator implements Authenticator {
     private final CertificateName certificateName;
     private final @Nullable FileAuthenticator users;
     private final @Nullable JaasLogins jaas;
+    private final @Nullable TokenLogins tokens;
     private final boolean anonymous;
 
     CombinedAuthenticator(
             CertificateName certificateName,
             @Nullable FileAuthenticator users,
             @Nullable JaasLogins jaas,
+            @Nullable TokenLogins tokens,
             boolean anonymous) {
         this.certificateName = certificateName;
         this.users = users;
         this.jaas = jaas;
+        this.tokens = tokens;
         this.anonymous = anonymous;
     }
 
@@ -45,17 +50,38 @@ final class CombinedAuthenticator implements Authenticator {
 
     @Override
     public CompletionStage<Authentication> identify(Login login) {
+        if (tokens != null && hasToken(login)) {
+            return unlessLocal(login, tokens::identify);
+        }
         if (login.user().isEmpty()) {
             return CompletableFuture.completedFuture(withoutName(login));
         }
         if (jaas != null) {
-            return users == null ? jaas.identify(login) : users.identifyOrElse(login, jaas::identify);
+            return unlessLocal(login, jaas::identify);
         }
         if (users != null) {
             return users.identify(login);
         }
-        LOG.warn("authentication failed for {}: only certificates are accepted; connect without a user name", login);
+        LOG.warn(
+                "authentication failed for {}: only {} are accepted; connect without a user name",
+                login,
+                tokens == null ? "certificates" : "access tokens");
         return CompletableFuture.completedFuture(Authentication.REJECTED);
+    }
+
+    /** A password without a name can only be meant as a token, so a malformed one does not log in anonymously. */
+    private static boolean hasToken(Login login) {
+        return login.user().isEmpty() ? !login.password().isEmpty() : AccessTokens.isJwt(login.password());
+    }
+
+    private CompletionStage<Authentication> unlessLocal(
+            Login login, Function<Login, CompletionStage<Authentication>> source) {
+        return users == null ? source.apply(login) : users.identifyOrElse(login, source);
+    }
+
+    @Override
+    public boolean acceptsTokens() {
+        return tokens != null;
     }
 
     @Override
@@ -64,6 +90,9 @@ final class CombinedAuthenticator implements Authenticator {
     }
 
     private Authentication withoutName(Login login) {
+        if (AccessTokens.isJwt(login.password())) {
+            return Authentication.ofInvalidToken("the server has no login.oauth.issuer");
+        }
         if (certificateName == CertificateName.NONE || login.certificate().isEmpty()) {
             return anonymous ? Authentication.accepted(Identity.ANONYMOUS) : Authentication.REJECTED;
         }

@@ -116,7 +116,8 @@ public final class FileAuthenticator implements Authenticator {
         }
     }
 
-    private static ThreadPoolExecutor thread(String name) {
+    /** One thread that ends when it is idle. */
+    static ThreadPoolExecutor thread(String name) {
         ThreadPoolExecutor one =
                 new ThreadPoolExecutor(1, 1, IDLE_S, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), task -> {
                     Thread thread = new Thread(task, name);
@@ -188,7 +189,9 @@ public final class FileAuthenticator implements Authenticator {
     private Authentication unlessLocal(Login login, Authentication result) {
         if (result.isAccepted() && hasUser(result.identity().user())) {
             LOG.warn("authentication failed for {}: the name belongs to a user in login.users", login);
-            return Authentication.REJECTED;
+            return result.lifetimeMs() == 0
+                    ? Authentication.REJECTED
+                    : Authentication.ofInvalidToken("its user name belongs to a user in login.users");
         }
         return result;
     }

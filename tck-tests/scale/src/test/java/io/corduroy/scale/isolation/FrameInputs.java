@@ -56,6 +56,7 @@ final class FrameInputs implements Catalogue {
         all.addAll(TransactionFrameInputs.all());
         all.add(input("OpenDestination", "until the limit", FrameInputs::destinations)
                 .spoilingServer());
+        all.add(TokenInputs.input());
         return all;
     }
 

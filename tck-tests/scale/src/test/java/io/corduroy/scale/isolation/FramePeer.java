@@ -42,11 +42,15 @@ final class FramePeer extends Peer {
     private long sequence;
 
     FramePeer(Target target) throws IOException {
+        this(target, "");
+    }
+
+    FramePeer(Target target, String token) throws IOException {
         super(target.clientAddress());
         ClientInstanceId instance = new ClientInstanceId(1, INSTANCES.incrementAndGet());
         int version = ProtocolVersion.NEWEST;
         welcome = call(
-                new ClientFrame.Hello(version, version, instance, "", "", "", 0, false, "x".repeat(3_000)),
+                new ClientFrame.Hello(version, version, instance, "", "", token, 0, false, "x".repeat(3_000)),
                 ServerFrame.Welcome.class);
         client = call(new ClientFrame.Attach(1, ID), ServerFrame.Attached.class).client();
         call(new ClientFrame.Resumed(1, ID), ServerFrame.Done.class);
