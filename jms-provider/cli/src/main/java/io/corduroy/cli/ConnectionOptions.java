@@ -36,7 +36,7 @@ final class ConnectionOptions {
             interactive = true,
             arity = "0..1",
             description =
-                    "Password; prompts if given without a value. Default: $CORDUROY_PASSWORD, or the content of $CORDUROY_PASSWORD_FILE.")
+                    "Password or access token; prompts if given without a value. Default: $CORDUROY_PASSWORD, or the content of $CORDUROY_PASSWORD_FILE.")
     private Optional<String> password = Optional.empty();
 
     private final Map<String, String> environment = System.getenv();
@@ -98,8 +98,12 @@ final class ConnectionOptions {
             if (literalNames) {
                 factory.setOption("routing", "false");
             }
-            return (AdminConnection)
-                    (user().isEmpty() ? factory.createConnection() : factory.createConnection(user(), password()));
+            if (!user().isEmpty()) {
+                return (AdminConnection) factory.createConnection(user(), password());
+            }
+            // An access token needs no user name.
+            String token = factory.hasOption("password") ? "" : password();
+            return (AdminConnection) factory.createConnection(null, token.isEmpty() ? null : token);
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         } catch (JMSException e) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.access.Right;
 import io.corduroy.client.AdminConnection;
+import io.corduroy.harness.TokenIssuer;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -32,8 +33,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -47,7 +50,13 @@ class AuthorizationMatrixTest {
     private static final Path MATRIX = Path.of("src/test/resources/io/corduroy/cli/authorization-matrix.txt");
     private static final String DENIED = "is not authorized";
 
-    private final SecuredNode server = new SecuredNode("http.address=127.0.0.1:0");
+    /** Before the name of a user who has no rules, and gets the rights through the roles in an access token. */
+    private static final String BEARER = "bearer-";
+
+    private final TokenIssuer issuer = new TokenIssuer(0);
+    private final SecuredNode server = new SecuredNode(
+            Stream.concat(Stream.of("http.address=127.0.0.1:0"), TokenIssuer.settings(issuer.port()).stream())
+                    .toArray(String[]::new));
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Loops loops = Loops.start("matrix", 1);
@@ -55,13 +64,16 @@ class AuthorizationMatrixTest {
             new ArrayList<>(List.of("nothing", "elsewhere", "manage+send", "consume+send", "create+send"));
     private final Map<String, Connection> connections = new HashMap<>();
     private final Map<String, VersionOneClient> oldClients = new HashMap<>();
+    private final Map<String, String> tokens = new HashMap<>();
     private final List<String> wrongCells = new ArrayList<>();
 
     enum EntryPoint {
         JMS,
         COMMAND,
         HTTP,
-        VERSION_ONE
+        VERSION_ONE,
+        JMS_WITH_TOKEN,
+        HTTP_WITH_TOKEN
     }
 
     private record Row(AdminRequest request, String sufficient) {}
@@ -83,9 +95,12 @@ class AuthorizationMatrixTest {
         }
         for (String user : users) {
             for (String role : user.split("\\+", -1)) {
-                server.administer("acl assign user:" + user + " " + role);
+                server.administer("acl assign user:" + user + " " + role, "acl assign group:" + role + " " + role);
             }
             connections.put(user, server.connect(user, ""));
+            String token = issuer.token(BEARER + user, List.of(user.split("\\+", -1)));
+            tokens.put(BEARER + user, token);
+            connections.put(BEARER + user, server.connect("", token, ""));
             oldClients.put(user, new VersionOneClient(server.node, loops.all().get(0), user));
         }
         for (String name : List.of("app.a", "app.b", "secret")) {
@@ -109,6 +124,7 @@ class AuthorizationMatrixTest {
     void stop() throws JMSException {
         server.close();
         loops.close();
+        issuer.close();
     }
 
     private static List<Row> rows() throws IOException, InvalidArgumentException {
@@ -136,7 +152,7 @@ class AuthorizationMatrixTest {
 
     /** A permitted verb may still fail, for example because this is no cluster. */
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "HTTP_WITH_TOKEN")
     void administration(EntryPoint entry) throws Exception {
         for (Row row : rows()) {
             check(row.request().toString(), row.sufficient(), user -> {
@@ -150,6 +166,12 @@ class AuthorizationMatrixTest {
         assertThat(wrongCells).isEmpty();
     }
 
+    @Test
+    @Tag("full")
+    void administrationThroughHttpWithTokens() throws Exception {
+        administration(EntryPoint.HTTP_WITH_TOKEN);
+    }
+
     private String administer(EntryPoint entry, String user, AdminRequest request) throws Exception {
         return switch (entry) {
             case JMS ->
@@ -158,6 +180,8 @@ class AuthorizationMatrixTest {
                         (session, name) ->
                                 ((AdminConnection) connection(user)).administer(request.verb(), request.arguments()));
             case HTTP -> post(user, request.verb().key(), request.arguments());
+            case JMS_WITH_TOKEN -> administer(EntryPoint.JMS, BEARER + user, request);
+            case HTTP_WITH_TOKEN -> administer(EntryPoint.HTTP, BEARER + user, request);
             case COMMAND -> command(user, words(request));
             case VERSION_ONE ->
                 Objects.requireNonNull(oldClients.get(user)).ask(request) instanceof ServerFrame.Failed failed
@@ -235,6 +259,16 @@ class AuthorizationMatrixTest {
                         .createSession()
                         .createConsumer(session.createQueue("app.a"))
                         .close());
+        assertThat(wrongCells).isEmpty();
+    }
+
+    @Test
+    void messagingWithTokens() throws Exception {
+        Queue queue = connection("admin").createSession().createQueue("app.b");
+        check("send", "send", user -> attempt(BEARER + user, (session, name) -> send(session, queue)));
+        check("receive", "consume", user -> attempt(BEARER + user, (session, name) -> session.createConsumer(queue)));
+        check("browse", "browse", user -> post(BEARER + user, "message.browse", Map.of("name", "app.b")));
+
         assertThat(wrongCells).isEmpty();
     }
 
@@ -327,7 +361,11 @@ class AuthorizationMatrixTest {
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create(server.node.httpUrl().orElseThrow()).resolve("/api/v1/" + verb.replace('.', '/')))
                 .header("Content-Type", "application/json")
-                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials))
+                .header(
+                        "Authorization",
+                        tokens.containsKey(user)
+                                ? "Bearer " + tokens.get(user)
+                                : "Basic " + Base64.getEncoder().encodeToString(credentials))
                 .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build();
         HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());

@@ -7,6 +7,7 @@ import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.login.Authenticators;
 import io.corduroy.server.login.Identity;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -29,7 +30,13 @@ final class SecuredNode implements AutoCloseable {
     private final List<Connection> connections = new ArrayList<>();
     private final CommandLine commandLine = Main.commandLine(); // slow to build
 
-    private static final class TestUsers implements Authenticator {
+    /** Leaves logins without a name to the configured sources. */
+    private record TestUsers(Authenticator configured) implements Authenticator {
+        @Override
+        public boolean acceptsTokens() {
+            return configured.acceptsTokens();
+        }
+
         @Override
         public CompletionStage<Verdict> authenticate(Login login) {
             return identify(login).thenApply(Authentication::verdict);
@@ -37,6 +44,9 @@ final class SecuredNode implements AutoCloseable {
 
         @Override
         public CompletionStage<Authentication> identify(Login login) {
+            if (acceptsTokens() && login.user().isEmpty()) {
+                return configured.identify(login);
+            }
             return CompletableFuture.completedFuture(
                     login.password().equals(PASSWORD)
                             ? Authentication.accepted(new Identity(login.user(), Set.of("staff")))
@@ -52,7 +62,7 @@ final class SecuredNode implements AutoCloseable {
         for (String setting : settings) {
             config = config.withAssignment(setting);
         }
-        node = Node.start(config, new TestUsers());
+        node = Node.start(config, new TestUsers(Authenticators.of(config)));
         url = node.listen();
     }
 
@@ -76,7 +86,11 @@ final class SecuredNode implements AutoCloseable {
 
     /** A started connection that is closed with the node. */
     Connection connect(String user, String options) throws JMSException {
-        Connection connection = new CorduroyConnectionFactory(url + options).createConnection(user, PASSWORD);
+        return connect(user, PASSWORD, options);
+    }
+
+    Connection connect(String user, String password, String options) throws JMSException {
+        Connection connection = new CorduroyConnectionFactory(url + options).createConnection(user, password);
         connections.add(connection);
         connection.start();
         return connection;

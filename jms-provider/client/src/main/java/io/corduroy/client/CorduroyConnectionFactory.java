@@ -5,6 +5,8 @@ import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.error.RuntimeExceptions;
 import io.corduroy.client.naming.JndiReferences;
+import io.corduroy.client.oauth.OAuthOptions;
+import io.corduroy.client.oauth.TokenCache;
 import io.corduroy.client.spi.ConnectionRequest;
 import io.corduroy.client.spi.MessagingDomain;
 import io.corduroy.client.url.UrlText;
@@ -51,6 +53,10 @@ public class CorduroyConnectionFactory
 
     private String url;
     private final TreeMap<String, String> options = new TreeMap<>();
+    private @Nullable CorduroyTokenProvider tokenProvider;
+
+    /** Keeps the token between connections. */
+    private transient volatile @Nullable TokenCache tokens;
 
     /** Creates a factory for {@link #DEFAULT_URL}. */
     public CorduroyConnectionFactory() {
@@ -90,6 +96,7 @@ public class CorduroyConnectionFactory
             merged.putAll(parsed.options());
             merged.putAll(options);
             all = ClientOptions.of(merged);
+            tokens = OAuthOptions.tokensOf(merged, tokenProvider).orElse(null);
         } catch (IllegalArgumentException e) {
             throw JmsExceptions.withCause(new JMSException(e.getMessage(), "CONFIGURATION"), e);
         }
@@ -100,6 +107,7 @@ public class CorduroyConnectionFactory
                 merged.getOrDefault("clientID", ""),
                 user == null ? merged.getOrDefault("user", "") : user,
                 password == null ? merged.getOrDefault("password", "") : password,
+                password == null || password.isEmpty() ? tokens : null,
                 domain,
                 CorduroyDestination::temporary,
                 this);
@@ -214,6 +222,15 @@ public class CorduroyConnectionFactory
     /** Sets the user's password. */
     public void setPassword(String password) {
         setOption("password", password);
+    }
+
+    /**
+     * Sets the source of OAuth access tokens for connections that are created without a password; null removes it. The
+     * factory is then serializable only if the provider is, and has no JNDI reference. The option {@code
+     * oauth.tokenProvider} has neither limit.
+     */
+    public void setTokenProvider(@Nullable CorduroyTokenProvider provider) {
+        tokenProvider = provider;
     }
 
     /** Returns the JMS client ID; empty if none is set. */
@@ -345,6 +362,10 @@ public class CorduroyConnectionFactory
     /** Returns a JNDI reference to this factory. It contains the password, if one is set. */
     @Override
     public Reference getReference() {
+        if (tokenProvider != null) {
+            throw new IllegalStateException(
+                    "a JNDI reference cannot hold a token provider; name its class in the option oauth.tokenProvider");
+        }
         Class<?> type = this instanceof CorduroyXAConnectionFactory
                 ? CorduroyXAConnectionFactory.class
                 : CorduroyConnectionFactory.class;

@@ -2,6 +2,7 @@ package io.corduroy.spring;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.client.CorduroyTokenProvider;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.EmbeddedNodes;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,13 +28,16 @@ final class ConfiguredBroker implements AutoCloseable, MeterBinder {
 
     private final CorduroyProperties properties;
     private final String url;
+    private final @Nullable CorduroyTokenProvider tokens;
     /** Present if no URL is configured. */
     private final Optional<EmbeddedBroker> own;
     /** Present if the configured URL names an embedded broker. */
     private final Optional<EmbeddedNodes.Share> shared;
 
-    private ConfiguredBroker(CorduroyProperties properties) throws IOException, JMSException {
+    private ConfiguredBroker(CorduroyProperties properties, @Nullable CorduroyTokenProvider tokens)
+            throws IOException, JMSException {
         this.properties = properties;
+        this.tokens = tokens;
         CorduroyProperties.Embedded embedded = properties.embedded();
         String configured = properties.url();
         if (configured == null) {
@@ -50,8 +55,9 @@ final class ConfiguredBroker implements AutoCloseable, MeterBinder {
     }
 
     /** Starts the embedded broker, if any, and creates the declared destinations. */
-    static ConfiguredBroker start(BootKeys configuration) throws IOException, JMSException {
-        ConfiguredBroker broker = new ConfiguredBroker(configuration.properties());
+    static ConfiguredBroker start(BootKeys configuration, @Nullable CorduroyTokenProvider tokens)
+            throws IOException, JMSException {
+        ConfiguredBroker broker = new ConfiguredBroker(configuration.properties(), tokens);
         try {
             broker.configure(new CorduroyConnectionFactory()); // rejects an invalid option
             broker.create(configuration.queues(), AdminVerb.QUEUE_CREATE, AdminVerb.QUEUE_STAT);
@@ -113,6 +119,7 @@ final class ConfiguredBroker implements AutoCloseable, MeterBinder {
         }
         Optional.ofNullable(properties.user()).ifPresent(factory::setUser);
         Optional.ofNullable(properties.password()).ifPresent(factory::setPassword);
+        factory.setTokenProvider(tokens);
         return factory;
     }
 

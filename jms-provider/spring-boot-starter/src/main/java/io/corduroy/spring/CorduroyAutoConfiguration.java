@@ -1,5 +1,6 @@
 package io.corduroy.spring;
 
+import io.corduroy.client.CorduroyTokenProvider;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import java.io.IOException;
@@ -56,6 +57,8 @@ public class CorduroyAutoConfiguration {
                             + " on Boot 4, add the dependency org.springframework.boot:spring-boot-starter-jms");
         }
         BootBeans.requireNone(context);
-        return ConfiguredBroker.start(BootKeys.apply(properties, context.getEnvironment()));
+        return ConfiguredBroker.start(
+                BootKeys.apply(properties, context.getEnvironment()),
+                context.getBeanProvider(CorduroyTokenProvider.class).getIfAvailable());
     }
 }

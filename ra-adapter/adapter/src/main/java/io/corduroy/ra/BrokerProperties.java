@@ -10,8 +10,8 @@ public abstract class BrokerProperties implements Serializable {
     private static final long serialVersionUID = 1L;
 
     /** Open Liberty normalizes the properties of a JMSConnectionFactoryDefinition as paths, which turns "://" into ":/". */
-    private static final Pattern COLLAPSED_SLASHES =
-            Pattern.compile("((?:^|^failover:|[(,])(?:corduroy|tcp|ssl|nio|vm)(?:\\+ssl)?:/)(?!/)");
+    private static final Pattern COLLAPSED_SLASHES = Pattern.compile(
+            "((?:^|^failover:|[(,])(?:corduroy|tcp|ssl|nio|vm)(?:\\+ssl)?:/|oauth\\.tokenUrl=https?:/)(?!/)");
 
     private @Nullable String url;
     private @Nullable String user;

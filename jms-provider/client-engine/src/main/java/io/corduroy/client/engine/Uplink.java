@@ -1,5 +1,6 @@
 package io.corduroy.client.engine;
 
+import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.Times;
@@ -126,7 +127,9 @@ final class Uplink {
 
     /** Why a server could not read the handshake with this client identifier; empty if it can. */
     Optional<String> problemOfHello(String id) {
-        return FrameCheck.problemOf(hello(id), config.resumable() ? FrameCheck.MAX_HELLO_BYTES : Integer.MAX_VALUE);
+        int tokenBytes = AccessTokens.isJwt(config.password()) ? AccessTokens.MAX_BYTES : 0;
+        return FrameCheck.problemOf(
+                hello(id), config.resumable() ? FrameCheck.MAX_HELLO_BYTES + tokenBytes : Integer.MAX_VALUE);
     }
 
     private Hello hello(String id) {

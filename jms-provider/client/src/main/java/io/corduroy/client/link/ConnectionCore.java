@@ -12,6 +12,7 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.client.engine.SendRuns;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.oauth.TokenCache;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
@@ -69,6 +70,7 @@ public final class ConnectionCore implements EngineOutbox {
     private final Loop loop;
     private final ClientEngine engine;
     private final Observer observer;
+    private final TokenLogin.@Nullable Shared tokenLogins;
     private final EngineExecutor executor;
     private final Executor afterTurn;
     private final ConcurrentMap<Integer, DeliveryTarget> targets = new ConcurrentHashMap<>();
@@ -95,7 +97,13 @@ public final class ConnectionCore implements EngineOutbox {
     /** Whether the engine is handling a server shutdown or a move from a shared socket. */
     private boolean plannedLoss;
 
-    public ConnectionCore(LinkConnector dialer, ClientLoop shared, EngineConfig config, Observer observer) {
+    public ConnectionCore(
+            LinkConnector dialer,
+            ClientLoop shared,
+            EngineConfig config,
+            @Nullable TokenCache tokens,
+            Observer observer) {
+        this.tokenLogins = tokens == null ? null : new TokenLogin.Shared(tokens);
         this.dialer = dialer;
         this.shared = shared;
         this.sharing = dialer.sharing();
@@ -360,6 +368,7 @@ public final class ConnectionCore implements EngineOutbox {
     private final class EngineLink implements LinkHandler<Frame> {
         private final int number;
         private @Nullable Link<Frame> link;
+        private @Nullable TokenLogin login;
         private long openedMs;
         private boolean acceptsRuns;
 
@@ -368,7 +377,8 @@ public final class ConnectionCore implements EngineOutbox {
         }
 
         void dial(String address) {
-            link = dialer.dial(loop, address, this);
+            login = tokenLogins == null ? null : new TokenLogin(tokenLogins, this);
+            link = dialer.dial(loop, address, login == null ? this : login);
         }
 
         @Override
@@ -440,7 +450,10 @@ public final class ConnectionCore implements EngineOutbox {
     @Override
     public void send(int number, ClientFrame frame) {
         EngineLink to = links.get(number);
-        runs.send(number, frame, to != null && to.acceptsRuns);
+        ClientFrame sent = to != null && to.login != null && frame instanceof ClientFrame.Hello hello
+                ? to.login.withToken(hello)
+                : frame;
+        runs.send(number, sent, to != null && to.acceptsRuns);
     }
 
     private void write(ClientFrame frame, int number) {

@@ -9,6 +9,7 @@ import io.corduroy.client.link.ClientLoops;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.LinkConnector;
 import io.corduroy.client.naming.DestinationNames;
+import io.corduroy.client.oauth.TokenCache;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import jakarta.jms.JMSException;
@@ -40,14 +41,15 @@ final class BrokerClient implements ConnectionCore.Observer {
     private @Nullable Failure failure;
 
     @SuppressWarnings("this-escape") // no callback comes before it connects
-    private BrokerClient(LinkConnector dialer, EngineConfig config) {
+    private BrokerClient(LinkConnector dialer, EngineConfig config, @Nullable TokenCache tokens) {
         instance = config.instance();
-        core = new ConnectionCore(dialer, ClientLoops.acquire(), config, this);
+        core = new ConnectionCore(dialer, ClientLoops.acquire(), config, tokens, this);
     }
 
     /** Connects. The caller must {@linkplain #leave leave} the client. */
-    static BrokerClient connect(LinkConnector dialer, EngineConfig config) throws JMSException {
-        BrokerClient made = new BrokerClient(dialer, config);
+    static BrokerClient connect(LinkConnector dialer, EngineConfig config, @Nullable TokenCache tokens)
+            throws JMSException {
+        BrokerClient made = new BrokerClient(dialer, config, tokens);
         try {
             made.core.<Nothing>askInterruptibly(
                     (engine, completion) -> engine.open(System.nanoTime() / 1_000_000, completion));

@@ -7,6 +7,7 @@ import io.corduroy.client.engine.EngineConfig;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.LinkConnector;
 import io.corduroy.client.message.ObjectAllowList;
+import io.corduroy.client.oauth.TokenCache;
 import io.corduroy.client.spi.ConnectionRequest;
 import io.corduroy.client.spi.MessagingDomain;
 import io.corduroy.client.spi.TemporaryFactory;
@@ -42,7 +43,8 @@ public record ConnectionSetup(
         BrokerClient client;
         try {
             client = options.sharedLink()
-                    ? SharedClients.join(new SharedClients.Key(url, options, clientId, user, password), connecting)
+                    ? SharedClients.join(
+                            new SharedClients.Key(url, options, clientId, user, password, request.tokens()), connecting)
                     : connecting.connect();
         } catch (JMSException e) {
             throw withAdvice(url, e);
@@ -56,6 +58,8 @@ public record ConnectionSetup(
     private static BrokerClient connect(ConnectionRequest request) throws JMSException {
         BrokerUrl url = request.url();
         ClientOptions options = request.options();
+        TokenCache tokens = request.tokens();
+        String password = tokens == null ? request.password() : tokens.await(options.connectAttempts());
         LinkConnector dialer = LinkConnector.of(url, options, request.factory());
         UUID random = UUID.randomUUID();
         ClientInstanceId instance =
@@ -65,7 +69,7 @@ public record ConnectionSetup(
                 url.addresses(),
                 request.clientId(),
                 request.user(),
-                request.password(),
+                password,
                 options.heartbeatMs(),
                 dialer.isRemote(),
                 CorduroyMetaData.product(),
@@ -73,7 +77,7 @@ public record ConnectionSetup(
                 dialer.isRemote() ? options.reconnectTimeoutMs() : 0,
                 FIRST_BACKOFF_MS,
                 MAX_BACKOFF_MS);
-        BrokerClient client = BrokerClient.connect(dialer, config);
+        BrokerClient client = BrokerClient.connect(dialer, config, tokens);
         if (options.keepJvmAlive()) {
             client.core().status().keepJvmAlive();
         }

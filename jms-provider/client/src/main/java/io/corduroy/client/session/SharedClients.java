@@ -2,6 +2,7 @@ package io.corduroy.client.session;
 
 import io.corduroy.client.config.BrokerUrl;
 import io.corduroy.client.config.ClientOptions;
+import io.corduroy.client.oauth.TokenCache;
 import jakarta.jms.JMSException;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +19,19 @@ final class SharedClients {
     private static final Map<Key, CompletableFuture<BrokerClient>> PRESENT = new HashMap<>(); // guarded by itself
 
     /** The settings that must be equal for connections to share a client. */
-    record Key(BrokerUrl url, ClientOptions options, String clientId, String user, String password) {}
+    record Key(
+            BrokerUrl url,
+            ClientOptions options,
+            String clientId,
+            String user,
+            String password,
+            @Nullable TokenCache tokens) {
+        /** Omits the password. */
+        @Override
+        public String toString() {
+            return url + " as " + user;
+        }
+    }
 
     /** How to connect. */
     interface Connecting {

@@ -13,7 +13,7 @@ public record UrlOption(String name, String defaultValue, String description) {
 
     private static final List<UrlOption> ALL = List.of(
             new UrlOption("user", "", "User name to authenticate with. Empty connects anonymously."),
-            new UrlOption("password", "", "Password of the user."),
+            new UrlOption("password", "", "Password of the user, or an access token."),
             new UrlOption("clientID", "", "JMS client ID. Only one connection at a time can use it."),
             new UrlOption("connectTimeoutMs", "5000", "Timeout for connecting to one address, in milliseconds."),
             new UrlOption(
@@ -139,7 +139,22 @@ public record UrlOption(String name, String defaultValue, String description) {
             new UrlOption(
                     "tls.certificates", "", "PEM file with the client certificate chain, instead of a key store."),
             new UrlOption("tls.privateKey", "", "PEM file with the private key for tls.certificates."),
-            new UrlOption("tls.verifyHostName", "true", "Whether the server certificate must match the host name."));
+            new UrlOption("tls.verifyHostName", "true", "Whether the server certificate must match the host name."),
+            new UrlOption(
+                    "oauth.tokenUrl", "", "The OAuth provider's token endpoint, for the client credentials grant."),
+            new UrlOption("oauth.clientId", "", "Client ID at the OAuth provider."),
+            new UrlOption("oauth.clientSecret", "", "Client secret at the OAuth provider."),
+            new UrlOption("oauth.clientSecretFile", "", "File with the client secret, read for each token."),
+            new UrlOption(
+                    "oauth.clientAuth", "basic", "How the secret is sent: basic (HTTP Basic) or post (in the form)."),
+            new UrlOption("oauth.scope", "", "Scopes to request, separated by spaces."),
+            new UrlOption("oauth.audience", "", "Audience to request, for providers that take this parameter."),
+            new UrlOption(
+                    "oauth.trustedCertificates",
+                    "",
+                    "PEM file of the CAs for oauth.tokenUrl. The default is the JVM's trust store."),
+            new UrlOption("oauth.tokenFile", "", "File with an access token that another process renews."),
+            new UrlOption("oauth.tokenProvider", "", "Name of a class that implements CorduroyTokenProvider."));
 
     /** Returns every option, grouped by topic. */
     public static List<UrlOption> all() {

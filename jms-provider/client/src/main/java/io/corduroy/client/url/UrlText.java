@@ -20,6 +20,7 @@ public final class UrlText {
     private static final Pattern SECRET_NAME =
             Pattern.compile("(?i)(?:password|passwd|pwd|secret)\\s*(?:=|%3D)|password:");
     private static final Pattern NEXT_OPTION = Pattern.compile("&([\\w.-]+)=");
+    private static final Pattern JWT = Pattern.compile("\\beyJ[\\w-]{13,}+\\.[\\w.-]++");
     private static final Pattern WORD = Pattern.compile("[^\\s\"']+");
 
     private UrlText() {}
@@ -27,6 +28,7 @@ public final class UrlText {
     /** Masks passwords, for exceptions and logs. The URL may be malformed; in doubt, more is masked. */
     public static String withoutPasswords(String url) {
         BitSet hidden = secretValues(url);
+        JWT.matcher(url).results().forEach(token -> hidden.set(token.start(), token.end()));
         Matcher userInfo = USER_INFO.matcher(url);
         if (userInfo.find()) {
             hidden.set(userInfo.start(1), userInfo.end(1));
@@ -44,7 +46,9 @@ public final class UrlText {
     public static String withoutPasswordsInText(String text) {
         return WORD.matcher(text)
                 .replaceAll(word -> Matcher.quoteReplacement(
-                        word.group().contains(":/") ? withoutPasswords(word.group()) : word.group()));
+                        word.group().contains(":/") || JWT.matcher(word.group()).find()
+                                ? withoutPasswords(word.group())
+                                : word.group()));
     }
 
     /** Whether a parser may split a password and quote a part of it as an address or an option. */

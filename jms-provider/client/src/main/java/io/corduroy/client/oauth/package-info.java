@@ -1,0 +1,5 @@
+/** Obtains and caches OAuth access tokens. Internal. */
+@NullMarked
+package io.corduroy.client.oauth;
+
+import org.jspecify.annotations.NullMarked;
