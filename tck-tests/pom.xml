@@ -32,6 +32,7 @@
         <module>drop-in</module>
         <module>examples</module>
         <module>transfer</module>
+    <module>oauth</module>
         <module>fuzz</module>
         <module>global-transactions</module>
         <module>servers</module>
