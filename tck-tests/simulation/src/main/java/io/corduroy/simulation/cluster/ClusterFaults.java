@@ -11,7 +11,7 @@ import java.util.List;
 public final class ClusterFaults {
 
     private static final List<Long> EVERY_MS = List.of(500L, 2_000L, 5_000L, 20_000L);
-    private static final List<Long> LONGEST_CUT_US = List.of(200_000L, 2_000_000L, 8_000_000L);
+    static final List<Long> LONGEST_CUT_US = List.of(200_000L, 2_000_000L, 8_000_000L);
 
     /** Long enough for every repair and election that needs no operator. */
     private static final long OPERATOR_US = 60_000_000;

@@ -8,8 +8,10 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ZoneName;
 import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
+import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +31,7 @@ public final class ZoneFaults {
     private static final long LONGEST_PAUSE_US = 4_000_000;
     private static final long LONGEST_REPAIR_US = 200_000_000;
     private static final long LONGEST_OUTAGE_US = 30_000_000;
+    private static final int SEGMENT_BYTES = 256 << 10;
 
     private final World world;
     private final SimulatedCluster cluster;
@@ -43,6 +46,23 @@ public final class ZoneFaults {
         chance = world.chance("zones");
         founders = cluster.machines().size();
         cluster.zoneOf = this::zoneOf;
+    }
+
+    /**
+     * Replicas must catch up under load here. A follower accepts only as much at a time as it has segments prepared, which
+     * with the smallest simulated segments is less than the applications write meanwhile.
+     */
+    public static NodeSettings fit(NodeSettings settings) {
+        if (settings.log().segmentBytes() >= SEGMENT_BYTES) {
+            return settings;
+        }
+        return new NodeSettings(
+                settings.partitions(),
+                settings.broker(),
+                settings.log().withSegmentBytes(SEGMENT_BYTES, SEGMENT_BYTES),
+                settings.transientLog(),
+                settings.usualTurnUs(),
+                settings.usualFlushUs());
     }
 
     /** Neighbouring founders share a zone, which is the worst case for a placement that ignores zones. */
@@ -84,6 +104,7 @@ public final class ZoneFaults {
 
     /** In the calm phase: brings every node back with its zone, rebalances, and requires that any zone can be lost. */
     public void spreadAndCutOffEach(BooleanSupplier areChangesDone) {
+        long lastReconnectUs = world.nowUs() + Collections.max(ClusterFaults.LONGEST_CUT_US);
         await("the changes are not done", LONGEST_REPAIR_US, () -> areChangesDone.getAsBoolean() && isHealthy());
         cluster.machines().stream().filter(machine -> !hasItsZone(machine)).forEach(Machine::switchOn);
         await(
@@ -94,6 +115,7 @@ public final class ZoneFaults {
             ask(AdminVerb.CLUSTER_REBALANCE, Map.of());
             return isHealthy() && cluster.metadata().isBalanced();
         });
+        world.run(Math.max(world.nowUs(), lastReconnectUs)); // the end of an earlier cut would reconnect a node
         cutOffEach();
     }
 
@@ -122,6 +144,9 @@ public final class ZoneFaults {
                             health -> health.partitions().stream().allMatch(each -> isLedWithout(each, zone))));
             if (world.clusterLevel() >= ClusterSettings.LEVEL) {
                 requireWrites(witness, zone);
+            }
+            if (!world.violations().isEmpty()) {
+                return;
             }
             cluster.totals().count("zone outages survived");
             cut(zone, false);
