@@ -40,9 +40,13 @@ final class BackupHold {
         return heldFor != null;
     }
 
-    /** Queues an output action while the hold is on. */
-    void keep(Runnable action) {
-        output.add(action);
+    /** Runs an output action, after the hold if it is on. */
+    void emit(Runnable action) {
+        if (isOn()) {
+            output.add(action);
+        } else {
+            action.run();
+        }
     }
 
     /** Sends the held output. Returns whether the hold lasted until now and this node is still the leader. */
@@ -50,11 +54,16 @@ final class BackupHold {
         if (heldFor != copy) {
             return false;
         }
+        cancel();
+        return turns.isConfirmedLeader();
+    }
+
+    /** Sends the held output, so that the backup has to try again. */
+    void cancel() {
         heldFor = null;
         while (!output.isEmpty()) {
             output.remove().run();
         }
-        return turns.isConfirmedLeader();
     }
 
     /** Unpins a completed or abandoned copy. */

@@ -117,18 +117,10 @@ final class PartitionClients {
     }
 
     private void sayFarewell(ClientPort port) {
-        if (backupHold.isOn()) {
-            backupHold.keep(() -> port.onFarewell(number));
-        } else {
-            port.onFarewell(number);
-        }
+        backupHold.emit(() -> port.onFarewell(number));
     }
 
     void send(ClientInstanceId client, ServerFrame frame) {
-        if (backupHold.isOn()) {
-            backupHold.keep(() -> send(client, frame));
-            return;
-        }
         if (frame instanceof ServerFrame.SendConfirmed confirmed) {
             sends.onConfirmed(
                     confirmed.producer(), confirmed.firstSequence(), confirmed.lastSequence(), turns.loop.nowNs());
@@ -136,7 +128,9 @@ final class PartitionClients {
             sends.release(rejected.producer(), rejected.sequence());
         }
         ClientPort port = ports.get(client);
-        if (port != null) {
+        if (port != null && backupHold.isOn()) {
+            backupHold.emit(() -> port.send(frame));
+        } else if (port != null) {
             port.send(frame);
         }
     }
@@ -170,6 +164,7 @@ final class PartitionClients {
     }
 
     void refuseAll(ErrorCode code, String reason) {
+        backupHold.cancel(); // the refusal must follow all earlier frames
         List.copyOf(ports.values()).forEach(port -> port.refuse(code, reason));
     }
 

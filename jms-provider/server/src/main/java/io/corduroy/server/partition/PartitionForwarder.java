@@ -10,42 +10,42 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /** Brings the callbacks of the node's forwarder back to a partition's loop. */
-record PartitionForwarder(CompletionStage<Forwarder> node, Consumer<Runnable> onPartition) implements Forwarder {
+record PartitionForwarder(CompletionStage<Forwarder> node, BackupHold hold, Consumer<Runnable> onPartition)
+        implements Forwarder {
     @Override
     public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
-        node.thenAccept(started ->
+        request(started ->
                 started.forward(outbox, target, failure -> onPartition.accept(() -> whenEnded.accept(failure))));
     }
 
     @Override
     public void checkShare(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded) {
-        node.thenAccept(started ->
+        request(started ->
                 started.checkShare(queue, partition, failure -> onPartition.accept(() -> whenEnded.accept(failure))));
     }
 
     @Override
     public void confirmLayout(
             DestinationName name, int partition, boolean create, Consumer<Optional<Map<String, String>>> whenEnded) {
-        node.thenAccept(started -> started.confirmLayout(
+        request(started -> started.confirmLayout(
                 name, partition, create, layout -> onPartition.accept(() -> whenEnded.accept(layout))));
     }
 
     @Override
     public void call(int partition, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {
-        node.thenAccept(started ->
+        request(started ->
                 started.call(partition, call, arguments, reply -> onPartition.accept(() -> whenEnded.accept(reply))));
     }
 
     @Override
     public void unsubscribe(AdminRequest deletion, int partition, String ticket, Consumer<Reply> whenEnded) {
-        node.thenAccept(started -> started.unsubscribe(
+        request(started -> started.unsubscribe(
                 deletion, partition, ticket, reply -> onPartition.accept(() -> whenEnded.accept(reply))));
     }
 
     @Override
     public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
-        node.thenAccept(
-                started -> started.openShares(name, reply -> onPartition.accept(() -> whenEnded.accept(reply))));
+        request(started -> started.openShares(name, reply -> onPartition.accept(() -> whenEnded.accept(reply))));
     }
 
     @Override
@@ -56,7 +56,11 @@ record PartitionForwarder(CompletionStage<Forwarder> node, Consumer<Runnable> on
 
     @Override
     public void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
-        node.thenAccept(
-                started -> started.readFullestShare(queue, row -> onPartition.accept(() -> whenEnded.accept(row))));
+        request(started -> started.readFullestShare(queue, row -> onPartition.accept(() -> whenEnded.accept(row))));
+    }
+
+    /** A request acts on another partition, so it is output. */
+    private void request(Consumer<Forwarder> action) {
+        hold.emit(() -> node.thenAccept(action));
     }
 }

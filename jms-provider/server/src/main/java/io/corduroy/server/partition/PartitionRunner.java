@@ -236,11 +236,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     @Override
     public void toPartition(int partition, PartitionMessage message) {
-        if (backupHold.isOn()) {
-            backupHold.keep(() -> toPartition(partition, message));
-            return;
-        }
-        neighbours.tell(partition, message);
+        backupHold.emit(() -> neighbours.tell(partition, message));
     }
 
     @Override
@@ -359,6 +355,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         PartitionEngine asking = turns.engine;
         return Optional.of(new PartitionForwarder(
                 neighbours.forwarder,
+                backupHold,
                 callback -> turns.queue(running -> {
                     if (running == asking) {
                         callback.run();
