@@ -68,7 +68,11 @@ class AuthorizationTest {
     @Test
     void everyClientFrameHasARule() {
         assertThat(ClientFrame.class.getPermittedSubclasses())
-                .containsOnly(ClientFrame.Hello.class, ClientFrame.Bye.class, ClientFrame.Command.class);
+                .containsOnly(
+                        ClientFrame.Hello.class,
+                        ClientFrame.Reauthenticate.class,
+                        ClientFrame.Bye.class,
+                        ClientFrame.Command.class);
         assertThat(ClientFrame.Command.class.getPermittedSubclasses())
                 .isNotEmpty()
                 .allMatch(FrameRules::covers);
