@@ -25,6 +25,7 @@ public final class DeliveryGate {
     private boolean closed;
     private int recovering;
     private int waiters;
+    private boolean overdue;
 
     public void start() {
         synchronized (lock) {
@@ -57,6 +58,7 @@ public final class DeliveryGate {
     public void endRecovery() {
         synchronized (lock) {
             recovering--;
+            overdue = false;
             lock.notifyAll();
         }
     }
@@ -69,6 +71,7 @@ public final class DeliveryGate {
     public void endWrite() {
         synchronized (lock) {
             unwritten.decrementAndGet();
+            overdue = false;
             signal();
         }
     }
@@ -100,6 +103,26 @@ public final class DeliveryGate {
     public boolean isOpen() {
         synchronized (lock) {
             return started && recovering == 0 && unwritten.get() == 0;
+        }
+    }
+
+    /** Whether it is started, but waits for a recovery or a write. */
+    boolean isHeld() {
+        synchronized (lock) {
+            return started && !closed && !isOpen();
+        }
+    }
+
+    /** A receive has ended its wait. A recovery or write that still holds the gate is overdue. */
+    void onWaitEnded() {
+        synchronized (lock) {
+            overdue = isHeld();
+        }
+    }
+
+    boolean isOverdue() {
+        synchronized (lock) {
+            return overdue;
         }
     }
 

@@ -73,8 +73,29 @@ public final class ReceiveDeadline {
      * @return whether the response came, or is needless
      */
     public boolean awaitPoll(PendingResponse<?> poll, boolean overdue, BooleanSupplier needless) throws JMSException {
-        long maxWaitMs = overdue ? OVERDUE_RESPONSE_MS : Math.max(MIN_POLL_MS, RESPONSE_MS - Math.max(0, timeoutMs));
-        return await(poll, maxWaitMs, needless).isPresent() || needless.getAsBoolean();
+        return await(poll, maxWaitAfterTimeoutMs(overdue), needless).isPresent() || needless.getAsBoolean();
+    }
+
+    /**
+     * Waits, after the timeout, until the gate no longer holds a buffered message back. That can take a response of the broker,
+     * so the limits of a poll apply.
+     *
+     * @return whether the gate is open; false also if the session was stopped or closed
+     */
+    public boolean awaitOpen(DeliveryGate gate) {
+        long sinceNs = System.nanoTime();
+        synchronized (gate.lock) {
+            long maxWaitMs = maxWaitAfterTimeoutMs(gate.isOverdue());
+            while (gate.isHeld() && !mustGiveUp(sinceNs, maxWaitMs)) {
+                gate.awaitWhile(gate::isHeld, CHECK_MS);
+            }
+            gate.onWaitEnded();
+            return gate.isOpen();
+        }
+    }
+
+    private long maxWaitAfterTimeoutMs(boolean overdue) {
+        return overdue ? OVERDUE_RESPONSE_MS : Math.max(MIN_POLL_MS, RESPONSE_MS - Math.max(0, timeoutMs));
     }
 
     private <T> Optional<T> await(PendingResponse<T> response, long maxWaitMs, BooleanSupplier needless)
@@ -82,14 +103,18 @@ public final class ReceiveDeadline {
         long sinceNs = System.nanoTime();
         Optional<T> result = response.awaitQuietly(0);
         while (result.isEmpty() && !needless.getAsBoolean()) {
-            if (remainingMs() < 0
-                    && (isInOutage() || elapsedMs(sinceNs) >= (status.isSilent() ? OVERDUE_RESPONSE_MS : maxWaitMs))) {
+            if (mustGiveUp(sinceNs, maxWaitMs)) {
                 status.onResponseOverdue();
                 break;
             }
             result = response.awaitQuietly(CHECK_MS);
         }
         return result;
+    }
+
+    private boolean mustGiveUp(long sinceNs, long maxWaitMs) {
+        return remainingMs() < 0
+                && (isInOutage() || elapsedMs(sinceNs) >= (status.isSilent() ? OVERDUE_RESPONSE_MS : maxWaitMs));
     }
 
     private static long elapsedMs(long sinceNs) {

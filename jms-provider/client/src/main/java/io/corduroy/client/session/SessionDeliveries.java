@@ -38,7 +38,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
 
     private final ConnectionCore core;
     private final CorduroySession session;
-    private final DeliveryGate gate = new DeliveryGate();
+    final DeliveryGate gate = new DeliveryGate();
     final ListenerExecutor listening;
     final UnacknowledgedMessages seen;
     final ServerSessionMessages loaded;
@@ -172,11 +172,15 @@ final class SessionDeliveries implements ListenerExecutor.Source {
             taken = await(consumer, deadline.remainingMs());
             boolean mustLook = deadline.isTimed();
             while (taken.isEmpty() && mustLook) {
-                boolean responded = !canPoll(consumer) || pollBroker(consumer, deadline);
+                boolean buffered = hasBuffered(consumer);
+                boolean responded =
+                        buffered ? deadline.awaitOpen(gate) : !canPoll(consumer) || pollBroker(consumer, deadline);
+                buffered |= hasBuffered(consumer);
                 int recallsAfterLook = recallCount(consumer);
                 taken = await(consumer, -1); // also reports a failure that has just closed the consumer
-                // A recall takes the credit and the prefetch, so finding nothing proves nothing.
-                mustLook = responded && recallCount(consumer) != recalls;
+                // Finding nothing proves nothing if a buffered message was held back by the gate or had expired, or
+                // if a recall has taken the credit and the prefetch.
+                mustLook = responded && (buffered || recallCount(consumer) != recalls);
                 recalls = recallsAfterLook;
             }
             return taken;
@@ -204,7 +208,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                 poll = core.request((engine, completion) -> engine.drain(consumer.id(), completion));
             }
             // An unavailable partition must not hold back what the others have delivered.
-            boolean responded = deadline.awaitPoll(poll, overdue, () -> canTake(consumer) || !canPoll(consumer));
+            boolean responded = deadline.awaitPoll(poll, overdue, () -> hasBuffered(consumer) || !canPoll(consumer));
             consumer.overduePoll = overdue || !responded ? poll : null;
             return responded;
         } catch (JMSException e) {
@@ -223,9 +227,9 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
     }
 
-    private boolean canTake(CorduroyConsumer consumer) {
+    private boolean hasBuffered(CorduroyConsumer consumer) {
         synchronized (lock) {
-            return gate.isOpen() && !consumer.queue.isEmpty();
+            return gate.isStarted() && !consumer.queue.isEmpty();
         }
     }
 
