@@ -29,6 +29,7 @@ module io.corduroy.server {
     exports io.corduroy.server.listener;
     exports io.corduroy.server.login;
     exports io.corduroy.server.metrics;
+    exports io.corduroy.server.mirror;
     exports io.corduroy.server.partition;
     exports io.corduroy.server.text;
 

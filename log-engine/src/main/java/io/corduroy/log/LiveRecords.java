@@ -10,6 +10,7 @@ final class LiveRecords {
     private final BatchCache cache;
     private long appliedPosition;
     private long appliedEpoch;
+    private boolean evictsUnapplied;
 
     LiveRecords(Recovery.Recovered recovered, LogTail tail, FlushQueue flushes, BatchCache cache) {
         this.tail = tail;
@@ -56,9 +57,13 @@ final class LiveRecords {
         appliedEpoch = batch.epoch();
     }
 
-    /** Lets the cache evict the batches that are both applied and written. */
+    void evictUnapplied() {
+        evictsUnapplied = true;
+    }
+
+    /** Lets the cache evict the batches that are written and, unless the owner can read them again, applied. */
     void trimTail() {
-        cache.trimTail(Math.min(appliedPosition, flushes.writtenPosition()));
+        cache.trimTail(Math.min(evictsUnapplied ? Long.MAX_VALUE : appliedPosition, flushes.writtenPosition()));
     }
 
     void add(long batchPosition) {

@@ -24,6 +24,7 @@ final class LogTail {
     private boolean epochBegun;
     private long fsyncedElsewhere = Long.MAX_VALUE;
     private long keptFrom = Long.MAX_VALUE;
+    private long keptForMirror = Long.MAX_VALUE;
 
     LogTail(Recovery.Recovered recovered, Storage storage, LogConfig config, FlushQueue flushes, BatchCache cache) {
         this.storage = storage;
@@ -189,9 +190,13 @@ final class LogTail {
         keptFrom = position;
     }
 
+    void keepForMirror(long position) {
+        keptForMirror = position;
+    }
+
     /** Dead segments may be deleted only below this position. */
     long keptFrom() {
-        return keptFrom;
+        return Math.min(keptFrom, keptForMirror);
     }
 
     void appendCopy(RecordBatch batch) {

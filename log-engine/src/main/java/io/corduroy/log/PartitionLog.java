@@ -90,6 +90,19 @@ public final class PartitionLog {
         return new Recovery(storage, config, true).run();
     }
 
+    /**
+     * Like {@link #open}, but first discards everything after a position, which may be torn in any way.
+     *
+     * @param position a batch boundary that was fsynced, and that no checkpoint is beyond
+     */
+    public static OpenedLog openUpTo(Storage storage, LogConfig config, long position) throws IOException {
+        if (storage.list().stream()
+                .anyMatch(name -> FileNames.isSegment(name) && FileNames.segmentBase(name) <= position)) {
+            Truncation.announce(storage, position);
+        }
+        return open(storage, config);
+    }
+
     /** The unresolved truncation that {@link #openReplica} made or found. */
     public Optional<CutMarker> cutMarker() {
         return Optional.ofNullable(cutMarker);
@@ -232,6 +245,16 @@ public final class PartitionLog {
     /** Retains the log from a position on, because another replica may need to read it. */
     public void keepFrom(long position) {
         tail.keepFrom(position);
+    }
+
+    /** Like {@link #keepFrom}, for a reader that is not a replica. The lower of the two positions applies. */
+    public void keepForMirror(long position) {
+        tail.keepForMirror(position);
+    }
+
+    /** Lets the cache evict written batches before they are applied, for an owner that may apply them much later. */
+    public void evictUnapplied() {
+        live.evictUnapplied();
     }
 
     /** Position of the batch that the last append went to; -1 before the first. */
@@ -391,6 +414,24 @@ public final class PartitionLog {
         if (reads.isCurrent(result.task())) {
             (result.task().decodes() ? decoded : cache).addRead(result.batches());
         }
+    }
+
+    /** Whether everything from a position up to {@link #sealedPosition()} still exists. */
+    public boolean hasAllFrom(long position) {
+        return segments.hasAll(position, tail.sealedEnd());
+    }
+
+    /**
+     * A task that reads any range below {@link #writtenPosition()}.
+     *
+     * @throws DeletedPositionException if a part of it was deleted
+     */
+    public RangeRead readRange(long position, int lengthBytes) {
+        return reads.beginRange(position, lengthBytes);
+    }
+
+    public void onRangeRead(RangeRead task) {
+        task.parts.forEach(this::onReadFailed); // nothing to cache
     }
 
     /** Ends a read that failed or was never run. */

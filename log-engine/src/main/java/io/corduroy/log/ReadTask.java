@@ -1,6 +1,7 @@
 package io.corduroy.log;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -104,6 +105,20 @@ public final class ReadTask {
      */
     public Result run(LongConsumer reserve) throws IOException {
         return new Result(this, decoder == null ? read(reserve) : decode(decoder, reserve));
+    }
+
+    /** The end of what this task can read. */
+    long endPosition() {
+        return endPosition;
+    }
+
+    /** Copies the stored bytes from this task's position until the buffer is full or the segment ends. */
+    void readInto(ByteBuffer bytes) throws IOException {
+        int length = (int) Math.min(bytes.remaining(), endPosition - position);
+        if (file.open().read(position - base, bytes.slice(bytes.position(), length)) < length) {
+            throw new IOException(file.name() + " ends before position " + (position + length));
+        }
+        bytes.position(bytes.position() + length);
     }
 
     private List<RecordBatch> decode(BatchDecoder with, LongConsumer reserve) throws IOException {

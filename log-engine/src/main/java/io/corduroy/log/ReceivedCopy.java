@@ -195,4 +195,18 @@ public final class ReceivedCopy {
             }
         }
     }
+
+    /**
+     * Like {@link #install}, for an owner that has recorded elsewhere that all files were complete and their names
+     * fsynced. It can be repeated after a crash, until the next copy begins.
+     */
+    public static void installRecorded(Storage storage) throws IOException {
+        List<String> names = storage.list();
+        if (!names.contains(REPLACING)
+                && !names.contains(REPLACED)
+                && names.stream().anyMatch(name -> name.endsWith(FileNames.COPY))) {
+            storage.create(REPLACING).close();
+        }
+        resume(storage);
+    }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.log;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Tracks the reads in progress: they keep their segments from deletion and their files open. */
@@ -23,6 +24,24 @@ final class SegmentReads {
         segment.pendingReads++;
         long end = Math.min(segment.end, flushes.writtenPosition());
         return new ReadTask(segment, batchPosition, end, readAheadBytes, truncations);
+    }
+
+    RangeRead beginRange(long position, int lengthBytes) {
+        long end = position + lengthBytes;
+        if (position < 0 || lengthBytes < 0 || end < 0 || end > flushes.writtenPosition()) {
+            throw new IllegalArgumentException(lengthBytes + " bytes at position " + position
+                    + " are not below the written position " + flushes.writtenPosition());
+        }
+        if (!segments.hasAll(position, end)) {
+            throw new DeletedPositionException(position);
+        }
+        List<ReadTask> parts = new ArrayList<>();
+        for (long next = position;
+                next < end;
+                next = parts.get(parts.size() - 1).endPosition()) {
+            parts.add(begin(next, 0));
+        }
+        return new RangeRead(parts, lengthBytes);
     }
 
     ReadTask begin(List<RecordBatch> stored, BatchDecoder decoder) {

@@ -71,6 +71,18 @@ final class SegmentTable {
         return segment;
     }
 
+    /** Whether no part of a range was deleted. */
+    boolean hasAll(long position, long endPosition) {
+        for (long next = position; next < endPosition; ) {
+            Segment segment = find(next);
+            if (segment == null) {
+                return false;
+            }
+            next = segment.end;
+        }
+        return true;
+    }
+
     List<SegmentInfo> infos() {
         return segments.stream().map(Segment::info).toList();
     }

@@ -32,11 +32,16 @@ final class Truncation {
 
     /** Truncates durably. Blocks on the disk. */
     void run() throws IOException {
+        finish(announce(storage, position));
+    }
+
+    /** Creates the marker file, and returns its name. */
+    static String announce(Storage storage, long position) throws IOException {
         String note = FileNames.truncation(position);
         storage.delete(note);
         storage.create(note).close();
         storage.forceDirectory();
-        finish(note);
+        return note;
     }
 
     private void finish(String note) throws IOException {

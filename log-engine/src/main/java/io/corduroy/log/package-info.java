@@ -20,6 +20,7 @@
  *   <li>Recovery: {@code Recovery}, {@code OpenedLog}, {@code TailScan}, {@code BitFlipDetector}, {@code TailRepair},
  *       {@code CutMarker}.
  *   <li>Snapshots for replicas and backups: {@code LogCopy}, {@code CopiedFile}, {@code CopyRegistry}, {@code ReceivedCopy}.
+ *   <li>Ranges for mirrors: {@code RangeRead}, {@code BatchAssembler}.
  *   <li>Verification and repair: {@code LogInspector}, {@code StatisticsCounter}, {@code LogRepair}, {@code LogExtent}.
  * </ul>
  *

@@ -10,6 +10,7 @@ import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.storage.LogMaintenance;
+import io.corduroy.broker.storage.MirrorRetention;
 import io.corduroy.broker.storage.StateRecovery;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
@@ -327,6 +328,27 @@ public final class PartitionEngine {
     public void onWritable(ClientInstanceId client) {
         clients.onWritable(client);
         parts.streams.onWritable(client);
+    }
+
+    // Mirrors
+
+    /** Records how far a mirror has come, so that every replica keeps the rest. Requires a leader at cluster level 3. */
+    public void onMirrorAt(long mirror, long position, long nowMs) {
+        journal.setNow(nowMs);
+        if (!journal.isWaitingForSpace()
+                && MirrorRetention.isWorthRecording(logs.durable(), state.mirrors(), mirror, position)) {
+            journal.append(journal.write.mirrorPosition(mirror, position));
+        }
+    }
+
+    /**
+     * Changes the {@link io.corduroy.protocol.mirror.Fence} if it has the expected value. The shell refuses the clients of
+     * a fenced partition. Requires a leader at cluster level 3.
+     */
+    public void changeFence(long expected, long next, long nowMs, Runnable whenApplied) {
+        journal.setNow(nowMs);
+        journal.append(journal.write.fenceChanged(expected, next));
+        journal.whenApplied(whenApplied);
     }
 
     // Turns and time

@@ -48,6 +48,11 @@ public interface PartitionShell {
         return Long.MIN_VALUE;
     }
 
+    /** How far a mirror may be behind and still have the log kept for it; 0 while the disk is full. */
+    default long mirrorKeepBytes() {
+        return 0;
+    }
+
     /** The number of active partitions: those that clients see and that may hold destinations. It only grows. */
     default int partitionCount() {
         return 1;

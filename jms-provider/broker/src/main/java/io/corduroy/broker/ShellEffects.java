@@ -55,6 +55,11 @@ record ShellEffects(int partition, PartitionShell shell) implements Effects {
     }
 
     @Override
+    public long mirrorKeepBytes() {
+        return shell.mirrorKeepBytes();
+    }
+
+    @Override
     public int partitionCount() {
         return shell.partitionCount();
     }

@@ -2,7 +2,6 @@ package io.corduroy.cli;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
-import io.corduroy.server.config.Secrets;
 import jakarta.jms.JMSException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options for the server's URL and the credentials. */
@@ -27,17 +27,8 @@ final class ConnectionOptions {
             description = "Server URL. Default: $CORDUROY_URL, or " + DEFAULT_URL + ".")
     private Optional<String> url = Optional.empty();
 
-    @Option(names = "--user", paramLabel = "NAME", description = "User name. Default: $CORDUROY_USER, or anonymous.")
-    private Optional<String> user = Optional.empty();
-
-    @Option(
-            names = "--password",
-            paramLabel = "PASSWORD",
-            interactive = true,
-            arity = "0..1",
-            description =
-                    "Password or access token; prompts if given without a value. Default: $CORDUROY_PASSWORD, or the content of $CORDUROY_PASSWORD_FILE.")
-    private Optional<String> password = Optional.empty();
+    @Mixin
+    final Credentials credentials = new Credentials();
 
     private final Map<String, String> environment = System.getenv();
 
@@ -58,15 +49,11 @@ final class ConnectionOptions {
     }
 
     String user() {
-        return user.or(() -> Optional.ofNullable(environment.get("CORDUROY_USER")))
-                .orElse("");
+        return credentials.user();
     }
 
     String password() {
-        return password.or(() -> Optional.ofNullable(environment.get("CORDUROY_PASSWORD")))
-                .or(() -> Optional.ofNullable(environment.get("CORDUROY_PASSWORD_FILE"))
-                        .map(file -> Secrets.read(file, "CORDUROY_PASSWORD_FILE")))
-                .orElse("");
+        return credentials.password();
     }
 
     /** What a command does with a connection. */

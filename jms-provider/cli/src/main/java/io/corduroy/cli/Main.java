@@ -23,6 +23,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {
             ServerCommand.class,
             ClusterCommand.class,
+            MirrorCommand.class,
             UserCommand.class,
             MessageCommand.class,
             DefinitionsCommand.class,

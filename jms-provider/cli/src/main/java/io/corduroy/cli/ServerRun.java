@@ -83,7 +83,11 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
                                     : "--data DIR is missing; use --in-memory to run without one")
                             + "\nsee \"corduroy server start --help\"");
         }
-        Node node = start(config);
+        return serve(start(config), out);
+    }
+
+    /** Lets a started node listen, and blocks while it works. */
+    static int serve(Node node, PrintWriter out) {
         String url = listen(node);
         AtomicInteger status = new AtomicInteger(ExitCode.OK);
         // Halts explicitly, because after a signal the JVM would not exit with status 0.

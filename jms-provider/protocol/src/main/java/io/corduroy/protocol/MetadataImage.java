@@ -15,6 +15,12 @@ import java.util.zip.CRC32C;
 public record MetadataImage(long version, List<PartitionInfo> partitions, int hashModulus) {
 
     /**
+     * The epochs that every log skips at a restore or a promotion. Kafka clients ignore leaders of lower epochs than they
+     * have seen, which includes those of the lost end of the log.
+     */
+    public static final int SKIPPED_EPOCHS = 10_000;
+
+    /**
      * One partition.
      *
      * @param partition number, 1 or more
@@ -36,6 +42,21 @@ public record MetadataImage(long version, List<PartitionInfo> partitions, int ha
     /** An image without added partitions. */
     public MetadataImage(long version, List<PartitionInfo> partitions) {
         this(version, partitions, partitions.size());
+    }
+
+    /**
+     * Tells a mirror that has taken over from its source, by the epochs that it has skipped.
+     *
+     * @return positive if this image is of such a later site, negative if the other is, and otherwise 0
+     */
+    public int compareSite(MetadataImage other) {
+        long gap = highestEpoch() - other.highestEpoch();
+        boolean known = highestEpoch() > 0 && other.highestEpoch() > 0;
+        return known && Math.abs(gap) > SKIPPED_EPOCHS / 2 ? Long.signum(gap) : 0;
+    }
+
+    private long highestEpoch() {
+        return partitions.stream().mapToLong(PartitionInfo::epoch).max().orElse(0);
     }
 
     /** Whether partitions were added after the first start. */

@@ -28,6 +28,7 @@ import io.corduroy.server.metrics.NodeMetrics;
 import io.corduroy.server.metrics.NodeSnapshot;
 import io.corduroy.server.metrics.PartitionSnapshot;
 import io.corduroy.server.partition.DiskThreads;
+import io.corduroy.server.partition.MirrorGateway;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.transport.InVmTransport;
 import io.corduroy.transport.Link;
@@ -43,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -120,6 +122,8 @@ public final class Node implements AutoCloseable {
         NodeAccess access = host.neighbours().access();
         access.exempt(config.get(LoginSettings.SUPERUSERS));
         acceptor.limitWith(access);
+        acceptor.serveMirrors(new MirrorGateway(
+                host.neighbours(), () -> ThreadLocalRandom.current().nextLong()));
         this.groupLags = new GroupLagSampler(host.node(), internalClients, mode::image);
         this.administration = new AdminService(
                 context.cluster(),
@@ -272,7 +276,7 @@ public final class Node implements AutoCloseable {
                     authenticator,
                     NodeHttp.tls(config),
                     this::openInternalClient,
-                    () -> stall().or(mode::notReady));
+                    () -> stall().or(host.neighbours().fence()::rejection).or(mode::notReady));
             HttpService.Listener started = service.get().start(context);
             resources.onClose("the HTTP listener", started);
             http = Optional.of(started);

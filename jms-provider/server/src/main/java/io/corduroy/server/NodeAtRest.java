@@ -53,6 +53,7 @@ public final class NodeAtRest implements AutoCloseable {
         Storage storage = FileStorage.open(directory);
         try {
             NodeIdentity identity = NodeIdentity.read(storage);
+            identity.requireNoMirror(storage);
             Restoration.markIfOlderBackup(config, identity, storage);
             return new NodeAtRest(storage, identity, config);
         } catch (IOException | RuntimeException e) {

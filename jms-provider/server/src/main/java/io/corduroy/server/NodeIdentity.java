@@ -35,7 +35,9 @@ record NodeIdentity(int node, PartitionCounts counts, Kind kind) {
         /** A cluster member's replicas. */
         MEMBER(1),
         /** A conversion between the two was interrupted. */
-        UNDECIDED(2);
+        UNDECIDED(2),
+        /** A copy of another site's logs, which may end at unrelated moments until it is promoted. */
+        MIRROR(3);
 
         private final int code;
 
@@ -66,6 +68,7 @@ record NodeIdentity(int node, PartitionCounts counts, Kind kind) {
             return fresh;
         }
         NodeIdentity found = read(storage);
+        found.requireNoMirror(storage);
         if (config.isSet(Settings.NODE_ID) && config.get(Settings.NODE_ID) != found.node) {
             throw new ConfigException("node.id is " + config.get(Settings.NODE_ID) + ", but " + storage.location()
                     + " belongs to node " + found.node + ": use that ID or another directory");
@@ -175,6 +178,13 @@ record NodeIdentity(int node, PartitionCounts counts, Kind kind) {
             at++;
         }
         return at;
+    }
+
+    void requireNoMirror(Storage storage) {
+        if (kind == Kind.MIRROR) {
+            throw new ConfigException(storage.location() + " belongs to a mirror. Run \"corduroy mirror start\" on it,"
+                    + " or \"corduroy mirror promote\" to make it a server's");
+        }
     }
 
     NodeIdentity as(Kind other) {

@@ -4,6 +4,7 @@ import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.server.cluster.PartitionHost;
 import io.corduroy.server.cluster.ReplicasAtRest;
+import io.corduroy.server.config.MirrorSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.partition.DiskThreads;
@@ -59,6 +60,7 @@ final class NodePartitions implements PartitionHost {
         config = HeapShares.fit(given, fittedCount, Runtime.getRuntime().maxMemory());
         neighbours = new Neighbours(identity.counts().hashModulus(), NodeLogs.backups(config, storage, identity));
         neighbours.grow(identity.counts());
+        neighbours.mirrorBudget().allow(config.get(MirrorSettings.KEEP));
         for (int number = 1; number <= identity.counts().created(); number++) {
             add(number);
         }

@@ -482,8 +482,11 @@ public final class AttachedClients {
     }
 
     public void onTimer() {
-        // Other partitions may take longer to recover, and no client can connect before all have.
-        long servingMs = shell.servingSinceMs() == Long.MAX_VALUE ? journal.nowMs() : shell.servingSinceMs();
+        // Other partitions may take longer to recover, and no client can connect before all have, or during a fence.
+        long servingMs =
+                shell.servingSinceMs() == Long.MAX_VALUE || state.mirrors().isFenced()
+                        ? journal.nowMs()
+                        : shell.servingSinceMs();
         for (AttachedClient client : List.copyOf(inOrder)) {
             if (!client.connected && servingMs <= journal.nowMs()) {
                 client.graceEndMs = Math.max(client.graceEndMs, servingMs + config.graceMs());

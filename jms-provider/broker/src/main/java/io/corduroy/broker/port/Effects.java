@@ -29,6 +29,8 @@ public interface Effects {
 
     long servingSinceMs();
 
+    long mirrorKeepBytes();
+
     int partitionCount();
 
     int hashModulus();

@@ -69,6 +69,13 @@ public final class RecordType {
 
     // Cluster level 3
     public static final int RESTORED = 90;
+    /** How far a mirror has copied this log. */
+    public static final int MIRROR_POSITION = 96;
+    /** Fences or unfences the partition for a switch to a mirror, if its fence has the expected value. */
+    public static final int FENCE_CHANGED = 97;
+    /** A mirror has become the server: the fence and the mirrors of the former source do not apply to it. */
+    public static final int PROMOTED = 98;
+
     public static final int OPERATION_DECIDED = 106;
     public static final int OPERATION_ENDED = 107;
     public static final int STEP_PREPARED = 108;

@@ -45,6 +45,18 @@ public final class RecordWriter {
         return numbers(RecordType.RESTORED, timeMs);
     }
 
+    public ByteBuffer mirrorPosition(long mirror, long position) {
+        return numbers(RecordType.MIRROR_POSITION, mirror, position);
+    }
+
+    public ByteBuffer fenceChanged(long expected, long next) {
+        return numbers(RecordType.FENCE_CHANGED, expected, next);
+    }
+
+    public ByteBuffer promoted() {
+        return numbers(RecordType.PROMOTED);
+    }
+
     /** A MESSAGE record without the message's bytes. */
     public ByteBuffer messageHead(
             Send send, long transaction, boolean repeated, boolean hasDuplicateId, long baseTimestampMs) {

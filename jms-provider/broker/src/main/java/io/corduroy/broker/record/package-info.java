@@ -67,6 +67,9 @@
  * 82 SUBSCRIPTION_CREATED_AT lane:v  from:v, then as SUBSCRIPTION_CREATED (starts a replay of kind 1)
  *  1 MESSAGE               extras bit 5 with an empty reason: a copy of a composite send, which was not forwarded (level 3)
  * 90 RESTORED              time:v (level 3; ends all clients and group members, and raises client and producer numbers)
+ * 96 MIRROR_POSITION       mirror:v  position:v (level 3, as are the next two)
+ * 97 FENCE_CHANGED         expected:v  next:v (see Fence)
+ * 98 PROMOTED              -
  * 106 OPERATION_DECIDED    id:s  lock:s  plan:s (level 3, as are the next three; see DecidedOperation)
  * 107 OPERATION_ENDED      id:s (an empty ID changes nothing)
  * 108 STEP_PREPARED        operation:s  step:v  home:v  kind:v name:s [share:v]  destination:v  verb:s  settings (its arguments)

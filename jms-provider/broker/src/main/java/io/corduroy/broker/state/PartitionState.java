@@ -52,6 +52,7 @@ public final class PartitionState {
     private final TransactionalIds transactionalIds = new TransactionalIds();
     private final JoinedProducers joinedProducers = new JoinedProducers(this);
     private final OperationState operations = new OperationState();
+    private final MirrorState mirrors = new MirrorState();
 
     /**
      * An empty state.
@@ -170,6 +171,9 @@ public final class PartitionState {
             case RecordType.EPOCH_STARTED -> applyEpochStarted(Varints.get(record));
             case RecordType.LEVEL_RAISED -> applyLevelRaised(Varints.getInt(record));
             case RecordType.RESTORED -> applyRestored(Varints.get(record));
+            case RecordType.MIRROR_POSITION -> mirrors.applyPosition(record);
+            case RecordType.FENCE_CHANGED -> mirrors.applyFenceChanged(record);
+            case RecordType.PROMOTED -> mirrors.applyPromoted();
             case RecordType.CLIENT_ATTACHED -> attachments.applyClientAttached(record, dispatchHistory);
             case RecordType.CLIENT_DETACHED -> applyClientDetached(Varints.get(record));
             case RecordType.PRODUCER_OPENED -> attachments.applyProducerOpened(record);
@@ -358,6 +362,11 @@ public final class PartitionState {
     /** Unfinished administrative operations. */
     public OperationState operations() {
         return operations;
+    }
+
+    /** The mirrors' positions and the fence. */
+    public MirrorState mirrors() {
+        return mirrors;
     }
 
     /** The access policy and ownership. */

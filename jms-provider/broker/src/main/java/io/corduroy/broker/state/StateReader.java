@@ -65,6 +65,8 @@ public final class StateReader {
             case ItemType.HEADER -> header(in);
             case ItemType.RESTORED -> state.attachments.restoreNumber = Varints.get(in);
             case ItemType.KAFKA_BATCHES -> state.batches().hasHadKafkaBatches = true;
+            case ItemType.MIRROR_POSITION -> state.mirrors().applyPosition(in);
+            case ItemType.FENCE -> state.mirrors().readFence(in);
             case ItemType.CLIENT -> client(in);
             case ItemType.PRODUCER -> producer(in);
             case ItemType.DESTINATION -> destination(in);

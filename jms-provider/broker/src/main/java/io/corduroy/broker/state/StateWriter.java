@@ -53,6 +53,7 @@ final class StateWriter extends ItemWriter {
         if (state.batches().hasHadKafkaBatches) {
             item(ItemType.KAFKA_BATCHES);
         }
+        state.mirrors().write(this);
         state.attachments.clients.forEach(this::client);
         state.attachments.producers.forEach(this::producer);
         state.destinations.all.forEach(this::destination);

@@ -19,6 +19,7 @@ public final class LogMaintenance {
 
     private final Logs logs;
     private final Journal journal;
+    private final MirrorRetention mirrors;
     private final Effects shell;
     private final CheckpointScheduler checkpointing;
     private final Relocation relocation;
@@ -35,6 +36,7 @@ public final class LogMaintenance {
             ReplicaView replication) {
         this.logs = logs;
         this.journal = journal;
+        mirrors = new MirrorRetention(logs.durable(), state.mirrors(), shell);
         this.shell = shell;
         checkpointing = new CheckpointScheduler(config, logs.durable(), state, shell, replication);
         long pace = config.relocationBytesPerSecond();
@@ -80,6 +82,7 @@ public final class LogMaintenance {
         nextRoundBytes = bytes + INTERVAL_BYTES;
         nextRoundMs = journal.nowMs() + INTERVAL_MS;
         checkpointing.consider(journal.nowMs());
+        mirrors.update();
         begin(LogKind.DURABLE);
         begin(LogKind.TRANSIENT);
         relocation.consider();

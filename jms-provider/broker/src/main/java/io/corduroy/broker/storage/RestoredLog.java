@@ -8,14 +8,15 @@ import io.corduroy.log.LogFullException;
 import io.corduroy.log.MaintenanceTask;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
+import io.corduroy.protocol.MetadataImage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Function;
 
-/** Marks an offline log as restored from a backup, before any client can reach it (decisions/0041). */
+/** Marks an offline log as restored from a backup or promoted from a mirror, before any client can reach it (decisions/0041). */
 public final class RestoredLog {
     private static final int ROOM_BYTES = 64 << 10;
-
-    /** Kafka clients ignore leaders of lower epochs than they have seen, which includes those of the lost end of the log. */
-    private static final int SKIPPED_EPOCHS = 10_000;
 
     private RestoredLog() {}
 
@@ -26,15 +27,34 @@ public final class RestoredLog {
      * @param opened not read yet; the caller closes it
      */
     public static void append(OpenedLog opened, long nowMs) throws IOException {
+        append(opened, nowMs, List.of(write -> write.restored(nowMs)));
+    }
+
+    /**
+     * The same for a mirror's log that is about to serve clients.
+     *
+     * @param isComplete whether it has everything that the source told any client, so that the clients may resume
+     */
+    public static void promote(OpenedLog opened, boolean isComplete, long nowMs) throws IOException {
+        append(
+                opened,
+                nowMs,
+                isComplete
+                        ? List.of(RecordWriter::promoted)
+                        : List.of(RecordWriter::promoted, write -> write.restored(nowMs)));
+    }
+
+    private static void append(OpenedLog opened, long nowMs, List<Function<RecordWriter, ByteBuffer>> records)
+            throws IOException {
         PartitionLog log = opened.log();
         opened.restore(entry -> {});
         opened.inspect(batch -> {});
         makeRoom(log, nowMs);
-        log.beginEpoch(log.epoch() + SKIPPED_EPOCHS);
+        log.beginEpoch(log.epoch() + MetadataImage.SKIPPED_EPOCHS);
         RecordWriter write = new RecordWriter();
         try {
             log.append(nowMs, write.levelRaised(ClusterLevel.L3), Durability.FORCED);
-            log.append(nowMs, write.restored(nowMs), Durability.FORCED);
+            records.forEach(record -> log.append(nowMs, record.apply(write), Durability.FORCED));
         } catch (LogFullException e) {
             throw new IOException("cannot record the restore: " + e.getMessage(), e);
         }

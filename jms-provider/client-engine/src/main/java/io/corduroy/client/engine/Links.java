@@ -255,6 +255,12 @@ final class Links {
     }
 
     private List<ServerFrame> onWelcome(NodeLink link, Welcome welcome) {
+        int site = link == first ? 0 : welcome.image().compareSite(image);
+        if (site != 0) { // node IDs and image versions of two sites cannot be compared
+            String why = "the addresses lead to two sites, of which one has taken over from the other";
+            closeLink(link, why);
+            return site > 0 ? List.of(new Refused(ErrorCode.NOT_LEADER, why)) : List.of();
+        }
         link.open = true;
         link.version = welcome.version();
         link.node = welcome.node();

@@ -53,6 +53,10 @@ final class ClientFrameReader {
         return new ClientFrame.Reauthenticate(in.string("token", Limits.TEXT_BYTES));
     }
 
+    static ClientFrame mirrorCall(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.MirrorCall(in.longNumber("requestId"), in.payload());
+    }
+
     static ClientFrame attach(FieldReader in) throws MalformedFrameException {
         return new ClientFrame.Attach(in.number("partition"), in.longNumber("requestId"), in.longNumber("client"));
     }

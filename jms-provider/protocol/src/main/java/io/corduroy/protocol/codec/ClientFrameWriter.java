@@ -32,6 +32,11 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
     }
 
     @Override
+    public void onMirrorCall(ClientFrame.MirrorCall frame) {
+        out.number("requestId", frame.requestId()).payload(frame.request());
+    }
+
+    @Override
     public void onBye(ClientFrame.Bye frame) {
         // It has no fields.
     }

@@ -74,6 +74,12 @@ final class FrameSize {
         if (frame instanceof ServerFrame.TransactionReply reply) {
             return withPayload(reply.response());
         }
+        if (frame instanceof ClientFrame.MirrorCall call) {
+            return withPayload(call.request());
+        }
+        if (frame instanceof ServerFrame.MirrorReply reply) {
+            return withPayload(reply.response());
+        }
         if (frame instanceof ClientFrame.Release release) {
             return withRanges(release.ranges());
         }

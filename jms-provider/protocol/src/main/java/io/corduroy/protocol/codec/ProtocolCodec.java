@@ -108,6 +108,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case HELLO -> ClientFrameReader.hello(in);
             case BYE -> new ClientFrame.Bye();
             case REAUTHENTICATE -> ClientFrameReader.reauthenticate(in);
+            case MIRROR_CALL -> ClientFrameReader.mirrorCall(in);
             case ATTACH -> ClientFrameReader.attach(in);
             case RESUMED -> ClientFrameReader.resumed(in);
             case OPEN_DESTINATION -> ClientFrameReader.openDestination(in);
@@ -163,6 +164,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case BRANCHES -> ServerFrameReader.branches(in);
             case CLOCK -> ServerFrameReader.clock(in);
             case REAUTHENTICATED -> ServerFrameReader.reauthenticated(in);
+            case MIRROR_REPLY -> ServerFrameReader.mirrorReply(in);
             case DESTINATION_DELETED -> ServerFrameReader.destinationDeleted(in);
             case APPENDED -> ServerFrameReader.appended(in);
             case GROUP_REPLY -> ServerFrameReader.groupReply(in);

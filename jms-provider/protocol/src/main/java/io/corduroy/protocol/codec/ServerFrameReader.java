@@ -71,6 +71,10 @@ final class ServerFrameReader {
         return new ServerFrame.Reauthenticated(in.bool("renewed"));
     }
 
+    static ServerFrame mirrorReply(FieldReader in) throws MalformedFrameException {
+        return new ServerFrame.MirrorReply(in.longNumber("requestId"), in.payload());
+    }
+
     static ServerFrame refused(FieldReader in) throws MalformedFrameException {
         return new ServerFrame.Refused(in.errorCode(), in.errorText());
     }

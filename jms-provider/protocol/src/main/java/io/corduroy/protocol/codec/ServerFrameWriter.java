@@ -50,6 +50,11 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     }
 
     @Override
+    public void onMirrorReply(ServerFrame.MirrorReply frame) {
+        out.number("requestId", frame.requestId()).payload(frame.response());
+    }
+
+    @Override
     public void onRefused(ServerFrame.Refused frame) {
         out.error(frame.code(), frame.text());
     }

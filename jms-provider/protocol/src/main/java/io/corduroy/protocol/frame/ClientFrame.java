@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /**
  * A frame from client to server. {@link Hello} comes first and {@link Bye} last; all others but
- * {@link Reauthenticate} are commands to one partition, which executes a link's commands in arrival order.
+ * {@link Reauthenticate} and {@link MirrorCall} are commands to one partition, which executes a link's commands in arrival order.
  *
  * <p>A command with a {@code requestId} gets exactly one response with that ID, unless the link breaks first:
  * {@link ServerFrame.Done}, {@link ServerFrame.Failed} or the frame that its description names. Request IDs start at 1
@@ -33,6 +33,11 @@ public sealed interface ClientFrame extends Frame {
         /** Only a handler that accepts access tokens needs it. */
         default void onReauthenticate(Reauthenticate frame) {
             throw new UnsupportedOperationException("Reauthenticate");
+        }
+
+        /** Only a handler that serves mirrors needs it. */
+        default void onMirrorCall(MirrorCall frame) {
+            throw new UnsupportedOperationException("MirrorCall");
         }
 
         void onCommand(Command frame);
@@ -110,6 +115,19 @@ public sealed interface ClientFrame extends Frame {
         @Override
         public String toString() {
             return "Reauthenticate";
+        }
+    }
+
+    /**
+     * A mirror's request to the node, which passes it on to the leaders. The response is {@link ServerFrame.MirrorReply}
+     * or {@link ServerFrame.Failed}, in any order.
+     *
+     * @param request an encoded {@code MirrorRequest}
+     */
+    record MirrorCall(long requestId, ByteBuffer request) implements ClientFrame {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onMirrorCall(this);
         }
     }
 

@@ -29,6 +29,8 @@ public sealed interface ServerFrame extends Frame {
 
         default void onReauthenticated(Reauthenticated frame) {}
 
+        default void onMirrorReply(MirrorReply frame) {}
+
         void onAttached(Attached frame);
 
         void onDone(Done frame);
@@ -664,6 +666,14 @@ public sealed interface ServerFrame extends Frame {
         @Override
         public void dispatch(Handler handler) {
             handler.onOffsetFound(this);
+        }
+    }
+
+    /** The result of a {@link ClientFrame.MirrorCall}; each {@code MirrorRequest} describes its own. */
+    record MirrorReply(long requestId, ByteBuffer response) implements ServerFrame {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onMirrorReply(this);
         }
     }
 }

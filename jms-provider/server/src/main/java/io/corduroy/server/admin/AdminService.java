@@ -6,8 +6,10 @@ import io.corduroy.broker.access.Subject;
 import io.corduroy.broker.access.VerbRules;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.admin.AdminOperation;
 import io.corduroy.client.engine.admin.ListRows;
+import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
@@ -116,6 +118,29 @@ public final class AdminService implements AdminEndpoint {
                     completion.onFailed(new Failure(Failure.Kind.REFUSED, ErrorCode.NOT_AUTHORIZED, denial.get()));
                 },
                 completion::onFailed));
+    }
+
+    /** A mirror is a continuous backup, and needs the same rights. */
+    @Override
+    public void authorizeMirror(ClientLogin client, String operation, boolean audited, Completion<Nothing> completion) {
+        AdminAuthorizer.Caller caller = callerOf(client);
+        AdminRequest backup = new AdminRequest(AdminVerb.NODE_BACKUP, Map.of(AdminArgument.LABEL.key(), "mirror"));
+        if (!authorizer.permits(caller, backup)) {
+            AdminEndpoint.super.authorizeMirror(client, operation, audited, completion);
+            return;
+        }
+        authorize(
+                caller,
+                operation,
+                user -> VerbRules.denial(user, backup),
+                Completion.of(
+                        user -> {
+                            if (audited) {
+                                audit(AuditLog.Outcome.ALLOWED, caller, operation, "");
+                            }
+                            completion.onDone(Nothing.NOTHING);
+                        },
+                        completion::onFailed));
     }
 
     private void runAudited(

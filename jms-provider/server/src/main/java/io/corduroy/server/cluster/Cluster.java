@@ -58,6 +58,9 @@ public final class Cluster implements AutoCloseable {
     /** Subject of a note that carries an internal client's connection; from cluster level 2. */
     private static final int TUNNEL = 20;
 
+    /** A notice without content that the sender leads a fenced partition. */
+    private static final int FENCED = 21;
+
     private static final long LEAVE_TIMEOUT_MS = 2_000;
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
@@ -150,8 +153,9 @@ public final class Cluster implements AutoCloseable {
         Hello hello = new Hello(
                 release, 0, config.get(Settings.CLUSTER_NAME), node, hashModulus, incarnation, peerAddress, 0);
         peers = around.peers(hello, nodes, new PeerListener());
-        distantLogs = new RemoteBackupLogs(neighbours.ownLogs(), peers);
         Loop loop = runners.get(0).loop();
+        distantLogs = new RemoteBackupLogs(neighbours.ownLogs(), peers, loop);
+        neighbours.fence().shareWith(() -> peers.noteAll(FENCED, ByteBuffer.allocate(0)));
         ScrubBudget budget = new ScrubBudget(
                 config.get(Settings.CLUSTER_SCRUB_RATE), config.get(Settings.CLUSTER_SCRUB_INTERVAL), loop.nowNs());
         monitor = new ReplicaMonitor(node, peers, budget, loop, () -> image, this::metadataLeader);
@@ -253,6 +257,8 @@ public final class Cluster implements AutoCloseable {
                 neighbours.hear(text.getInt(), PartitionMessageCodec.decode(text));
             } else if (subject == TUNNEL) {
                 tunnels.accept(from, text);
+            } else if (subject == FENCED) {
+                neighbours.fence().onNotice(runners.get(0).loop());
             } else if (subject == RemoteBackupLogs.REQUEST) {
                 distantLogs.onRequest(from, text);
             } else if (subject == RemoteBackupLogs.RESPONSE) {

@@ -1,7 +1,11 @@
 package io.corduroy.server.cluster;
 
 import io.corduroy.log.CopiedFile;
+import io.corduroy.protocol.mirror.Cut;
+import io.corduroy.protocol.mirror.MirrorRequest;
 import io.corduroy.server.partition.LogHolder;
+import io.corduroy.server.partition.LoopTasks;
+import io.corduroy.transport.Loop;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -12,12 +16,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * Remote access to the logs that leaders hold for a backup: the client and the server side. Requests and responses are
+ * Remote access to the logs that leaders hold for a backup or a mirror: the client and the server side. Requests and responses are
  * peer notes; if one is lost, the request times out.
  *
  * <pre>
@@ -27,9 +31,13 @@ import java.util.function.Function;
  *              3 files    partition:4
  *              4 read     partition:4  file:4  offset:8  length:4
  *              5 release, which has no response
+ *              6 hold for a mirror   count:4 { partition:4 }, then its request (cluster level 3, as are the next two)
+ *              7 fetch    partition:4  position:8  length:4
+ *              8 fence    partition:4  expected:8  next:8
  * response   number:8  refused:1, then the reason (UTF-8), or
  *              1 count:4 { partition:4  end:8 }      2 lasted:1
- *              3 count:4 { length:8  name: length:4 and bytes }      4 bytes
+ *              3 count:4 { length:8  name: length:4 and bytes }      4, 7 bytes
+ *              6 a cut      8 fence:8
  * </pre>
  *
  * <p>Thread-safe.
@@ -45,20 +53,25 @@ final class RemoteBackupLogs {
     private static final int FILES = 3;
     private static final int READ = 4;
     private static final int RELEASE = 5;
+    private static final int HOLD_FOR_MIRROR = 6;
+    private static final int FETCH = 7;
+    private static final int FENCE = 8;
     /** The size of the longest fixed-length request. */
     private static final int QUESTION_BYTES = 64;
 
-    private static final int RESPONSE_TIMEOUT_S = 5;
+    private static final int RESPONSE_TIMEOUT_MS = 5_000;
 
     private final LogHolder own;
     private final Peers peers;
+    private final Loop timers;
     private final AtomicLong questions = new AtomicLong();
     private final Map<Long, CompletableFuture<ByteBuffer>> pending = new ConcurrentHashMap<>();
 
     /**
      * @param own the logs that this node leads, served to the other nodes
      */
-    RemoteBackupLogs(LogHolder own, Peers peers) {
+    RemoteBackupLogs(LogHolder own, Peers peers, Loop timers) {
+        this.timers = timers;
         this.own = own;
         this.peers = peers;
     }
@@ -126,6 +139,26 @@ final class RemoteBackupLogs {
         }
 
         @Override
+        public CompletableFuture<Cut> holdForMirror(long cut, List<Integer> partitions, MirrorRequest.TakeCut request) {
+            ByteBuffer encoded = request.encode();
+            ByteBuffer question = question(HOLD_FOR_MIRROR, cut, 4 * partitions.size() + encoded.remaining())
+                    .putInt(partitions.size());
+            partitions.forEach(question::putInt);
+            return ask(question.put(encoded), Cut::decode);
+        }
+
+        @Override
+        public CompletableFuture<ByteBuffer> fetch(int partition, long position, int lengthBytes) {
+            return ask(
+                    question(FETCH, 0, 0).putInt(partition).putLong(position).putInt(lengthBytes), ByteBuffer::slice);
+        }
+
+        @Override
+        public CompletableFuture<Long> changeFence(int partition, long expected, long next) {
+            return ask(question(FENCE, 0, 0).putInt(partition).putLong(expected).putLong(next), ByteBuffer::getLong);
+        }
+
+        @Override
         public void release(long backup) {
             logs.peers.note(
                     node, REQUEST, question(RELEASE, backup, 0).putLong(0, 0).flip());
@@ -137,14 +170,19 @@ final class RemoteBackupLogs {
         CompletableFuture<ByteBuffer> response = new CompletableFuture<>();
         pending.put(number, response);
         peers.note(node, REQUEST, question.putLong(0, number).flip());
-        return response.orTimeout(RESPONSE_TIMEOUT_S, TimeUnit.SECONDS)
-                .whenComplete((said, failure) -> pending.remove(number));
+        LoopTasks.schedule(timers, RESPONSE_TIMEOUT_MS, () -> {
+            CompletableFuture<ByteBuffer> overdue = pending.remove(number);
+            if (overdue != null) {
+                overdue.completeExceptionally(new TimeoutException("node " + node + " is not responding"));
+            }
+        });
+        return response;
     }
 
     /** Handles a response from another node. */
     void onResponse(ByteBuffer text) {
         ByteBuffer in = text.duplicate();
-        CompletableFuture<ByteBuffer> asked = pending.get(in.getLong());
+        CompletableFuture<ByteBuffer> asked = pending.remove(in.getLong());
         if (asked == null) {
             return; // the request has timed out
         }
@@ -194,13 +232,13 @@ final class RemoteBackupLogs {
     /** The response, with space reserved for the request number; empty if the request needs none. */
     private CompletableFuture<ByteBuffer> response(int what, long backup, ByteBuffer in) {
         return switch (what) {
-            case HOLD -> {
-                List<Integer> partitions = new ArrayList<>();
-                for (int left = in.getInt(); left > 0; left--) {
-                    partitions.add(in.getInt());
-                }
-                yield own.hold(backup, partitions).thenApply(RemoteBackupLogs::ends);
-            }
+            case HOLD -> own.hold(backup, partitions(in)).thenApply(RemoteBackupLogs::ends);
+            case HOLD_FOR_MIRROR ->
+                own.holdForMirror(backup, partitions(in), cutRequest(in)).thenApply(cut -> withRoom(cut.encode()));
+            case FETCH -> own.fetch(in.getInt(), in.getLong(), in.getInt()).thenApply(RemoteBackupLogs::withRoom);
+            case FENCE ->
+                own.changeFence(in.getInt(), in.getLong(), in.getLong())
+                        .thenApply(fence -> room(8).putLong(fence).flip());
             case RESUME ->
                 own.goOn(backup)
                         .thenApply(
@@ -208,13 +246,32 @@ final class RemoteBackupLogs {
             case FILES -> own.files(backup, in.getInt()).thenApply(RemoteBackupLogs::files);
             case READ ->
                 own.read(backup, in.getInt(), in.getInt(), in.getLong(), in.getInt())
-                        .thenApply(chunk -> room(chunk.remaining()).put(chunk).flip());
+                        .thenApply(RemoteBackupLogs::withRoom);
             case RELEASE -> {
                 own.release(backup);
                 yield CompletableFuture.completedFuture(ByteBuffer.allocate(0));
             }
             default -> throw new IllegalArgumentException("unknown backup request type " + what);
         };
+    }
+
+    private static List<Integer> partitions(ByteBuffer in) {
+        List<Integer> partitions = new ArrayList<>();
+        for (int left = in.getInt(); left > 0; left--) {
+            partitions.add(in.getInt());
+        }
+        return partitions;
+    }
+
+    private static MirrorRequest.TakeCut cutRequest(ByteBuffer in) {
+        if (MirrorRequest.decode(in) instanceof MirrorRequest.TakeCut request) {
+            return request;
+        }
+        throw new IllegalArgumentException("a hold for a mirror has another request");
+    }
+
+    private static ByteBuffer withRoom(ByteBuffer bytes) {
+        return room(bytes.remaining()).put(bytes).flip();
     }
 
     private static ByteBuffer room(int bytes) {

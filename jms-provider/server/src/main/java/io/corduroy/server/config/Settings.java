@@ -132,7 +132,7 @@ public final class Settings {
             "cluster.copy-rate",
             ValueType.bytes(MIB, 1_024 * GIB),
             64 * MIB,
-            "Maximum bytes per second for fetching whole logs and for writing backups.");
+            "Maximum bytes per second for fetching whole logs, also by a mirror, and for writing backups.");
 
     public static final Setting<Optional<ListenAddress>> CLUSTER_BIND = Setting.of(
             "cluster.bind",
@@ -476,6 +476,9 @@ public final class Settings {
             KafkaSettings.MAX_REQUEST_SIZE,
             KafkaSettings.DEFAULT_PARTITIONS,
             KafkaSettings.INITIAL_REBALANCE_DELAY,
+            MirrorSettings.KEEP,
+            MirrorSettings.INTERVAL,
+            MirrorSettings.METRICS_ADDRESS,
             METRICS_JMX,
             METRICS_JMX_ADMINISTRATION,
             METRICS_HTTP_PORT,
@@ -503,6 +506,7 @@ public final class Settings {
                     "destinations.defaults",
                     "Settings of new destinations, unless a rule overrides them. \"corduroy queue alter\" changes existing ones."),
             Map.entry("delivery", "Consumers."),
+            Map.entry("mirror", "Mirroring to another site."),
             Map.entry("metrics", "Monitoring."));
 
     private Settings() {}

@@ -3,6 +3,7 @@ package io.corduroy.server.link;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -21,6 +22,18 @@ public interface AdminEndpoint {
     /** Authorizes a request and carries it out. */
     void execute(ClientLogin client, AdminRequest request, Completion<List<Map<String, String>>> completion);
 
+    /**
+     * Checks that a client may copy all logs and fence the partitions. By default, none may.
+     *
+     * @param operation its name in the audit log
+     * @param audited whether the audit log shows it even if it is allowed
+     */
+    default void authorizeMirror(
+            ClientLogin client, String operation, boolean audited, Completion<Nothing> completion) {
+        completion.onFailed(
+                new Failure(Failure.Kind.REFUSED, ErrorCode.NOT_AUTHORIZED, "not authorized to run " + operation));
+    }
+
     /** The handler of a query between nodes; only the endpoint for the nodes' own clients has any. */
     default Optional<QueryHandlers.Handler> queryHandler(String name) {
         return Optional.empty();
@@ -29,6 +42,12 @@ public interface AdminEndpoint {
     /** Permits everything and executes cluster requests; clients send other requests to the partitions. */
     static AdminEndpoint ofCluster(LinkContext.ClusterDoor cluster) {
         return new AdminEndpoint() {
+            @Override
+            public void authorizeMirror(
+                    ClientLogin client, String operation, boolean audited, Completion<Nothing> completion) {
+                completion.onDone(Nothing.NOTHING);
+            }
+
             @Override
             public boolean permits(ClientLogin client, AdminRequest request) {
                 return true;

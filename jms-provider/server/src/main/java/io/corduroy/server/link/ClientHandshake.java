@@ -7,6 +7,7 @@ import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.mirror.MirrorRequest;
 import io.corduroy.server.access.UserQuota;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
@@ -57,7 +58,7 @@ final class ClientHandshake {
             owner.refuseNow(ErrorCode.NOT_AUTHORIZED, "this client instance ID is reserved for servers");
             return;
         }
-        Optional<String> elsewhere = context.elsewhere().get();
+        Optional<String> elsewhere = context.elsewhere().get().or(this::fence);
         if (elsewhere.isPresent()) {
             owner.refuseNow(ErrorCode.NOT_LEADER, elsewhere.get());
             return;
@@ -68,6 +69,12 @@ final class ClientHandshake {
                     return Authentication.REJECTED;
                 })
                 .thenAccept(result -> owner.onLoop(() -> onAuthenticated(version.getAsInt(), result)));
+    }
+
+    private Optional<String> fence() {
+        return hello.product().equals(MirrorRequest.PRODUCT)
+                ? Optional.empty()
+                : registry.mirrors.flatMap(gateway -> gateway.fence().rejection());
     }
 
     private CompletionStage<Authentication> authenticate() {

@@ -3,6 +3,7 @@ package io.corduroy.server.link;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.partition.ClientLogin;
+import io.corduroy.server.partition.MirrorGateway;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +33,9 @@ final class ClientRegistry {
 
     /** Counts and limits the connections of each user. */
     volatile NodeAccess access = new NodeAccess();
+
+    /** Serves mirrors; empty for the links of the nodes' own clients. */
+    volatile Optional<MirrorGateway> mirrors = Optional.empty();
 
     /** The bytes that all links' {@link CommandHandoff}s have queued on other loops. */
     final AtomicLong handedOverBytes = new AtomicLong();

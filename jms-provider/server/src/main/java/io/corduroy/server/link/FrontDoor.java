@@ -6,8 +6,11 @@ import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.partition.MirrorGateway;
+import io.corduroy.server.partition.NodeFence;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -36,6 +39,15 @@ public final class FrontDoor {
     /** Applies per-user limits to later connections. */
     public void limitWith(NodeAccess access) {
         registry.access = access;
+    }
+
+    /** Serves mirrors, and refuses all other clients while the node is fenced. */
+    public void serveMirrors(MirrorGateway gateway) {
+        registry.mirrors = Optional.of(gateway);
+        gateway.fence()
+                .whenRaised(() -> registry.links().stream()
+                        .filter(link -> !link.isOfMirror())
+                        .forEach(link -> link.refuse(ErrorCode.NOT_LEADER, NodeFence.REFUSAL)));
     }
 
     /** Gives later links the node's administration service and its wall clock. */

@@ -17,6 +17,8 @@ final class ReadingPauses {
 
     /** It has too many requests in progress; see {@link RequestWindow}. */
     static final int WINDOW = 1_003;
+    /** It has too many mirror requests in progress; see {@link MirrorCalls}. */
+    static final int MIRROR = 1_004;
 
     private final Link<?> link;
     private final BitSet reasons = new BitSet();

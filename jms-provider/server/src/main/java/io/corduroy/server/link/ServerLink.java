@@ -8,6 +8,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.mirror.MirrorRequest;
 import io.corduroy.server.access.UserQuota;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.LoopTasks;
@@ -75,6 +76,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private @Nullable ReadingPauses pauses;
     private @Nullable PartitionAttachments attachments;
     private @Nullable UserQuota user;
+    private @Nullable MirrorCalls mirrorCalls;
     private State state = State.AWAITING_HELLO;
     private long clockSentNs;
 
@@ -253,6 +255,23 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         }
     }
 
+    @Override
+    public void onMirrorCall(ClientFrame.MirrorCall frame) {
+        if (!allows(frame)) {
+            return;
+        }
+        if (mirrorCalls == null) {
+            mirrorCalls = registry.mirrors
+                    .map(gateway -> new MirrorCalls(this, Objects.requireNonNull(login), context, admin, gateway))
+                    .orElse(null);
+        }
+        if (mirrorCalls == null) {
+            refuseNow(ErrorCode.PROTOCOL, "this connection cannot serve a mirror");
+        } else {
+            mirrorCalls.onCall(frame);
+        }
+    }
+
     /** Closes the link if a frame does not fit its state or its protocol version. */
     private boolean allows(ClientFrame frame) {
         if (state != State.OPEN) {
@@ -345,6 +364,11 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     Optional<ClientLogin> login() {
         return Optional.ofNullable(login);
+    }
+
+    boolean isOfMirror() {
+        return login().filter(client -> client.product().equals(MirrorRequest.PRODUCT))
+                .isPresent();
     }
 
     boolean isUser(String user) {

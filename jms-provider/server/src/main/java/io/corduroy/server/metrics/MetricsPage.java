@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the metrics as text on a loopback port. No other class may refer to the JDK's HTTP server: some application
+ * Serves the metrics as text. No other class may refer to the JDK's HTTP server: some application
  * servers hide it from deployments, and this class is loaded only if the port is configured.
  */
 final class MetricsPage implements AutoCloseable {
@@ -28,11 +28,15 @@ final class MetricsPage implements AutoCloseable {
 
     /** Binds the port without serving yet. */
     static MetricsPage listen(int port) throws IOException {
-        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        return listen("metrics.http-port", new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    }
+
+    /** @param setting names the address in an error */
+    static MetricsPage listen(String setting, InetSocketAddress address) throws IOException {
         try {
             return new MetricsPage(HttpServer.create(address, 0));
         } catch (IOException e) {
-            throw new IOException("metrics.http-port: cannot listen on " + address + ": " + e.getMessage(), e);
+            throw new IOException(setting + ": cannot listen on " + address + ": " + e.getMessage(), e);
         }
     }
 

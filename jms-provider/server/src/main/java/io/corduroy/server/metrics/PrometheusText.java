@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A snapshot in the Prometheus text format. Only this class refers to Micrometer's Prometheus registry, and it is loaded only when the
@@ -73,6 +74,20 @@ final class PrometheusText {
         StringBuilder text = new StringBuilder();
         metrics(node, line -> text.append(line).append('\n'));
         return text.toString();
+    }
+
+    static String of(MirrorMetrics.Snapshot mirror) {
+        PrometheusText text = new PrometheusText();
+        try {
+            text.add("corduroy.mirror.", MetricDefinitions.OF_MIRROR, Tags.empty(), mirror);
+            return text.registry
+                    .scrape()
+                    .lines()
+                    .map(line -> (line.isEmpty() || line.startsWith("#") ? line : stableForm(line)) + "\n")
+                    .collect(Collectors.joining());
+        } finally {
+            text.registry.close();
+        }
     }
 
     private static void metrics(NodeSnapshot node, Consumer<String> lines) {

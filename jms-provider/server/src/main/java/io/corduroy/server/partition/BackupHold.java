@@ -1,39 +1,37 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.log.LogCopy;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pins a partition's log for a backup, and holds back the partition's output until all logs are pinned. The partition
- * keeps running, but a receiver of its output could act on another partition, whose copy would then contain an effect
- * without its cause. Owned by the partition's loop.
+ * Holds back a partition's output until the ends of all logs are taken, for a backup or a mirror. The partition keeps
+ * running, but a receiver of its output could act on another partition, whose copy would then contain an effect without
+ * its cause. Owned by the partition's loop.
  */
 final class BackupHold {
+
     private static final int MAX_HOLD_MS = 200;
 
     private final int partition;
     private final EngineTurns turns;
     private final Queue<Runnable> output = new ArrayDeque<>();
-    private @Nullable LogCopy heldFor;
+    private @Nullable Long heldFor;
 
     BackupHold(int partition, EngineTurns turns) {
         this.partition = partition;
         this.turns = turns;
     }
 
-    /** Pins the log, and holds back output until {@link #end} or the timeout. */
-    LogCopy begin() throws IOException {
-        LogCopy copy = turns.log == null || !turns.isConfirmedLeader() || isOn() ? null : turns.log.copy();
-        if (copy == null) {
+    /** Holds back output until {@link #end} or the timeout. */
+    void begin(long cut) throws IOException {
+        if (!turns.isConfirmedLeader() || isOn()) {
             throw new IOException("partition " + partition
-                    + " is offline on this node, has another leader, or has too many backups in progress");
+                    + " is offline on this node, has another leader, or is part of another backup's cut");
         }
-        heldFor = copy;
-        turns.loop.schedule(MAX_HOLD_MS, () -> end(copy));
-        return copy;
+        heldFor = cut;
+        turns.loop.schedule(MAX_HOLD_MS, () -> end(cut));
     }
 
     boolean isOn() {
@@ -50,27 +48,19 @@ final class BackupHold {
     }
 
     /** Sends the held output. Returns whether the hold lasted until now and this node is still the leader. */
-    boolean end(LogCopy copy) {
-        if (heldFor != copy) {
+    boolean end(long cut) {
+        if (heldFor == null || heldFor != cut) {
             return false;
         }
         cancel();
         return turns.isConfirmedLeader();
     }
 
-    /** Sends the held output, so that the backup has to try again. */
+    /** Sends the held output, so that the cut has to be taken again. */
     void cancel() {
         heldFor = null;
         while (!output.isEmpty()) {
             output.remove().run();
-        }
-    }
-
-    /** Unpins a completed or abandoned copy. */
-    void release(LogCopy copy) {
-        end(copy);
-        if (turns.log != null) {
-            turns.log.release(copy);
         }
     }
 }

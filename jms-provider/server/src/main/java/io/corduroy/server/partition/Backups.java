@@ -110,6 +110,7 @@ public final class Backups {
             long length = files.get(file).lengthBytes();
             for (long offset = 0; offset < length; ) {
                 long startNs = System.nanoTime();
+                moment.renew(startNs);
                 int wanted = (int) Math.min(LogHolder.PIECE_BYTES, length - offset);
                 ByteBuffer bytes = moment.read(partition, file, offset, wanted);
                 int lengthBytes = bytes.remaining();

@@ -30,11 +30,16 @@ final class ConsistentCut implements AutoCloseable {
 
     private static final int RETRIES = 6;
 
+    /** A leader unpins its logs when it is not read, as while the logs of other leaders are copied. */
+    private static final long RENEWAL_NS = TimeUnit.SECONDS.toNanos(30);
+
     private final long number = ThreadLocalRandom.current().nextLong();
     private final Map<LogHolder, List<Integer>> leaders;
     private final Map<Integer, Long> ends = new TreeMap<>();
+    private long renewedNs;
 
     private ConsistentCut(Map<LogHolder, List<Integer>> leaders) {
+        renewedNs = System.nanoTime();
         this.leaders = leaders;
     }
 
@@ -113,6 +118,16 @@ final class ConsistentCut implements AutoCloseable {
     ByteBuffer read(int partition, int file, long offset, int lengthBytes) throws IOException {
         LogHolder leader = leaderOf(partition);
         return ask(() -> leader.read(number, partition, file, offset, lengthBytes));
+    }
+
+    /** Keeps the logs of all leaders pinned; call it between reads. */
+    void renew(long nowNs) throws IOException {
+        if (nowNs - renewedNs >= RENEWAL_NS) {
+            renewedNs = nowNs;
+            for (List<Integer> partitions : leaders.values()) {
+                files(partitions.get(0));
+            }
+        }
     }
 
     private LogHolder leaderOf(int partition) {

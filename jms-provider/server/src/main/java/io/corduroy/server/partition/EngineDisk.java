@@ -22,10 +22,12 @@ final class EngineDisk {
     private final EngineTurns turns;
     private final InlineFlushPolicy flushPlace = new InlineFlushPolicy();
     private final FlushMeter durableFlushes;
+    private final MirrorBudget mirrors;
     private boolean checkpointing;
     private Runnable whenCheckpointed = () -> {};
 
-    EngineDisk(DiskThreads threads, EngineTurns turns, FlushMeter durableFlushes) {
+    EngineDisk(DiskThreads threads, EngineTurns turns, FlushMeter durableFlushes, MirrorBudget mirrors) {
+        this.mirrors = mirrors;
         this.loop = turns.loop;
         this.threads = threads;
         this.turns = turns;
@@ -113,6 +115,9 @@ final class EngineDisk {
     void maintain(LogName name, MaintenanceTask task) {
         inBackground(() -> {
             MaintenanceTask.Result result = task.run();
+            if (result.diskFull()) {
+                mirrors.onDiskFull(turns.clockMs.getAsLong());
+            }
             return running -> running.onMaintained(name, result);
         });
     }

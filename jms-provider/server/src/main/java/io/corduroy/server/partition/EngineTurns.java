@@ -168,6 +168,11 @@ final class EngineTurns {
         return engine != null && failure == null && engine.isLeading() && role.mayHandOut();
     }
 
+    /** Whether the engine leads a partition that is fenced for a switch to a mirror. */
+    boolean isFenced() {
+        return engine != null && engine.state().mirrors().isFenced() && engine.isLeading() && failure == null;
+    }
+
     /** Runs no more steps. */
     void stop(Throwable why) {
         failure = why;

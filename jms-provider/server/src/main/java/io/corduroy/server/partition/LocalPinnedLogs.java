@@ -1,7 +1,13 @@
 package io.corduroy.server.partition;
 
+import io.corduroy.broker.storage.MirrorRetention;
 import io.corduroy.log.CopiedFile;
 import io.corduroy.log.LogCopy;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.metadata.PartitionCounts;
+import io.corduroy.protocol.mirror.Cut;
+import io.corduroy.protocol.mirror.MirrorRequest;
+import io.corduroy.transport.Loop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -12,94 +18,157 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The logs that this node has pinned for local and remote backups. Any thread. */
+/** The logs that this node leads, as local and remote backups and mirrors see them. Any thread. */
 final class LocalPinnedLogs implements LogHolder {
-    /** A backup without reads for this long is considered abandoned. */
-    private static final long FORGOTTEN_S = 120;
+
+    /** A cut without reads for this long is considered abandoned. */
+    private static final long FORGOTTEN_NS = TimeUnit.SECONDS.toNanos(120);
+
+    private static final int WATCH_MS = 1_000;
 
     private final IntFunction<@Nullable PartitionRunner> partitions;
-    private final Map<Long, Held> backups = new ConcurrentHashMap<>();
+    private final Supplier<PartitionCounts> counts;
+    private final Map<Long, Held> cuts = new ConcurrentHashMap<>();
 
-    /** The pinned logs of one backup. */
+    /** This node's part of one cut. */
     private static final class Held {
-        final List<PartitionRunner> partitions = new ArrayList<>();
+        final List<PartitionRunner> partitions;
+        final Loop loop;
+        final boolean ofMirror;
         final Map<Integer, LogCopy> copies = new ConcurrentHashMap<>();
-        volatile long askedNs = System.nanoTime();
+        volatile long askedNs;
+
+        Held(List<PartitionRunner> partitions, boolean ofMirror) {
+            this.partitions = partitions;
+            this.ofMirror = ofMirror;
+            loop = partitions.get(0).loop();
+            askedNs = loop.nowNs();
+        }
+
+        LogCopy pin(int partition, PartitionLog log) throws IOException {
+            LogCopy copy = log.copy();
+            if (copy == null) {
+                throw new IOException("partition " + partition + " has too many copies of its log in progress");
+            }
+            copies.put(partition, copy);
+            return copy;
+        }
     }
 
-    private interface Reading<T> {
-        T from(LogCopy copy) throws IOException;
+    private interface Step<A, T> {
+        T on(A argument) throws IOException;
+    }
+
+    private interface Holding<T> {
+        T on(PartitionRunner partition, Held held) throws IOException;
     }
 
     /** @param partitions by number; null if one is not running */
-    LocalPinnedLogs(IntFunction<@Nullable PartitionRunner> partitions) {
+    LocalPinnedLogs(IntFunction<@Nullable PartitionRunner> partitions, Supplier<PartitionCounts> counts) {
         this.partitions = partitions;
+        this.counts = counts;
     }
+
+    // Cuts
 
     @Override
     public CompletableFuture<Map<Integer, Long>> hold(long backup, List<Integer> numbers) {
-        Held held = new Held();
-        for (int number : numbers) {
-            PartitionRunner partition = partitions.apply(number);
-            if (partition == null) {
-                return CompletableFuture.failedFuture(new IOException("partition " + number + " is offline"));
-            }
-            held.partitions.add(partition);
-        }
-        backups.put(backup, held);
-        forgetLater(backup, held);
-        List<CompletableFuture<Void>> holding =
-                held.partitions.stream().map(partition -> hold(partition, held)).toList();
-        return CompletableFuture.allOf(holding.toArray(CompletableFuture<?>[]::new))
-                .thenApply(all -> {
+        return hold(backup, numbers, false, (partition, held) -> {
+                    partition.backupHold.begin(backup);
+                    return held.pin(partition.number(), partition.mirrored.log())
+                            .endPosition();
+                })
+                .thenApply(positions -> {
                     Map<Integer, Long> ends = new TreeMap<>();
-                    held.copies.forEach((number, copy) -> ends.put(number, copy.endPosition()));
+                    for (int i = 0; i < numbers.size(); i++) {
+                        ends.put(numbers.get(i), positions.get(i));
+                    }
                     return ends;
                 });
     }
 
-    private static CompletableFuture<Void> hold(PartitionRunner partition, Held held) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        partition.loop().execute(() -> {
-            try {
-                held.copies.put(partition.number(), partition.backupHold.begin());
-                done.complete(null);
-            } catch (IOException | RuntimeException e) {
-                done.completeExceptionally(e);
-            }
-        });
-        return done;
+    @Override
+    public CompletableFuture<Cut> holdForMirror(long cut, List<Integer> numbers, MirrorRequest.TakeCut request) {
+        return hold(cut, numbers, true, (partition, held) -> {
+                    MirroredPartition mirrored = partition.mirrored;
+                    mirrored.requireLeader();
+                    mirrored.enforceFence(); // a cut that shows the fence is after the last response to a client
+                    partition.backupHold.begin(cut);
+                    long position = request.positionOf(partition.number());
+                    boolean continues = MirrorRetention.canContinue(mirrored.log(), position);
+                    return mirrored.end(
+                            request.mirror(),
+                            position,
+                            continues ? null : held.pin(partition.number(), mirrored.log()));
+                })
+                .thenApply(logs -> {
+                    PartitionCounts known = counts.get();
+                    return new Cut(cut, known.hashModulus(), known.active(), known.created(), logs);
+                });
     }
 
-    private void forgetLater(long backup, Held held) {
-        CompletableFuture.delayedExecutor(FORGOTTEN_S, TimeUnit.SECONDS).execute(() -> {
-            if (System.nanoTime() - held.askedNs > TimeUnit.SECONDS.toNanos(FORGOTTEN_S)) {
-                release(backup);
-            } else if (backups.containsKey(backup)) {
-                forgetLater(backup, held);
+    private <T> CompletableFuture<List<T>> hold(long cut, List<Integer> numbers, boolean ofMirror, Holding<T> holding) {
+        List<PartitionRunner> runners = new ArrayList<>();
+        for (int number : numbers) {
+            PartitionRunner partition = partitions.apply(number);
+            if (partition == null) {
+                return offline(number);
+            }
+            runners.add(partition);
+        }
+        if (runners.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        Held held = new Held(runners, ofMirror);
+        cuts.put(cut, held);
+        watch(cut, held);
+        return MirrorGateway.all(runners.stream()
+                .map(partition -> onLoop(partition, same -> holding.on(same, held)))
+                .toList());
+    }
+
+    /** Unpins an abandoned cut, and a mirror's on a full disk. */
+    private void watch(long cut, Held held) {
+        LoopTasks.schedule(held.loop, WATCH_MS, () -> {
+            if (held.loop.nowNs() - held.askedNs > FORGOTTEN_NS
+                    || (held.ofMirror && held.partitions.get(0).isDiskFull())) {
+                release(cut);
+            } else if (cuts.containsKey(cut)) {
+                watch(cut, held);
             }
         });
     }
 
     @Override
     public CompletableFuture<Boolean> goOn(long backup) {
-        Held held = backups.get(backup);
-        if (held == null) {
-            return CompletableFuture.completedFuture(false);
-        }
-        CompletableFuture<Boolean> lasted = CompletableFuture.completedFuture(true);
-        for (PartitionRunner partition : held.partitions) {
-            CompletableFuture<Boolean> spoken = new CompletableFuture<>();
-            partition.loop().execute(() -> {
-                LogCopy copy = held.copies.get(partition.number());
-                spoken.complete(copy != null && partition.backupHold.end(copy));
-            });
-            lasted = lasted.thenCombine(spoken, Boolean::logicalAnd);
-        }
-        return lasted;
+        Held held = cuts.get(backup);
+        return held == null
+                ? CompletableFuture.completedFuture(false)
+                : MirrorGateway.all(held.partitions.stream()
+                                .map(partition -> onLoop(partition, same -> same.backupHold.end(backup)))
+                                .toList())
+                        .thenApply(lasted -> !lasted.contains(false));
     }
+
+    @Override
+    public void release(long backup) {
+        Held held = cuts.remove(backup);
+        if (held != null) {
+            // Queued behind any pending hold task.
+            held.partitions.forEach(partition -> LoopTasks.queue(partition.loop(), () -> {
+                partition.backupHold.end(backup);
+                LogCopy copy = held.copies.remove(partition.number());
+                if (copy != null) {
+                    partition.unpin(copy);
+                }
+            }));
+        }
+    }
+
+    // Pinned files
 
     @Override
     public CompletableFuture<List<CopiedFile>> files(long backup, int partition) {
@@ -111,37 +180,56 @@ final class LocalPinnedLogs implements LogHolder {
         return read(backup, partition, copy -> copy.read(file, offset, Math.min(lengthBytes, PIECE_BYTES)));
     }
 
-    private <T> CompletableFuture<T> read(long backup, int number, Reading<T> reading) {
-        Held held = backups.get(backup);
+    private <T> CompletableFuture<T> read(long cut, int number, Step<LogCopy, T> reading) {
+        Held held = cuts.get(cut);
         LogCopy copy = held == null ? null : held.copies.get(number);
         PartitionRunner partition = partitions.apply(number);
         if (held == null || copy == null || partition == null) {
-            return CompletableFuture.failedFuture(new IOException("the log of partition " + number
-                    + " is no longer pinned for the backup: the node restarted, or the pin timed out"));
+            return CompletableFuture.failedFuture(
+                    new IOException(
+                            "the log of partition " + number
+                                    + " is no longer pinned for the copy: its leader changed, its disk was full, or the pin timed out"));
         }
-        held.askedNs = System.nanoTime();
+        held.askedNs = held.loop.nowNs();
         CompletableFuture<T> read = new CompletableFuture<>();
-        partition.readers().submit(() -> {
-            try {
-                read.complete(reading.from(copy));
-            } catch (IOException | RuntimeException e) {
-                read.completeExceptionally(e);
-            }
-        });
+        partition.readers().submit(() -> complete(read, reading, copy));
         return read;
     }
 
+    // Requests to one partition
+
     @Override
-    public void release(long backup) {
-        Held held = backups.remove(backup);
-        if (held != null) {
-            // Queued behind any pending hold task.
-            held.partitions.forEach(partition -> partition.loop().execute(() -> {
-                LogCopy copy = held.copies.remove(partition.number());
-                if (copy != null) {
-                    partition.backupHold.release(copy);
-                }
-            }));
+    public CompletableFuture<ByteBuffer> fetch(int partition, long position, int lengthBytes) {
+        return ask(partition, mirrored -> mirrored.fetch(position, Math.min(lengthBytes, PIECE_BYTES)));
+    }
+
+    @Override
+    public CompletableFuture<Long> changeFence(int partition, long expected, long next) {
+        return ask(partition, mirrored -> mirrored.changeFence(expected, next));
+    }
+
+    private <T> CompletableFuture<T> ask(int number, Step<MirroredPartition, CompletableFuture<T>> step) {
+        PartitionRunner partition = partitions.apply(number);
+        return partition == null
+                ? offline(number)
+                : onLoop(partition, same -> step.on(same.mirrored)).thenCompose(started -> started);
+    }
+
+    private static <T> CompletableFuture<T> onLoop(PartitionRunner partition, Step<PartitionRunner, T> step) {
+        CompletableFuture<T> done = new CompletableFuture<>();
+        LoopTasks.queue(partition.loop(), () -> complete(done, step, partition));
+        return done;
+    }
+
+    private static <A, T> void complete(CompletableFuture<T> result, Step<A, T> step, A argument) {
+        try {
+            result.complete(step.on(argument));
+        } catch (IOException | RuntimeException e) {
+            result.completeExceptionally(e);
         }
+    }
+
+    private static <T> CompletableFuture<T> offline(int partition) {
+        return CompletableFuture.failedFuture(new IOException("partition " + partition + " is offline"));
     }
 }

@@ -1,13 +1,16 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.log.CopiedFile;
+import io.corduroy.protocol.mirror.Cut;
+import io.corduroy.protocol.mirror.MirrorRequest;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A backup source: one node, which pins and reads the logs of the partitions it leads. It may be local or remote, so
+ * The source of backups and mirrors: one node, which pins and reads the logs of the partitions it leads. It may be local or remote, so
  * a future may never complete. Each backup has a unique ID. Any thread.
  */
 public interface LogHolder {
@@ -40,4 +43,31 @@ public interface LogHolder {
 
     /** Unpins the logs of a completed or abandoned backup. */
     void release(long backup);
+
+    /**
+     * Like {@link #hold}, but pins only the logs in which the mirror cannot continue, and records its position in the others.
+     *
+     * @return this node's part of the cut
+     */
+    default CompletableFuture<Cut> holdForMirror(long cut, List<Integer> partitions, MirrorRequest.TakeCut request) {
+        return servesNoMirror();
+    }
+
+    /** Reads committed bytes of a log, at most {@link #PIECE_BYTES}. */
+    default CompletableFuture<ByteBuffer> fetch(int partition, long position, int lengthBytes) {
+        return servesNoMirror();
+    }
+
+    /**
+     * Changes a partition's {@link io.corduroy.protocol.mirror.Fence} if it has the expected value.
+     *
+     * @return the fence afterwards
+     */
+    default CompletableFuture<Long> changeFence(int partition, long expected, long next) {
+        return servesNoMirror();
+    }
+
+    private static <T> CompletableFuture<T> servesNoMirror() {
+        return CompletableFuture.failedFuture(new IOException("this node cannot serve a mirror"));
+    }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The partition router: delivers messages between partitions, on this node or to the target's leader. A message to a
@@ -25,6 +26,8 @@ public final class Neighbours {
     private final Optional<Backups> backups;
     private final LogHolder ownLogs;
     private final NodeAccess access = new NodeAccess();
+    private final NodeFence fence = new NodeFence();
+    private final MirrorBudget mirrorBudget = new MirrorBudget();
 
     /** Partitions start before the node can forward; their requests wait for this. */
     final CompletableFuture<Forwarder> forwarder = new CompletableFuture<>();
@@ -53,7 +56,7 @@ public final class Neighbours {
         this.backups = backups;
         counts = PartitionCounts.of(partitions);
         byNumber = new AtomicReferenceArray<>(Math.max(partitions, PartitionCounts.MAX) + 1);
-        ownLogs = new LocalPinnedLogs(byNumber::get);
+        ownLogs = new LocalPinnedLogs(this::local, this::counts);
     }
 
     /** Sets the route to other cluster nodes. */
@@ -81,6 +84,20 @@ public final class Neighbours {
         return access;
     }
 
+    /** Whether the node refuses clients for a switch to a mirror. */
+    public NodeFence fence() {
+        return fence;
+    }
+
+    /** How much log the partitions keep for mirrors. */
+    public MirrorBudget mirrorBudget() {
+        return mirrorBudget;
+    }
+
+    private @Nullable PartitionRunner local(int partition) {
+        return partition > 0 && partition < byNumber.length() ? byNumber.get(partition) : null;
+    }
+
     void enter(PartitionRunner partition) {
         byNumber.set(partition.number(), partition);
     }
@@ -93,7 +110,7 @@ public final class Neighbours {
 
     /** Delivers a message to a local partition. */
     public void hear(int partition, PartitionMessage message) {
-        PartitionRunner addressee = partition > 0 && partition < byNumber.length() ? byNumber.get(partition) : null;
+        PartitionRunner addressee = local(partition);
         if (addressee != null) {
             addressee.onPartitionMessage(message);
         }
@@ -107,10 +124,14 @@ public final class Neighbours {
         return backups.get().write(label, this::leaders, this::counts);
     }
 
-    private Map<LogHolder, List<Integer>> leaders() {
+    LogHolder leaderOf(int partition) {
+        return elsewhere.leaderOf(partition).orElse(ownLogs);
+    }
+
+    Map<LogHolder, List<Integer>> leaders() {
         Map<LogHolder, List<Integer>> leaders = new LinkedHashMap<>();
         for (int number = 1; number <= counts.created(); number++) {
-            leaders.computeIfAbsent(elsewhere.leaderOf(number).orElse(ownLogs), leader -> new ArrayList<>())
+            leaders.computeIfAbsent(leaderOf(number), leader -> new ArrayList<>())
                     .add(number);
         }
         return leaders;

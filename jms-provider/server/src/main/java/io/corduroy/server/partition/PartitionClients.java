@@ -1,16 +1,19 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.broker.ClientInfo;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.access.NodeAccess;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** The clients that are attached to a partition: passes their commands to the engine, and its frames back. Owned by the partition's loop. */
 final class PartitionClients {
@@ -37,6 +40,10 @@ final class PartitionClients {
     void connect(ClientLogin client, ClientPort port) {
         if (turns.failure() == null && !turns.role.isServing()) {
             waiting.enter(client, port);
+            return;
+        }
+        if (turns.isFenced() && !client.instance().isInternal()) {
+            port.refuse(ErrorCode.NOT_LEADER, NodeFence.REFUSAL);
             return;
         }
         if (turns.engine != null && !turns.engine.admits(client.instance(), client.vouchedUser())) {
@@ -76,6 +83,10 @@ final class PartitionClients {
             }
             return;
         }
+        if (turns.isFenced() && !onlyLooks(client, command)) {
+            detach(client, NodeFence.REFUSAL);
+            return;
+        }
         if (command instanceof ClientFrame.Send send) {
             sends.onSend(send.producer(), send.sequence(), turns.loop.nowNs());
         } else if (command instanceof ClientFrame.SendRun run) {
@@ -83,6 +94,30 @@ final class PartitionClients {
             run.sends().forEach(send -> sends.onSend(send.producer(), send.sequence(), nowNs));
         }
         turns.guarded(running -> running.onCommand(client, command, turns.clockMs.getAsLong()));
+    }
+
+    /** The node's own clients may look at a fenced partition: the console does, and so does the check of a mirror's rights. */
+    private static boolean onlyLooks(ClientInstanceId client, ClientFrame.Command command) {
+        return client.isInternal()
+                && (command instanceof ClientFrame.Attach
+                        || command instanceof ClientFrame.Resumed
+                        || (command instanceof ClientFrame.Admin admin
+                                && Arrays.stream(AdminVerb.values())
+                                        .anyMatch(verb ->
+                                                verb.isReadOnly() && verb.key().equals(admin.verb()))));
+    }
+
+    /** Sends all clients away although this engine goes on leading. They keep their state, as after a lost link. */
+    void detachAll(String reason) {
+        new TreeSet<>(ports.keySet()).forEach(client -> detach(client, reason));
+    }
+
+    private void detach(ClientInstanceId client, String reason) {
+        ClientPort port = ports.remove(client);
+        if (port != null) {
+            backupHold.emit(() -> port.refuse(ErrorCode.NOT_LEADER, reason));
+            turns.guarded(running -> running.onDisconnected(client, false, turns.clockMs.getAsLong()));
+        }
     }
 
     void disconnect(ClientInstanceId client, ClientPort port, boolean orderly) {

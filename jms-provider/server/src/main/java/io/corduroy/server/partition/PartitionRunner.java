@@ -9,6 +9,7 @@ import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
+import io.corduroy.log.LogCopy;
 import io.corduroy.log.MaintenanceTask;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
@@ -51,6 +52,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     private final PartitionMetrics metrics;
     private final CompletableFuture<Throwable> failed = new CompletableFuture<>();
     final BackupHold backupHold;
+    final MirroredPartition mirrored;
 
     private volatile long servingSinceMs = Long.MIN_VALUE;
     private @Nullable BrokerConfig fitted;
@@ -73,7 +75,8 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         this.metrics = new PartitionMetrics(number, turns);
         this.backupHold = new BackupHold(number, turns);
         this.clients = new PartitionClients(number, turns, neighbours.access(), backupHold, metrics.sends);
-        this.disk = new EngineDisk(disks, turns, metrics.durableFlushes);
+        this.disk = new EngineDisk(disks, turns, metrics.durableFlushes, neighbours.mirrorBudget());
+        this.mirrored = new MirroredPartition(number, turns, clients, disks.read(), neighbours.fence());
     }
 
     /**
@@ -90,6 +93,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
             open(recovered, recoveredLog, FixedRole.STANDALONE);
             turns.guarded(running -> {
                 running.onTimer(turns.clockMs.getAsLong());
+                running.whenDone(() -> turns.queue(same -> mirrored.enforceFence()));
                 running.whenDone(() -> ready.complete(new PartitionIdentity(
                         running.state().epoch(), running.state().logId())));
             });
@@ -215,6 +219,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     /** Attaches the waiting clients, now that this node leads. On the loop. */
     public void welcome() {
         clients.connectWaiting();
+        turns.queue(running -> mirrored.enforceFence());
     }
 
     @Override
@@ -300,6 +305,11 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     @Override
     public Optional<KafkaBatchDecoder> kafkaDecoder() {
+        return installedKafkaDecoder();
+    }
+
+    /** The decoder of the Kafka module, if that is on the class path. */
+    public static Optional<KafkaBatchDecoder> installedKafkaDecoder() {
         return KafkaModule.DECODER;
     }
 
@@ -377,6 +387,23 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         } catch (IOException | RuntimeException e) {
             LOG.warn("backup failed: name={}", label, e);
             turns.queue(running -> outcome.failed("backup failed: " + e.getMessage()));
+        }
+    }
+
+    @Override
+    public long mirrorKeepBytes() {
+        return neighbours.mirrorBudget().keepBytes(turns.clockMs.getAsLong());
+    }
+
+    /** Whether any log of the node has just found the disk full. */
+    boolean isDiskFull() {
+        return neighbours.mirrorBudget().isDiskFull(turns.clockMs.getAsLong());
+    }
+
+    /** Releases a completed or abandoned copy of the log. On the loop. */
+    void unpin(LogCopy copy) {
+        if (turns.log != null) {
+            turns.log.release(copy);
         }
     }
 

@@ -6,7 +6,6 @@ import io.corduroy.broker.BrokerConfig;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.log.LogConfig;
-import io.corduroy.log.LogCopy;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.MemoryStorage;
@@ -93,10 +92,10 @@ class BackupHoldTest {
 
     private void duringHold(Runnable scenario) throws Exception {
         FutureTask<Boolean> task = new FutureTask<>(() -> {
-            LogCopy copy = runner.backupHold.begin();
+            runner.backupHold.begin(1);
             scenario.run();
             calls.add("end");
-            return runner.backupHold.end(copy);
+            return runner.backupHold.end(1);
         });
         runner.loop().execute(task);
         task.get(1, TimeUnit.MINUTES);

@@ -1,0 +1,102 @@
+package io.corduroy.cli;
+
+import io.corduroy.log.storage.FileStorage;
+import io.corduroy.log.storage.Storage;
+import io.corduroy.server.MirrorNode;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.mirror.MirrorControl;
+import io.corduroy.server.mirror.StoredCut;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that name a mirror's directory, and what commands can do there whether or not the mirror is running. */
+final class MirrorDirectory {
+
+    private static final int POLL_MS = 50;
+
+    /** A mirror looks for requests between two disk operations. */
+    private static final long PICKUP_NS = TimeUnit.SECONDS.toNanos(60);
+
+    @Option(names = "--data", paramLabel = "DIR", description = "The mirror's data directory (node.data).")
+    private Optional<String> data = Optional.empty();
+
+    @Option(names = "--config", paramLabel = "FILE", description = "The mirror's configuration file, if it has one.")
+    private Optional<Path> file = Optional.empty();
+
+    private @Nullable NodeConfig config;
+
+    NodeConfig config() {
+        if (config == null) {
+            config = new ConfigSources(file, data, Optional.empty(), List.of()).read();
+        }
+        return config;
+    }
+
+    private Path path() {
+        return config().dataDirectory().orElseThrow(() -> new CommandFailure(ExitCode.USAGE, "--data DIR is missing"));
+    }
+
+    MirrorControl control() {
+        return new MirrorControl(path());
+    }
+
+    boolean isRunning() throws IOException {
+        return FileStorage.isLocked(path());
+    }
+
+    /** The stored cut; empty before the first. */
+    Optional<StoredCut> cut() throws IOException {
+        if (Files.notExists(path().resolve("node"))) {
+            throw new CommandFailure(ExitCode.NOT_FOUND, path() + ": not a Corduroy data directory");
+        }
+        try (Storage files = FileStorage.readOnly(path())) {
+            if (!MirrorNode.isMirror(files)) {
+                throw new CommandFailure(
+                        ExitCode.CONFLICT, path() + " belongs to a server: it was promoted, or was never a mirror");
+            }
+            return StoredCut.read(files).filter(StoredCut::exists);
+        }
+    }
+
+    StoredCut requireCut() throws IOException {
+        return cut().orElseThrow(() -> new CommandFailure(
+                ExitCode.FAILED, "the mirror has no consistent cut yet: its first copy is not complete"));
+    }
+
+    /** Asks the running mirror to become a server, and waits until the directory is one's. */
+    void ask(MirrorControl.Request request) throws IOException, InterruptedException {
+        control().ask(request);
+        long askedNs = System.nanoTime();
+        while (true) {
+            boolean running = isRunning();
+            if (isPromoted()) {
+                return;
+            }
+            Optional<String> failure = control().failure();
+            if (failure.isPresent()) {
+                throw new CommandFailure(ExitCode.FAILED, failure.get());
+            } else if (!running) {
+                control().withdraw();
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "the mirror has stopped; see its log. Started again, it completes a switch that the source"
+                                + " has accepted, and otherwise lifts the fence");
+            } else if (System.nanoTime() - askedNs > PICKUP_NS && control().withdraw()) {
+                throw new CommandFailure(ExitCode.FAILED, "the mirror's process does not respond; nothing was changed");
+            }
+            Thread.sleep(POLL_MS);
+        }
+    }
+
+    private boolean isPromoted() throws IOException {
+        try (Storage files = FileStorage.readOnly(path())) {
+            return !MirrorNode.isMirror(files);
+        }
+    }
+}

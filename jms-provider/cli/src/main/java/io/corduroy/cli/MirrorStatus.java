@@ -1,0 +1,67 @@
+package io.corduroy.cli;
+
+import io.corduroy.server.mirror.MirrorControl;
+import io.corduroy.server.mirror.StoredCut;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code corduroy mirror status}. */
+@Command(
+        name = "status",
+        description =
+                "Show what a mirror is doing, and the age of its last consistent cut: what a promotion would lose.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {"  corduroy mirror status --data /var/lib/corduroy --max-age 10s"})
+final class MirrorStatus extends Subcommand implements Callable<Integer> {
+
+    @Mixin
+    private final MirrorDirectory directory = new MirrorDirectory();
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    @Option(
+            names = "--max-age",
+            paramLabel = "DURATION",
+            converter = DurationArgument.Converter.class,
+            description = "Exit with status 1 if the last cut is older, or there is none.")
+    private Optional<DurationArgument> maxAge = Optional.empty();
+
+    @Override
+    public Integer call() throws IOException {
+        Optional<StoredCut> cut = directory.cut();
+        Optional<Long> ageMs = cut.map(stored -> Math.max(0, System.currentTimeMillis() - stored.timeMs()));
+        MirrorControl.Report report = directory.isRunning()
+                ? directory.control().report().orElse(new MirrorControl.Report("starting", "", ""))
+                : new MirrorControl.Report("stopped", "", "");
+        Map<String, String> row = new LinkedHashMap<>();
+        row.put("state", report.state());
+        row.put(
+                "cut",
+                cut.map(stored -> Instant.ofEpochMilli(stored.timeMs()).toString())
+                        .orElse(""));
+        row.put("cut-age-ms", ageMs.map(String::valueOf).orElse(""));
+        row.put(
+                "partitions",
+                cut.map(stored -> String.valueOf(stored.cut().created())).orElse(""));
+        row.put("remaining-bytes", report.remainingBytes());
+        row.put("problem", report.problem());
+        output.print(List.copyOf(row.keySet()), List.of(row), spec);
+        if (maxAge.isPresent() && ageMs.map(age -> age > maxAge.get().ms()).orElse(true)) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    ageMs.map(age -> "the last consistent cut is " + age + " ms old")
+                            .orElse("the mirror has no consistent cut yet"));
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,228 @@
+package io.corduroy.server;
+
+import io.corduroy.log.storage.FileStorage;
+import io.corduroy.log.storage.Storage;
+import io.corduroy.metadata.PartitionCounts;
+import io.corduroy.protocol.mirror.Cut;
+import io.corduroy.server.NodeIdentity.Kind;
+import io.corduroy.server.config.ConfigException;
+import io.corduroy.server.config.MirrorSettings;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
+import io.corduroy.server.login.Authenticators;
+import io.corduroy.server.metrics.MirrorMetrics;
+import io.corduroy.server.mirror.LogSettings;
+import io.corduroy.server.mirror.MirrorControl;
+import io.corduroy.server.mirror.MirrorProgress;
+import io.corduroy.server.mirror.MirrorRunner;
+import io.corduroy.server.mirror.MirrorStore;
+import io.corduroy.server.mirror.Source;
+import io.corduroy.server.mirror.StoredCut;
+import io.corduroy.server.partition.PartitionRunner;
+import io.corduroy.transport.Loops;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A mirror's locked data directory, until it is closed or has become a server's. Methods block; only {@link #stop} may be
+ * called from another thread.
+ */
+public final class MirrorNode implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorNode.class);
+
+    private final NodeConfig config;
+    private final Storage storage;
+    private final MirrorControl control;
+    private final MirrorStore store;
+    private final int node;
+    private volatile @Nullable MirrorRunner runner;
+    private volatile boolean stopping;
+    private boolean handedOver;
+
+    private MirrorNode(NodeConfig config, Path directory, Storage storage, int node) throws IOException {
+        this.config = config;
+        this.storage = storage;
+        this.node = node;
+        control = new MirrorControl(directory);
+        control.clear();
+        store = MirrorStore.open(storage, this::settingsFor, () -> PartitionStart.newLogId() >>> 1 | 1);
+    }
+
+    /**
+     * Opens and locks a mirror's directory, or makes an empty one a mirror's.
+     *
+     * @param config also that of the server which the mirror may become
+     * @throws ConfigException if the directory has other data, or the configuration is not a standalone server's
+     * @throws io.corduroy.log.storage.DirectoryLockedException if it is in use
+     */
+    public static MirrorNode open(NodeConfig config) throws IOException {
+        Path directory = config.dataDirectory().orElseThrow(() -> new ConfigException("--data DIR is missing"));
+        if (!config.isStandalone()) {
+            throw new ConfigException("a mirror is a single node, also of a cluster: remove cluster.nodes");
+        }
+        NodeLogs.durableLog(config); // validates the configuration before touching the disk
+        config.requireUnmasked();
+        Storage storage = FileStorage.open(directory);
+        try {
+            return new MirrorNode(config, directory, storage, claim(config, directory, storage));
+        } catch (IOException | RuntimeException e) {
+            storage.close();
+            throw e;
+        }
+    }
+
+    private static int claim(NodeConfig config, Path directory, Storage storage) throws IOException {
+        boolean isNew = !storage.list().contains(NodeIdentity.FILE);
+        if (isNew ? Files.exists(directory.resolve("partition-1")) : !isMirror(storage)) {
+            throw new ConfigException(directory + " has a server's data, which a mirror would replace. Start it with"
+                    + " \"corduroy server start\", or give the mirror an empty directory");
+        }
+        if (isNew) { // the partition counts are the source's, and are written at the promotion
+            new NodeIdentity(config.get(Settings.NODE_ID), PartitionCounts.of(1), Kind.MIRROR).write(storage);
+        }
+        return config.isSet(Settings.NODE_ID)
+                ? config.get(Settings.NODE_ID)
+                : NodeIdentity.read(storage).node();
+    }
+
+    /** Whether a data directory is a mirror's that has not been promoted. Needs no lock. */
+    public static boolean isMirror(Storage directory) throws IOException {
+        return NodeIdentity.read(directory).kind() == Kind.MIRROR;
+    }
+
+    private LogSettings settingsFor(int partitions) {
+        NodeConfig fitted =
+                HeapShares.fit(config, partitions, Runtime.getRuntime().maxMemory());
+        return new LogSettings(
+                NodeLogs.durableLog(fitted),
+                NodeLogs.transientLog(fitted),
+                NodeLogs.broker(fitted),
+                PartitionRunner.installedKafkaDecoder());
+    }
+
+    /**
+     * Mirrors a source until {@link #stop}, a promotion or a switch.
+     *
+     * @param whenRunning called once the logs are open and the metrics are served
+     * @return the server, which is not listening yet, if the mirror has become one; it now owns the directory
+     * @throws io.corduroy.server.mirror.HistoriesDifferException if the source is not the one that was mirrored so far
+     * @throws io.corduroy.server.mirror.SourceRefusedException if it refuses the first login or request
+     */
+    public Optional<Node> run(Source source, Runnable whenRunning) throws IOException, InterruptedException {
+        MirrorRunner.Outcome outcome;
+        try (Closeables resources = new Closeables()) {
+            Loops loops = resources.own("the event loop", Loops.start("corduroy-mirror", 1));
+            MirrorRunner running = new MirrorRunner(
+                    source,
+                    loops.next(),
+                    store,
+                    control,
+                    config.get(MirrorSettings.INTERVAL),
+                    config.get(Settings.CLUSTER_COPY_RATE));
+            runner = running;
+            serveMetrics(running, resources);
+            whenRunning.run();
+            outcome = stopping ? MirrorRunner.Outcome.STOPPED : running.run(this::requireSamePartitions);
+        }
+        if (outcome == MirrorRunner.Outcome.STOPPED) {
+            return Optional.empty();
+        }
+        promote(outcome == MirrorRunner.Outcome.SWITCHED);
+        var authenticator = Authenticators.of(config);
+        handedOver = true;
+        return Optional.of(Node.start(config, authenticator, storage));
+    }
+
+    /** Otherwise the server would refuse to start, when the source is already fenced. */
+    private void requireSamePartitions() {
+        int modulus = store.stored().cut().hashModulus();
+        if (modulus > 0 && config.isSet(Settings.NODE_PARTITIONS) && config.get(Settings.NODE_PARTITIONS) != modulus) {
+            throw new ConfigException("node.partitions is " + config.get(Settings.NODE_PARTITIONS)
+                    + ", but the source was created with " + modulus + "; remove the setting");
+        }
+    }
+
+    private void serveMetrics(MirrorRunner running, Closeables resources) throws IOException {
+        long startMs = running.nowMs();
+        Supplier<MirrorMetrics.Snapshot> sample = () -> {
+            MirrorProgress now = running.progress();
+            return new MirrorMetrics.Snapshot(
+                    running.nowMs() - (now.cutTimeMs() == 0 ? startMs : now.cutTimeMs()),
+                    now.cutTimeMs() != 0,
+                    now.state() != MirrorProgress.State.CONNECTING,
+                    now.remainingBytes(),
+                    now.copies());
+        };
+        int port = config.get(Settings.METRICS_HTTP_PORT);
+        if (port > 0) {
+            InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+            resources.onClose("the metrics", new MirrorMetrics(Settings.METRICS_HTTP_PORT.key(), loopback, sample));
+        }
+        var address = config.get(MirrorSettings.METRICS_ADDRESS);
+        if (address.isPresent()) {
+            InetSocketAddress socket =
+                    new InetSocketAddress(address.get().host(), address.get().port());
+            resources.onClose("the metrics", new MirrorMetrics(MirrorSettings.METRICS_ADDRESS.key(), socket, sample));
+        }
+    }
+
+    /** Makes {@link #run} return, unless the mirror is already becoming a server. */
+    public void stop() {
+        stopping = true;
+        MirrorRunner running = runner;
+        if (running != null) {
+            running.stop();
+        }
+    }
+
+    /**
+     * Makes the directory a standalone server's, with the data of the stored cut, as after a restore.
+     *
+     * @throws ConfigException if there is no cut yet
+     */
+    public void promote() throws IOException {
+        if (!store.stored().exists()) {
+            throw new ConfigException("the mirror has no consistent cut yet: its first copy is not complete");
+        }
+        promote(false);
+    }
+
+    private void promote(boolean isComplete) throws IOException {
+        StoredCut stored = store.stored();
+        Cut cut = stored.cut();
+        store.promote(isComplete, System.currentTimeMillis());
+        new NodeIdentity(node, new PartitionCounts(cut.hashModulus(), cut.active(), cut.created()), Kind.STANDALONE)
+                .write(storage);
+        storage.delete(StoredCut.FILE);
+        control.clear();
+        if (isComplete) {
+            LOG.info("switch complete: the source is fenced for good, and its clients can resume here");
+        } else {
+            LOG.warn(
+                    "mirror promoted: what the source confirmed after {} may be missing, and its connections cannot resume",
+                    Instant.ofEpochMilli(stored.timeMs()));
+        }
+    }
+
+    /** Unlocks the directory, unless a server has taken it over. */
+    @Override
+    public void close() throws IOException {
+        if (!handedOver) {
+            handedOver = true;
+            try (storage) {
+                store.close();
+                control.clear();
+            }
+        }
+    }
+}
