@@ -34,6 +34,14 @@ groups:
         annotations:
           summary: '{{ $value }} partitions would not survive the loss of a zone.'
           description: 'Run "corduroy cluster status". Start missing nodes, then run "corduroy cluster rebalance".'
+      - alert: CorduroyMirrorBehind
+        expr: corduroy_mirror_cut_age_ms / 1000 > 30
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'The last consistent cut of the mirror {{ $labels.instance }} is {{ $value | printf "%.0f" }} s old. A disaster would lose that much.'
+          description: 'Run "corduroy mirror status" there.'
       - alert: CorduroyPartitionFailed
         expr: corduroy_partition_failed == 1
         for: 0s

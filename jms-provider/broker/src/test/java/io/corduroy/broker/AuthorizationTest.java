@@ -71,6 +71,7 @@ class AuthorizationTest {
                 .containsOnly(
                         ClientFrame.Hello.class,
                         ClientFrame.Reauthenticate.class,
+                        ClientFrame.MirrorCall.class,
                         ClientFrame.Bye.class,
                         ClientFrame.Command.class);
         assertThat(ClientFrame.Command.class.getPermittedSubclasses())

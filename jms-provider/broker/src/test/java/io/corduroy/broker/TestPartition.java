@@ -105,6 +105,7 @@ final class TestPartition implements PartitionShell {
     Optional<Forwarder> forwarder = Optional.empty();
     Optional<KafkaBatchDecoder> kafkaDecoder = Optional.empty();
     long servingSinceMs = Long.MIN_VALUE;
+    long mirrorKeepBytes;
     /** The number of log reads submitted so far. */
     int reads;
 
@@ -210,6 +211,11 @@ final class TestPartition implements PartitionShell {
     @Override
     public int standaloneLevel() {
         return level;
+    }
+
+    @Override
+    public long mirrorKeepBytes() {
+        return mirrorKeepBytes;
     }
 
     @Override

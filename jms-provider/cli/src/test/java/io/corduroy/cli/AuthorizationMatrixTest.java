@@ -9,6 +9,8 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.mirror.MirrorRequest;
+import io.corduroy.server.mirror.SourceLink;
 import io.corduroy.transport.Loops;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
@@ -32,6 +34,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -280,6 +284,46 @@ class AuthorizationMatrixTest {
         check("peek retained", "browse", user -> command(user, "message peek topic:app.a --retained"));
         check("consume", "consume", user -> command(user, "message consume app.a --count 1 --wait 30s"));
         assertThat(wrongCells).isEmpty();
+    }
+
+    @Test
+    void mirroring() throws Exception {
+        check("unfence", "", user -> command(user, "mirror unfence"));
+        for (MirrorRequest request : List.of(
+                new MirrorRequest.TakeCut(1, List.of(1L, 1L, 1L)),
+                new MirrorRequest.Fetch(1, 0, 40),
+                new MirrorRequest.ListFiles(1, 1),
+                new MirrorRequest.ReadFile(1, 1, 0, 0, 40),
+                new MirrorRequest.Release(1),
+                new MirrorRequest.DecideSwitch(2))) {
+            check(request.toString(), "", user -> mirrorCall(user, request));
+        }
+        // An administrator's would fence the server.
+        assertThat(users.stream().filter(user -> !user.equals("admin")))
+                .allMatch(user ->
+                        mirrorCall(user, new MirrorRequest.BeginSwitch(2)).contains(DENIED));
+
+        assertThat(wrongCells).isEmpty();
+    }
+
+    /** Returns the denial; a permitted request may fail for another reason. */
+    private String mirrorCall(String user, MirrorRequest request) {
+        String url = server.url + "?user=" + user.replace("+", "%2B") + "&password=" + SecuredNode.PASSWORD;
+        UrlSource source = new UrlSource(url, new Credentials());
+        BlockingQueue<SourceLink.Event> events = new LinkedBlockingQueue<>();
+        try {
+            SourceLink link = new SourceLink(source, source.addresses().get(0), loops.next(), events::add);
+            assertThat(events.take()).isInstanceOf(SourceLink.Opened.class);
+            link.send(1, request);
+            SourceLink.Event outcome = events.take();
+            link.leave();
+            return outcome instanceof SourceLink.Refusal refusal
+                            && refusal.text().contains(DENIED)
+                    ? refusal.text()
+                    : "";
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
     }
 
     @Test

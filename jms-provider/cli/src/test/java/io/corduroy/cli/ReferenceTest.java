@@ -76,6 +76,16 @@ class ReferenceTest {
         addMetrics(page, "Replica", "`partition`, `replica` (a node ID)");
         addMetrics(page, "Group", "`partition` (the coordinating log partition), `group`, `topic`");
         addMetrics(page, "Certificate", "`listener` (`client`, which includes Kafka and HTTP, or `cluster`)");
+        page.block("## Mirror")
+                .block(
+                        "A [mirror](../mirroring.md) serves only these, at `mirror.metrics-address` or `metrics.http-port`.");
+        page.table("Prometheus", "Type", "Description");
+        for (Object metric : (List<?>) constant("server.metrics.MetricDefinitions.OF_MIRROR")) {
+            page.row(
+                    code(call(metric, "prometheusName", "corduroy_mirror_")),
+                    call(metric, "counts").equals("true") ? "counter" : "gauge",
+                    prose(call(metric, "description")));
+        }
         page.block("## Histograms")
                 .block("Label: `partition`. Micrometer gets the count and the sum, without buckets.");
         page.table("Prometheus", "Micrometer", "Description");

@@ -61,6 +61,9 @@ final class NodePartitions implements PartitionHost {
         neighbours = new Neighbours(identity.counts().hashModulus(), NodeLogs.backups(config, storage, identity));
         neighbours.grow(identity.counts());
         neighbours.mirrorBudget().allow(config.get(MirrorSettings.KEEP));
+        long segmentBytes = NodeLogs.durableLog(config).segmentBytes();
+        // Room for the next segments of every log, until what was kept for mirrors is deleted.
+        neighbours.mirrorBudget().watch(() -> storage.freeBytes() < (4 + 2L * runners.size()) * segmentBytes);
         for (int number = 1; number <= identity.counts().created(); number++) {
             add(number);
         }

@@ -1,5 +1,6 @@
 package io.corduroy.log.storage;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
@@ -69,6 +70,12 @@ public final class FileStorage implements Storage {
     /** False on Windows, where Java cannot open a directory: a power loss may undo a rename or a new file there. */
     public static boolean canFsyncDirectories() {
         return !System.getProperty("os.name", "").startsWith("Windows");
+    }
+
+    @Override
+    public long freeBytes() {
+        File file = directory.toFile();
+        return file.getTotalSpace() == 0 ? Long.MAX_VALUE : file.getUsableSpace();
     }
 
     @Override

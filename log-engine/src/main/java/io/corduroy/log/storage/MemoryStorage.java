@@ -45,6 +45,11 @@ public final class MemoryStorage implements Storage {
     }
 
     @Override
+    public long freeBytes() {
+        return budget.maxBytes - budget.reserved.get();
+    }
+
+    @Override
     public String location() {
         return location;
     }

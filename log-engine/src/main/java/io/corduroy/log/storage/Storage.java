@@ -52,6 +52,11 @@ public interface Storage extends AutoCloseable {
     /** Fsyncs the directory, which makes every creation, renaming and deletion so far durable. */
     void forceDirectory() throws IOException;
 
+    /** The free space of the disk; {@link Long#MAX_VALUE} if that is unknown. */
+    default long freeBytes() {
+        return Long.MAX_VALUE;
+    }
+
     /** Creates or replaces a small file atomically and durably. */
     default void replace(String name, ByteBuffer contents) throws IOException {
         String temporary = name + ".tmp";

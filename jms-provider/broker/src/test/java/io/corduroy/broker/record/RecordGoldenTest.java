@@ -85,6 +85,9 @@ class RecordGoldenTest {
         add("SUBSCRIPTION_OWNER", write.subscriptionOwner("c", "s", "u"));
 
         add("RESTORED", write.restored(1_700_000_000_000L));
+        add("MIRROR_POSITION", write.mirrorPosition(7, 300));
+        add("FENCE_CHANGED", write.fenceChanged(1, 6));
+        add("PROMOTED", write.promoted());
         Origin shared = Origin.copyOf(new MessageIdentity(-2, 3, 300));
         Send copy = new Send(1, 7, 300, 5, 0, true, false, 4, 5, 0, 0, "", 0, shared, ByteBuffer.allocate(0));
         add("MESSAGE head of a copy", write.messageHead(copy, 0, false, false, 0));

@@ -115,6 +115,38 @@ class LinksTest {
         assertThat(links.isOrdinary(1, new Done(2, 9))).isTrue();
     }
 
+    /** One node of the old site has not heard of its fence. Both sites have a node 2. */
+    @Test
+    void startsOverWhenAnotherLinkReachesASiteThatHasTakenOver() {
+        version = 50;
+        connect("", 2);
+        attach(1);
+        version = 0;
+        epoch += MetadataImage.SKIPPED_EPOCHS;
+        links.onOpened(2);
+
+        List<ServerFrame> passed = links.onFrame(2, welcome(2, 2), 0);
+
+        assertThat(passed)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        ServerFrame.Refused.class,
+                        refusal -> assertThat(refusal.code().passes()).isTrue());
+        assertThat(network.said).doesNotContain("2: Attach");
+    }
+
+    @Test
+    void ignoresTheLeadersOfASiteThatWasReplaced() {
+        epoch += MetadataImage.SKIPPED_EPOCHS;
+        connect("", 2);
+        attach(1);
+        epoch = 1;
+        links.onOpened(2);
+
+        assertThat(links.onFrame(2, welcome(2, 2), 0)).isEmpty();
+        assertThat(network.said).doesNotContain("2: Attach");
+    }
+
     @Test
     void talksToTheLeader() {
         connect("", 1, 2, 2);

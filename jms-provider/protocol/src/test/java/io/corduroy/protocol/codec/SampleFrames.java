@@ -51,6 +51,8 @@ final class SampleFrames {
                 new ClientFrame.Bye(),
                 new ClientFrame.Reauthenticate("a.b.c"),
                 new ServerFrame.Reauthenticated(true),
+                new ClientFrame.MirrorCall(200, ByteBuffer.wrap(new byte[] {1, 2})),
+                new ServerFrame.MirrorReply(200, ByteBuffer.wrap(new byte[] {3, 4})),
                 new ClientFrame.Attach(1, 200, 300),
                 new ClientFrame.Resumed(1, 201),
                 new ClientFrame.OpenDestination(

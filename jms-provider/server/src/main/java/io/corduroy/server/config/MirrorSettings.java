@@ -12,7 +12,7 @@ public final class MirrorSettings {
             ValueType.bytes(0, 65_536 * GIB),
             4 * GIB,
             "On the source: log retained per partition for a mirror that is behind or offline.",
-            "A mirror that is further behind, or finds the disk full, copies the whole log again.");
+            "If the mirror is further behind, or the disk is nearly full, it has to copy the whole log again.");
 
     public static final Setting<Long> INTERVAL = Setting.of(
             "mirror.interval",

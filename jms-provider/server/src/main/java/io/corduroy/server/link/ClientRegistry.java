@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -39,6 +40,9 @@ final class ClientRegistry {
 
     /** The bytes that all links' {@link CommandHandoff}s have queued on other loops. */
     final AtomicLong handedOverBytes = new AtomicLong();
+
+    /** Mirror requests whose responses, of up to 256 KiB each, are not written yet. */
+    final Semaphore mirrorRequests = new Semaphore(32);
 
     /** The result of a registration. */
     enum Entry {

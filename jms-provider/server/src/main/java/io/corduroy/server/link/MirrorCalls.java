@@ -5,13 +5,17 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.mirror.MirrorRequest;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.MirrorGateway;
+import io.corduroy.transport.Cancellable;
+import io.corduroy.transport.Link;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +25,9 @@ final class MirrorCalls {
     /** Further requests wait in the socket, so a stalled mirror holds no more responses than this. */
     private static final int MAX_IN_PROGRESS = 4;
 
+    /** A dead link would otherwise keep its share of the node's room until TCP gives up. */
+    private static final int WRITE_TIMEOUT_MS = 30_000;
+
     /** How long reads rely on the last check of the user's rights. Every other request is checked. */
     private static final long AUTHORIZED_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -29,11 +36,19 @@ final class MirrorCalls {
     private final LinkContext context;
     private final AdminEndpoint admin;
     private final MirrorGateway gateway;
+    private final Semaphore room;
     private int inProgress;
     private boolean audited;
     private @Nullable Long authorizedAtNs;
 
-    MirrorCalls(ServerLink owner, ClientLogin client, LinkContext context, AdminEndpoint admin, MirrorGateway gateway) {
+    MirrorCalls(
+            ServerLink owner,
+            ClientLogin client,
+            LinkContext context,
+            AdminEndpoint admin,
+            MirrorGateway gateway,
+            Semaphore room) {
+        this.room = room;
         this.owner = owner;
         this.client = client;
         this.context = context;
@@ -84,30 +99,43 @@ final class MirrorCalls {
     }
 
     private void execute(long id, MirrorRequest request) {
-        CompletableFuture<ByteBuffer> unused = gateway.execute(request).whenComplete((response, failure) -> {
-            if (failure == null) {
-                respond(new ServerFrame.MirrorReply(id, response));
-                return;
-            }
-            Throwable cause =
-                    failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-            refuse(
-                    id,
-                    cause instanceof MirrorGateway.FenceConflict ? ErrorCode.IN_USE : ErrorCode.RESOURCE_EXHAUSTED,
-                    String.valueOf(cause.getMessage()));
-        });
+        if (!room.tryAcquire()) {
+            refuse(id, ErrorCode.RESOURCE_EXHAUSTED, "this node has too many mirror requests in progress");
+            return;
+        }
+        CompletableFuture<ByteBuffer> unused = gateway.execute(request)
+                .whenComplete((response, failure) -> respond(
+                        failure == null ? new ServerFrame.MirrorReply(id, response) : refusal(id, failure),
+                        room::release));
+    }
+
+    private static ServerFrame refusal(long id, Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return new ServerFrame.Failed(
+                0,
+                id,
+                cause instanceof MirrorGateway.FenceConflict ? ErrorCode.IN_USE : ErrorCode.RESOURCE_EXHAUSTED,
+                String.valueOf(cause.getMessage()));
     }
 
     /** Any thread. */
     private void refuse(long id, ErrorCode code, String text) {
-        respond(new ServerFrame.Failed(0, id, code, text));
+        respond(new ServerFrame.Failed(0, id, code, text), () -> {});
     }
 
     /** Any thread. */
-    private void respond(ServerFrame frame) {
+    private void respond(ServerFrame frame, Runnable whenWritten) {
         owner.onLoop(() -> {
-            owner.link().send(frame);
-            owner.link().whenWritten(() -> owner.onLoop(this::onWritten));
+            Link<Frame> link = owner.link();
+            Cancellable timeout =
+                    link.loop().schedule(WRITE_TIMEOUT_MS, () -> link.close("the mirror has stopped reading"));
+            link.send(frame);
+            link.whenWritten(() -> owner.onLoop(() -> {
+                timeout.cancel();
+                whenWritten.run();
+                onWritten();
+            }));
         });
     }
 

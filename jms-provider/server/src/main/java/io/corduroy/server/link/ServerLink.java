@@ -262,7 +262,8 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         }
         if (mirrorCalls == null) {
             mirrorCalls = registry.mirrors
-                    .map(gateway -> new MirrorCalls(this, Objects.requireNonNull(login), context, admin, gateway))
+                    .map(gateway -> new MirrorCalls(
+                            this, Objects.requireNonNull(login), context, admin, gateway, registry.mirrorRequests))
                     .orElse(null);
         }
         if (mirrorCalls == null) {

@@ -115,9 +115,7 @@ final class EngineDisk {
     void maintain(LogName name, MaintenanceTask task) {
         inBackground(() -> {
             MaintenanceTask.Result result = task.run();
-            if (result.diskFull()) {
-                mirrors.onDiskFull(turns.clockMs.getAsLong());
-            }
+            mirrors.onMaintained(result.diskFull(), turns.clockMs.getAsLong());
             return running -> running.onMaintained(name, result);
         });
     }

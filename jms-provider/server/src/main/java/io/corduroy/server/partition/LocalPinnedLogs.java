@@ -29,6 +29,11 @@ final class LocalPinnedLogs implements LogHolder {
 
     private static final int WATCH_MS = 1_000;
 
+    /** A log allows four copies at a time, and replicas and backups need them too. */
+    private static final int MAX_COPYING_MIRRORS = 2;
+
+    private static final long NO_MIRROR = 0;
+
     private final IntFunction<@Nullable PartitionRunner> partitions;
     private final Supplier<PartitionCounts> counts;
     private final Map<Long, Held> cuts = new ConcurrentHashMap<>();
@@ -37,13 +42,13 @@ final class LocalPinnedLogs implements LogHolder {
     private static final class Held {
         final List<PartitionRunner> partitions;
         final Loop loop;
-        final boolean ofMirror;
+        final long mirror;
         final Map<Integer, LogCopy> copies = new ConcurrentHashMap<>();
         volatile long askedNs;
 
-        Held(List<PartitionRunner> partitions, boolean ofMirror) {
+        Held(List<PartitionRunner> partitions, long mirror) {
             this.partitions = partitions;
-            this.ofMirror = ofMirror;
+            this.mirror = mirror;
             loop = partitions.get(0).loop();
             askedNs = loop.nowNs();
         }
@@ -76,7 +81,7 @@ final class LocalPinnedLogs implements LogHolder {
 
     @Override
     public CompletableFuture<Map<Integer, Long>> hold(long backup, List<Integer> numbers) {
-        return hold(backup, numbers, false, (partition, held) -> {
+        return hold(backup, numbers, NO_MIRROR, (partition, held) -> {
                     partition.backupHold.begin(backup);
                     return held.pin(partition.number(), partition.mirrored.log())
                             .endPosition();
@@ -92,13 +97,21 @@ final class LocalPinnedLogs implements LogHolder {
 
     @Override
     public CompletableFuture<Cut> holdForMirror(long cut, List<Integer> numbers, MirrorRequest.TakeCut request) {
-        return hold(cut, numbers, true, (partition, held) -> {
+        cuts.forEach((earlier, held) -> {
+            if (held.mirror == request.mirror()) {
+                release(earlier); // the mirror has given it up, or has restarted
+            }
+        });
+        return hold(cut, numbers, request.mirror(), (partition, held) -> {
                     MirroredPartition mirrored = partition.mirrored;
                     mirrored.requireLeader();
                     mirrored.enforceFence(); // a cut that shows the fence is after the last response to a client
                     partition.backupHold.begin(cut);
                     long position = request.positionOf(partition.number());
                     boolean continues = MirrorRetention.canContinue(mirrored.log(), position);
+                    if (!continues && copyingMirrors(partition.number()) >= MAX_COPYING_MIRRORS) {
+                        throw new IOException("other mirrors are copying partition " + partition.number());
+                    }
                     return mirrored.end(
                             request.mirror(),
                             position,
@@ -110,7 +123,13 @@ final class LocalPinnedLogs implements LogHolder {
                 });
     }
 
-    private <T> CompletableFuture<List<T>> hold(long cut, List<Integer> numbers, boolean ofMirror, Holding<T> holding) {
+    private long copyingMirrors(int partition) {
+        return cuts.values().stream()
+                .filter(held -> held.mirror != NO_MIRROR && held.copies.containsKey(partition))
+                .count();
+    }
+
+    private <T> CompletableFuture<List<T>> hold(long cut, List<Integer> numbers, long mirror, Holding<T> holding) {
         List<PartitionRunner> runners = new ArrayList<>();
         for (int number : numbers) {
             PartitionRunner partition = partitions.apply(number);
@@ -122,7 +141,7 @@ final class LocalPinnedLogs implements LogHolder {
         if (runners.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        Held held = new Held(runners, ofMirror);
+        Held held = new Held(runners, mirror);
         cuts.put(cut, held);
         watch(cut, held);
         return MirrorGateway.all(runners.stream()
@@ -134,7 +153,7 @@ final class LocalPinnedLogs implements LogHolder {
     private void watch(long cut, Held held) {
         LoopTasks.schedule(held.loop, WATCH_MS, () -> {
             if (held.loop.nowNs() - held.askedNs > FORGOTTEN_NS
-                    || (held.ofMirror && held.partitions.get(0).isDiskFull())) {
+                    || (held.mirror != NO_MIRROR && held.partitions.get(0).isDiskFull())) {
                 release(cut);
             } else if (cuts.containsKey(cut)) {
                 watch(cut, held);

@@ -1,8 +1,10 @@
 package io.corduroy.server.partition;
 
+import java.util.function.BooleanSupplier;
+
 /**
- * How much log each partition may keep for mirrors. When any log of the node finds the disk full, all of them keep
- * nothing for a while: a mirror that copies again is better than rejected sends. Any thread.
+ * How much log each partition may keep for mirrors. When the node's disk is nearly full, all of them keep nothing for a
+ * while: a mirror that copies again is better than rejected sends. Any thread.
  */
 public final class MirrorBudget {
 
@@ -10,6 +12,7 @@ public final class MirrorBudget {
     private static final long FULL_MS = 5_000;
 
     private volatile long keepBytes;
+    private volatile BooleanSupplier isNearlyFull = () -> false;
     private volatile long fullAtMs;
 
     MirrorBudget() {}
@@ -19,8 +22,16 @@ public final class MirrorBudget {
         keepBytes = bytes;
     }
 
-    void onDiskFull(long nowMs) {
-        fullAtMs = nowMs;
+    /** Sets the check of the disk, which may block. */
+    public void watch(BooleanSupplier nearlyFull) {
+        isNearlyFull = nearlyFull;
+    }
+
+    /** A log has tried to prepare or delete a segment. Blocks on the disk. */
+    void onMaintained(boolean foundFull, long nowMs) {
+        if (foundFull || isNearlyFull.getAsBoolean()) {
+            fullAtMs = nowMs;
+        }
     }
 
     boolean isDiskFull(long nowMs) {

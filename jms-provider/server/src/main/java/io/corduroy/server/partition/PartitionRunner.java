@@ -395,7 +395,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         return neighbours.mirrorBudget().keepBytes(turns.clockMs.getAsLong());
     }
 
-    /** Whether any log of the node has just found the disk full. */
+    /** Whether any log of the node has just found the disk full, or nearly so. */
     boolean isDiskFull() {
         return neighbours.mirrorBudget().isDiskFull(turns.clockMs.getAsLong());
     }

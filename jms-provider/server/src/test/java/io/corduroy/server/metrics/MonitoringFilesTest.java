@@ -51,6 +51,7 @@ class MonitoringFilesTest {
         StringJoiner page = new StringJoiner("\n");
 
         PrometheusText.page(node, page::add);
+        page.add(PrometheusText.of(new MirrorMetrics.Snapshot(0, true, true, 0, 0)));
 
         assertThat(namesIn(Files.readString(Path.of(file)))).isNotEmpty().isSubsetOf(namesIn(page.toString()));
     }

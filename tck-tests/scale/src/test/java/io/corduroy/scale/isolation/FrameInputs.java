@@ -57,6 +57,7 @@ final class FrameInputs implements Catalogue {
         all.add(input("OpenDestination", "until the limit", FrameInputs::destinations)
                 .spoilingServer());
         all.add(TokenInputs.input());
+        all.add(MirrorInputs.input());
         return all;
     }
 

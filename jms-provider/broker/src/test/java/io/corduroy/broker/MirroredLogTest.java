@@ -1,0 +1,131 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.broker.state.MirrorState;
+import io.corduroy.broker.storage.MirrorRetention;
+import io.corduroy.protocol.mirror.Fence;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+
+/** What a partition keeps for mirrors, and its fence. */
+class MirroredLogTest {
+
+    private static final long MIRROR = 7;
+    private static final long ATTEMPT = 6;
+
+    private final TestPartition partition = new TestPartition();
+
+    private long mirrorAtTheEnd(long mirror) {
+        long position = partition.log.endPosition();
+        partition.engine.onMirrorAt(mirror, position, partition.nowMs);
+        partition.settle();
+        return position;
+    }
+
+    private void changeFence(long expected, long next) {
+        partition.engine.changeFence(expected, next, partition.nowMs, () -> {});
+        partition.settle();
+    }
+
+    /** Fills about four segments with messages that are consumed. */
+    private void passTraffic() {
+        TestClient client = TestClient.attached(partition);
+        int queue = client.open(TestClient.ORDERS);
+        long producer = client.producer(1);
+        client.consume(1, queue, 1_000);
+        for (int i = 0; i < 40; i++) {
+            client.send(producer, queue, "x".repeat(100_000));
+            client.done(client.acknowledgment(1, 0, client.takeDeliveries()));
+        }
+        partition.disconnect(client, true);
+        deleteWhatIsDead();
+    }
+
+    private void deleteWhatIsDead() {
+        for (int i = 0; i < 3; i++) {
+            partition.engine.checkpoint();
+            partition.advance(1_000);
+            partition.settle();
+        }
+    }
+
+    @Test
+    void theLogIsKeptAcrossARestartUntilTheMirrorIsTooFarBehind() {
+        partition.mirrorKeepBytes = 6 << 20;
+        long position = mirrorAtTheEnd(MIRROR);
+        partition.crash();
+
+        passTraffic();
+        assertThat(MirrorRetention.canContinue(partition.log, position)).isTrue();
+
+        passTraffic();
+        assertThat(MirrorRetention.canContinue(partition.log, position)).isFalse();
+        assertThat(partition.log.segments()).hasSizeLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void nothingIsKeptAgainForAMirrorThatLacksADeletedPart() {
+        mirrorAtTheEnd(MIRROR);
+        passTraffic(); // as on a full disk
+        partition.mirrorKeepBytes = 1 << 30;
+
+        passTraffic();
+
+        assertThat(partition.log.segments()).hasSizeLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void anIdleMirrorCausesNoRecords() {
+        mirrorAtTheEnd(MIRROR);
+
+        long position = mirrorAtTheEnd(MIRROR);
+
+        assertThat(partition.log.endPosition()).isEqualTo(position);
+    }
+
+    @Test
+    void onlyTheLatestMirrorsAreRemembered() {
+        for (long mirror = 1; mirror <= MirrorState.MAX_MIRRORS + 2; mirror++) {
+            mirrorAtTheEnd(mirror);
+        }
+
+        assertThat(partition.engine.state().mirrors().positions())
+                .hasSize(MirrorState.MAX_MIRRORS)
+                .doesNotContainKeys(1L, 2L);
+        partition.assertRebuilt();
+    }
+
+    @Test
+    void noGracePeriodEndsDuringAFence() {
+        TestClient client = TestClient.attached(partition);
+        changeFence(Fence.UNDECIDED, ATTEMPT);
+        partition.disconnect(client, false);
+
+        for (int second = 0; second < 3 * partition.config.graceMs() / 1_000; second++) {
+            partition.advance(1_000);
+        }
+        changeFence(Fence.UNDECIDED, Fence.NONE);
+
+        assertThat(client.attach().known()).isTrue();
+    }
+
+    @Test
+    void theStateKeepsItsFormatAndSurvivesACheckpoint() throws IOException {
+        partition.engine.onMirrorAt(MIRROR, 300, partition.nowMs);
+        changeFence(Fence.UNDECIDED, ATTEMPT);
+        deleteWhatIsDead();
+        partition.crash();
+
+        ByteArrayOutputStream written = new ByteArrayOutputStream();
+        partition.engine.state().snapshot().writeTo(entry -> {
+            while (entry.hasRemaining()) {
+                written.write(entry.get());
+            }
+        });
+
+        assertThat(HexFormat.of().formatHex(written.toByteArray())).endsWith("6007ac02" + "6106" + "0b");
+    }
+}

@@ -1,0 +1,351 @@
+package io.corduroy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.corduroy.client.AdminConnection;
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.Await;
+import io.corduroy.log.storage.FileStorage;
+import io.corduroy.log.storage.MemoryStorage;
+import io.corduroy.log.storage.Storage;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.server.MirrorNode;
+import io.corduroy.server.Node;
+import io.corduroy.server.config.ConfigException;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.mirror.HistoriesDifferException;
+import io.corduroy.server.mirror.StoredCut;
+import io.corduroy.transport.LocalPorts;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A mirror and its source in this process: falling behind, growth, other histories and operators' mistakes. */
+@Timeout(300)
+class MirrorCommandTest {
+
+    @TempDir
+    Path directory;
+
+    private final Deque<AutoCloseable> running = new ArrayDeque<>();
+    private final String address = "127.0.0.1:" + LocalPorts.reserve();
+    private final String url = "corduroy://" + address;
+    private final int metricsPort = LocalPorts.reserve();
+
+    /** A mirror of the server at {@link #url}, on a thread of its own. */
+    private final class Running implements AutoCloseable {
+        final MirrorNode node;
+        final FutureTask<Optional<Node>> result;
+
+        Running(String... settings) throws IOException {
+            node = MirrorNode.open(config("mirror", settings)
+                    .withAssignment("mirror.interval=50ms")
+                    .withAssignment("mirror.metrics-address=127.0.0.1:" + metricsPort));
+            result = new FutureTask<>(() -> node.run(new UrlSource(url, new Credentials()), () -> {}));
+            new Thread(result, "mirror").start();
+            running.push(this);
+        }
+
+        /** Waits for a cut that has everything confirmed so far. */
+        Running awaitCut() throws IOException {
+            long nowMs = System.currentTimeMillis() + 100; // the mirror's clock is only roughly this one
+            Await.until("the mirror has a newer cut", () -> result.isDone() || cut().timeMs() > nowMs);
+            assertThat(result).isNotDone();
+            return this;
+        }
+
+        @Override
+        public void close() throws IOException {
+            node.stop();
+            Await.until("the mirror has stopped", result::isDone);
+            node.close();
+        }
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        while (!running.isEmpty()) {
+            running.pop().close();
+        }
+    }
+
+    private NodeConfig config(String name, String... settings) {
+        NodeConfig config = NodeConfig.defaults()
+                .withAssignment("node.data=" + directory.resolve(name))
+                .withAssignment("listen.address=127.0.0.1:0")
+                .withAssignment("log.segment-size=8MiB")
+                .withAssignment("log.checkpoint-bytes=1MiB");
+        for (String setting : settings) {
+            config = config.withAssignment(setting);
+        }
+        return config;
+    }
+
+    private Node serve(String name, String... settings) throws IOException {
+        return listen(Node.start(config(name, settings).withAssignment("listen.address=" + address)));
+    }
+
+    private Node listen(Node node) throws IOException {
+        running.push(node);
+        node.listen();
+        return node;
+    }
+
+    private CommandRun mirror(String... words) {
+        return CommandRun.of(Stream.of(List.of("mirror"), List.of(words), List.of("--data", directory + "/mirror"))
+                .flatMap(List::stream)
+                .toArray(String[]::new));
+    }
+
+    private StoredCut cut() throws IOException {
+        try (Storage files = FileStorage.readOnly(directory.resolve("mirror"))) {
+            return StoredCut.read(files).orElseThrow();
+        }
+    }
+
+    private String metrics() throws IOException {
+        try (var page = URI.create("http://127.0.0.1:" + metricsPort + "/metrics")
+                .toURL()
+                .openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private void send(String queue, String... texts) {
+        try (JMSContext context = new CorduroyConnectionFactory(url).createContext()) {
+            Stream.of(texts).forEach(text -> context.createProducer().send(context.createQueue(queue), text));
+        }
+    }
+
+    /** Sends and consumes so many MiB, which leaves dead segments. */
+    private void passTraffic(int mebibytes) {
+        try (JMSContext context = new CorduroyConnectionFactory(url).createContext();
+                JMSConsumer consumer = context.createConsumer(context.createQueue("traffic"))) {
+            for (int i = 0; i < 2 * mebibytes; i++) {
+                context.createProducer().send(context.createQueue("traffic"), new byte[512 << 10]);
+                assertThat(consumer.receive(60_000)).isNotNull();
+            }
+        }
+    }
+
+    /** Promotes the stopped mirror, and drains queues. */
+    private List<String> promoted(String... queues) throws IOException {
+        assertThat(mirror("promote").out()).contains("Promoted");
+        List<String> texts = new ArrayList<>();
+        try (Node node = Node.start(config("mirror"));
+                JMSContext context = new CorduroyConnectionFactory(node.listen()).createContext()) {
+            for (String queue : queues) {
+                JMSConsumer consumer = context.createConsumer(context.createQueue(queue));
+                for (String text; (text = consumer.receiveBodyNoWait(String.class)) != null; ) {
+                    texts.add(text);
+                }
+            }
+        }
+        return texts;
+    }
+
+    private boolean hasFirstSegment(String name) throws IOException {
+        try (Stream<Path> files = Files.list(directory.resolve(name).resolve("partition-1"))) {
+            return files.anyMatch(file -> file.getFileName().toString().startsWith("0".repeat(20)));
+        }
+    }
+
+    // Falling behind
+
+    @Test
+    void anAbsentMirrorCatchesUpWithoutACopyAndDeletesWhatIsConsumed() throws Exception {
+        serve("source");
+        new Running().awaitCut().close();
+        passTraffic(40);
+        send("orders", "a");
+        assertThat(hasFirstSegment("source")).isTrue();
+
+        Running again = new Running().awaitCut();
+
+        assertThat(metrics()).contains("corduroy_mirror_copies_total 0", "corduroy_mirror_promotable 1");
+        Await.until("both have deleted their first segment", () -> {
+            passTraffic(1); // a segment goes after two checkpoints
+            return !hasFirstSegment("source") && !hasFirstSegment("mirror");
+        });
+        again.awaitCut().close();
+        assertThat(promoted("orders")).containsExactly("a");
+    }
+
+    @Test
+    void anOvertakenMirrorCopiesAgainAndAlsoCopiesAddedPartitions() throws Exception {
+        serve("source", "mirror.keep=1MiB");
+        new Running().awaitCut().close();
+        Await.until("the source has deleted what the mirror lacks", () -> {
+            passTraffic(4);
+            return !hasFirstSegment("source");
+        });
+        send("orders", "a");
+
+        Running again = new Running().awaitCut();
+        assertThat(metrics()).contains("corduroy_mirror_copies_total 1");
+        try (Connection connection = new CorduroyConnectionFactory(url).createConnection()) {
+            ((AdminConnection) connection).administer(AdminVerb.CLUSTER_GROW, Map.of("partition-count", "2"));
+            ((AdminConnection) connection).administer(AdminVerb.QUEUE_CREATE, Map.of("name", "new", "layout", "2"));
+        }
+        send("new", "b");
+        again.awaitCut().close();
+
+        assertThat(cut().cut().active()).isEqualTo(2);
+        assertThat(promoted("orders", "new")).containsExactly("a", "b");
+    }
+
+    @Test
+    void anAbsentMirrorDoesNotFillTheSourcesDisk() throws Exception {
+        NodeConfig config = config("source").withAssignment("listen.address=" + address);
+        listen(Node.start(config, Authenticator.ANYBODY, MemoryStorage.create("small", 120 << 20)));
+        new Running().awaitCut().close();
+
+        passTraffic(160);
+
+        send("orders", "a");
+        new Running().awaitCut().close();
+        assertThat(promoted("orders")).containsExactly("a");
+    }
+
+    // Other histories
+
+    private void assertStops(String evidence) throws Exception {
+        try (Running again = new Running()) {
+            assertThatThrownBy(again.result::get)
+                    .isInstanceOf(ExecutionException.class)
+                    .cause()
+                    .isInstanceOf(HistoriesDifferException.class)
+                    .hasMessageContaining(evidence);
+        }
+    }
+
+    @Test
+    void itStopsAtAnotherServerOrAnEarlierCopyAndKeepsItsData() throws Exception {
+        serve("source").close();
+        try (Stream<Path> files = Files.walk(directory.resolve("source"))) {
+            for (Path file : files.toList()) {
+                Files.copy(
+                        file,
+                        directory
+                                .resolve("snapshot")
+                                .resolve(directory.resolve("source").relativize(file)));
+            }
+        }
+        Node source = serve("source");
+        send("orders", "a", "b");
+        new Running().awaitCut().close();
+        source.close();
+
+        Node other = serve("other");
+        assertStops("another log ID");
+        other.close();
+        serve("snapshot");
+        assertStops("before the mirror's");
+        send("orders", "c".repeat(10_000));
+        assertStops("another batch");
+
+        assertThat(promoted("orders")).containsExactly("a", "b");
+    }
+
+    // Mistakes
+
+    @Test
+    void aMirrorAndAServerRefuseEachOthersDirectory() throws Exception {
+        serve("source").close();
+        MirrorNode.open(config("mirror")).close();
+        String source = directory.resolve("source").toString();
+
+        assertThatThrownBy(() -> Node.start(config("mirror"))).hasMessageContaining("belongs to a mirror");
+        assertThat(CommandRun.of("cluster", "found", "--data", directory + "/mirror")
+                        .err())
+                .contains("belongs to a mirror");
+        assertThat(CommandRun.of("mirror", "start", "--from", url, "--data", source))
+                .matches(run -> run.status() == ExitCode.USAGE && run.err().contains("has a server's data"));
+        assertThat(CommandRun.of("mirror", "promote", "--data", source).status())
+                .isEqualTo(ExitCode.CONFLICT);
+        assertThat(CommandRun.of("mirror", "status", "--data", source + "x").status())
+                .isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(mirror("promote").err()).contains("no consistent cut yet");
+        assertThat(mirror("status", "--max-age", "1h").status()).isEqualTo(ExitCode.FAILED);
+        assertThat(mirror("start", "--from", "corduroy:embedded:x").status()).isEqualTo(ExitCode.USAGE);
+        assertThat(mirror("start", "--from", url, "--set", "cluster.nodes=1=" + address)
+                        .err())
+                .contains("single node");
+    }
+
+    @Test
+    void aPartitionCountThatTheServerWouldRefuseStopsTheMirrorBeforeAnySwitch() throws Exception {
+        serve("source");
+
+        assertThatThrownBy(new Running("node.partitions=2").result::get)
+                .cause()
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("created with 1");
+    }
+
+    @Test
+    void aLiveSourceForbidsAPromotionAndALostOneASwitch() throws Exception {
+        Node source = serve("source");
+        send("orders", "a");
+        Running mirror = new Running().awaitCut();
+        Await.until("it reports its state", () -> mirror("status").out().contains("mirroring"));
+
+        assertThat(mirror("promote").status()).isEqualTo(ExitCode.CONFLICT);
+        source.close();
+        assertThat(mirror("switch", "--timeout", "200ms").err()).contains("did not finish in time", "was not fenced");
+        Await.until("it has noticed the loss", () -> mirror("status").out().contains("connecting"));
+        assertThat(mirror("promote").out()).contains("is now the server");
+
+        try (Node promoted = mirror.result.get().orElseThrow();
+                JMSContext context = new CorduroyConnectionFactory(promoted.listen()).createContext()) {
+            assertThat(context.createConsumer(context.createQueue("orders")).receiveBody(String.class))
+                    .isEqualTo("a");
+        }
+    }
+
+    @Test
+    void afterASwitchTheSourceStaysFencedAcrossARestartUnlessForced() throws Exception {
+        Node source = serve("source", "node.partitions=2");
+        Running mirror = new Running().awaitCut();
+
+        assertThat(mirror("switch").out()).contains("Switched");
+        mirror.result.get().orElseThrow().close();
+        source.close();
+        serve("source");
+
+        assertThatThrownBy(() -> {
+                    try (Connection connection =
+                            new CorduroyConnectionFactory(url + "?reconnectTimeoutMs=0").createConnection()) {
+                        connection.createSession().createTemporaryQueue();
+                    }
+                })
+                .isInstanceOf(JMSException.class)
+                .hasMessageContaining("fenced");
+        assertThat(CommandRun.of("mirror", "unfence", "--url", url).status()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(CommandRun.of("mirror", "unfence", "--url", url, "--force").status())
+                .isZero();
+        send("orders", "a");
+        send("invoices", "b");
+    }
+}
