@@ -8,6 +8,7 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.admin.AdminOperation;
 import io.corduroy.client.engine.admin.Transfer;
 import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.operation.OperationCall;
@@ -51,7 +52,9 @@ public final class InternalClients implements Forwarder {
     private enum Purpose {
         OPERATIONS,
         CONFIRMATIONS,
-        STEPS
+        STEPS,
+        /** A fenced partition detaches a client that asks for a change, but must still supply the access policy. */
+        POLICY
     }
 
     /** Ends when its time is over and its last operation is done. */
@@ -216,6 +219,15 @@ public final class InternalClients implements Forwarder {
     /** Starts an operation on the shared client. */
     public void run(Consumer<AdminOperation> start, Completion<List<Map<String, String>>> completion) {
         withEngine((engine, done) -> start.accept(new AdminOperation(engine, true, done)), completion);
+    }
+
+    /** Asks a partition for the access policy. */
+    void readPolicy(int partition, Completion<List<Map<String, String>>> completion) {
+        lend(
+                Purpose.POLICY,
+                (engine, done) -> new AdminOperation(engine, true, done)
+                        .executeAt(partition, new AdminRequest(AdminVerb.ACL_LIST, Map.of())),
+                completion);
     }
 
     /** Lends the shared client to an operation, until it calls the completion that it is given. */

@@ -4,14 +4,11 @@ import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.access.Subject;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.partition.PartitionRunner;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -77,9 +74,8 @@ public record PolicySource(
     }
 
     private void askLeader(Completion<AccessPolicy> completion) {
-        clients.run(
-                operation -> operation.executeAt(
-                        partitionWithLeader().orElse(1), new AdminRequest(AdminVerb.ACL_LIST, Map.of())),
+        clients.readPolicy(
+                partitionWithLeader().orElse(1),
                 Completion.of(
                         rows -> {
                             node.offer(AccessPolicy.ofRow(rows.get(0)));

@@ -229,9 +229,20 @@ final class LocalPinnedLogs implements LogHolder {
 
     private <T> CompletableFuture<T> ask(int number, Step<MirroredPartition, CompletableFuture<T>> step) {
         PartitionRunner partition = partitions.apply(number);
-        return partition == null
-                ? offline(number)
-                : onLoop(partition, same -> step.on(same.mirrored)).thenCompose(started -> started);
+        if (partition == null) {
+            return offline(number);
+        }
+        CompletableFuture<T> done = new CompletableFuture<>();
+        LoopTasks.queue(partition.loop(), () -> {
+            try {
+                CompletableFuture<Boolean> unused = step.on(partition.mirrored)
+                        .handle((result, failure) ->
+                                failure == null ? done.complete(result) : done.completeExceptionally(failure));
+            } catch (IOException | RuntimeException e) {
+                done.completeExceptionally(e);
+            }
+        });
+        return done;
     }
 
     private static <T> CompletableFuture<T> onLoop(PartitionRunner partition, Step<PartitionRunner, T> step) {

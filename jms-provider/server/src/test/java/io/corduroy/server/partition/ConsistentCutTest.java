@@ -45,7 +45,8 @@ class ConsistentCutTest {
     /** A leader that is not asked for two minutes unpins its logs. */
     @Test
     void aLongBackupAsksEveryLeaderFromTimeToTime() throws IOException {
-        Map<LogHolder, List<Integer>> leaders = Map.of(new Leader(), List.of(1), new Leader(), List.of(2));
+        LogHolder first = new Leader();
+        Map<LogHolder, List<Integer>> leaders = Map.of(first, List.of(1), new Leader(), List.of(2));
         try (ConsistentCut cut = ConsistentCut.hold(() -> leaders)) {
             long aMinuteLaterNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
 
