@@ -73,7 +73,7 @@ final class MirrorCommand extends CommandGroup {
                 throw new CommandFailure(
                         ExitCode.FAILED, "the mirror is not running; run \"corduroy mirror start\" first");
             }
-            directory.ask(new MirrorControl.Request(timeout.ms()));
+            directory.ask(new MirrorControl.Request(timeout.ms(), false));
             return report(spec, "Switched. The source is fenced, and the mirror's process is now the server.");
         }
     }
@@ -109,19 +109,7 @@ final class MirrorCommand extends CommandGroup {
                 }
                 return report(spec, promoted + ". Run \"corduroy server start\" on the directory.");
             }
-            boolean sourceIsAlive = directory
-                    .control()
-                    .report()
-                    .filter(report ->
-                            report.problem().isEmpty() && !report.state().equals("connecting"))
-                    .isPresent();
-            if (sourceIsAlive && !force) {
-                throw new CommandFailure(
-                        ExitCode.CONFLICT,
-                        "the mirror still reaches its source, so both sites would serve clients. Use"
-                                + " \"corduroy mirror switch\", stop the source, or add --force");
-            }
-            directory.ask(new MirrorControl.Request(0));
+            directory.ask(new MirrorControl.Request(0, force));
             return report(spec, promoted + ". The mirror's process is now the server.");
         }
     }

@@ -80,7 +80,8 @@ final class MirrorDirectory {
             }
             Optional<String> failure = control().failure();
             if (failure.isPresent()) {
-                throw new CommandFailure(ExitCode.FAILED, failure.get());
+                boolean isConflict = failure.get().equals(MirrorControl.SOURCE_RESPONDS);
+                throw new CommandFailure(isConflict ? ExitCode.CONFLICT : ExitCode.FAILED, failure.get());
             } else if (!running) {
                 control().withdraw();
                 throw new CommandFailure(

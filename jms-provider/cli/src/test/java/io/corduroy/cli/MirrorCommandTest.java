@@ -33,6 +33,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -302,6 +303,23 @@ class MirrorCommandTest {
                 .cause()
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("created with 1");
+    }
+
+    @Test
+    void aSourceThatRespondsForbidsAPromotionAlsoWhileItIsNotMirrored() throws Exception {
+        Node source = serve("source");
+        Running mirror = new Running().awaitCut();
+        source.close();
+        Authenticator busy = login -> CompletableFuture.completedFuture(Authenticator.Verdict.BUSY);
+        NodeConfig config = config("source").withAssignment("listen.address=" + address);
+        listen(Node.start(config, busy, FileStorage.open(directory.resolve("source"))));
+        Await.until("it has no connection", () -> mirror("status").out().contains("connecting"));
+
+        CommandRun refused = mirror("promote");
+
+        assertThat(refused.status()).as(refused.out()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(mirror("promote", "--force").out()).contains("is now the server");
+        mirror.result.get().orElseThrow().close();
     }
 
     @Test

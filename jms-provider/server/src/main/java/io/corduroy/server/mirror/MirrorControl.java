@@ -13,25 +13,31 @@ import java.util.Optional;
  * right to use them. They are replaced atomically, never fsynced, and deleted when a mirror starts or ends.
  *
  * <pre>
- * mirror-request    "promote", or "switch" and its timeout in milliseconds; the mirror deletes it when it begins
+ * mirror-request    "promote", "promote force", or "switch" and its timeout in milliseconds; the mirror deletes it when it begins
  * mirror-failure    why the last request has failed
  * mirror-progress   three lines: the state, the remaining bytes, and the last problem
  * </pre>
  */
 public record MirrorControl(Path directory) {
 
+    /** The failure of a promotion that is not forced. */
+    public static final String SOURCE_RESPONDS = "the mirror still reaches its source, so both sites would serve"
+            + " clients. Use \"corduroy mirror switch\", stop the source, or add --force";
+
     private static final String REQUEST = "mirror-request";
     private static final String FAILURE = "mirror-failure";
     private static final String PROGRESS = "mirror-progress";
     private static final String PROMOTE = "promote";
+    private static final String PROMOTE_FORCED = "promote force";
     private static final String SWITCH = "switch ";
 
     /**
      * A command's request.
      *
      * @param switchTimeoutMs 0 to promote without the source
+     * @param force to promote also if the source responds
      */
-    public record Request(long switchTimeoutMs) {}
+    public record Request(long switchTimeoutMs, boolean force) {}
 
     /** What {@link MirrorProgress} says beyond the stored cut. */
     public record Report(String state, String remainingBytes, String problem) {}
@@ -40,7 +46,8 @@ public record MirrorControl(Path directory) {
 
     public void ask(Request request) throws IOException {
         Files.deleteIfExists(directory.resolve(FAILURE));
-        write(REQUEST, request.switchTimeoutMs() == 0 ? PROMOTE : SWITCH + request.switchTimeoutMs());
+        String promotion = request.force() ? PROMOTE_FORCED : PROMOTE;
+        write(REQUEST, request.switchTimeoutMs() == 0 ? promotion : SWITCH + request.switchTimeoutMs());
     }
 
     /** Takes a request back; false if the mirror has begun with it. */
@@ -65,10 +72,10 @@ public record MirrorControl(Path directory) {
         Optional<String> text = Files.exists(directory.resolve(REQUEST)) ? read(REQUEST) : Optional.empty();
         if (text.isEmpty() || !withdraw()) {
             return Optional.empty();
-        } else if (text.get().equals(PROMOTE)) {
-            return Optional.of(new Request(0));
+        } else if (text.get().equals(PROMOTE) || text.get().equals(PROMOTE_FORCED)) {
+            return Optional.of(new Request(0, text.get().equals(PROMOTE_FORCED)));
         } else if (text.get().matches(SWITCH + "[1-9][0-9]{0,14}")) {
-            return Optional.of(new Request(Long.parseLong(text.get().substring(SWITCH.length()))));
+            return Optional.of(new Request(Long.parseLong(text.get().substring(SWITCH.length())), false));
         }
         fail("the mirror does not understand the request; use the command of the mirror's own release");
         return Optional.empty();

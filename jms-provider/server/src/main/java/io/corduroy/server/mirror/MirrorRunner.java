@@ -54,6 +54,14 @@ public final class MirrorRunner implements Mirror.Outbox {
     private long connectAtMs;
     private long publishAtMs;
     private boolean wasServed;
+    private boolean isLoggedIn;
+
+    /** Attempts to connect since the source last responded. They take its addresses in turn. */
+    private long unansweredAttempts;
+
+    /** Whether a promotion waits to learn if the source is lost. */
+    private boolean promotionIsPending;
+
     private volatile MirrorProgress progress;
     private volatile boolean stopping;
 
@@ -136,11 +144,28 @@ public final class MirrorRunner implements Mirror.Outbox {
             mirror.onRefused(refusal.requestId(), refusal.text(), nowMs());
         } else if (event instanceof SourceLink.Closed closed) {
             link = null;
+            if (closed.code() != ErrorCode.INTERNAL) {
+                onSourceResponded();
+            } else if (!isLoggedIn) {
+                unansweredAttempts++;
+            }
+            isLoggedIn = false;
             requireNoMistake(closed.code(), closed.text());
             connectAtMs = nowMs() + (DENIALS.contains(closed.code()) ? RECONNECT_AFTER_DENIAL_MS : RECONNECT_MS);
             mirror.onDisconnected(closed.text(), nowMs());
         } else {
+            isLoggedIn = true;
+            onSourceResponded();
             mirror.onConnected(nowMs());
+        }
+    }
+
+    /** A source that refuses the mirror, or its cuts, may well be serving clients. */
+    private void onSourceResponded() throws IOException {
+        unansweredAttempts = 0;
+        if (promotionIsPending) {
+            promotionIsPending = false;
+            control.fail(MirrorControl.SOURCE_RESPONDS);
         }
     }
 
@@ -155,12 +180,18 @@ public final class MirrorRunner implements Mirror.Outbox {
         Optional<MirrorControl.Request> request = control.takeRequest();
         if (request.isPresent() && !store.stored().exists()) {
             control.fail("the mirror has no consistent cut yet: its first copy is not complete");
-        } else if (request.isPresent() && request.get().switchTimeoutMs() == 0) {
+        } else if (request.isPresent() && request.get().force()) {
             return true;
+        } else if (request.isPresent() && request.get().switchTimeoutMs() == 0) {
+            promotionIsPending = true;
+            connectAtMs = nowMs();
+            if (isLoggedIn) {
+                onSourceResponded();
+            }
         } else if (request.isPresent()) {
             mirror.beginSwitch(request.get().switchTimeoutMs(), nowMs());
         }
-        return false;
+        return promotionIsPending && unansweredAttempts >= source.addresses().size();
     }
 
     private void tick() throws IOException {
@@ -189,6 +220,7 @@ public final class MirrorRunner implements Mirror.Outbox {
         try {
             link = new SourceLink(source, address, loop, events::add);
         } catch (IOException e) {
+            unansweredAttempts++;
             connectAtMs = nowMs() + RECONNECT_MS;
             mirror.onDisconnected(String.valueOf(e.getMessage()), nowMs());
         }
