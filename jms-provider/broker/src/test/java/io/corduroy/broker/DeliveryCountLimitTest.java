@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** A client claims and returns one part of a backlog after another. */
 class DeliveryCountLimitTest {
     private static final long MEMORY_BYTES = 1 << 20;
-    private static final int LIMIT = (int) (MEMORY_BYTES / 32 * 3 / 56);
+    private static final int LIMIT = (int) (MEMORY_BYTES / 32 * 3 / 88);
     private static final int PART = 1_000;
     private static final int MESSAGES = 3 * PART;
 

@@ -2,101 +2,270 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.ErrorCode;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rolled-back message goes to a competitor, and does not return to its consumer behind later ones. */
 class RollbackBesideCompetitorTest {
-    private final TestPartition partition = new TestPartition();
-    private final TestClient sender = TestClient.attached(partition);
-    private final int queue = sender.open(TestClient.ORDERS);
-    private final long producer = sender.producer(1);
+    private static final int PLENTY = 100_000;
 
-    private TestClient consuming(int credit) {
-        TestClient client = TestClient.attached(partition);
-        client.consume(1, queue, credit);
-        return client;
-    }
+    private TestPartition partition = new TestPartition();
+    private TestClient failing = new TestClient(partition);
+    private TestClient competitor = new TestClient(partition);
+    private int queue;
+
+    private List<String> rolledBack = List.of();
+    /** The competitor's application has this message, which is later than the rolled-back ones. */
+    private List<Deliver> later = List.of();
+    /** What the failing consumer has acknowledged since its rollback. */
+    private List<Deliver> last = List.of();
 
     private static String[] numbers(int count) {
         return IntStream.range(0, count).mapToObj(String::valueOf).toArray(String[]::new);
     }
 
-    private ClientFrame.OpenConsumer open(TestClient client, List<Deliver> held, Map<String, String> options) {
-        return new ClientFrame.OpenConsumer(
-                1,
-                client.nextRequest(),
-                1,
-                1,
-                queue,
-                SubscriptionSpec.OF_QUEUE,
-                "",
-                0,
-                ClientFrame.OpenConsumer.Mode.SHARED,
-                TestClient.rangesOf(held),
-                options);
+    /** Sends {@code held + 2} messages. The failing consumer gets the first ones, and the competitor the next. */
+    private List<Deliver> start(int held) {
+        partition.checking = held < 10;
+        TestClient sender = TestClient.attached(partition);
+        queue = sender.open(TestClient.ORDERS);
+        sender.send(sender.producer(1), queue, numbers(held + 2));
+        partition.disconnect(sender, true);
+        failing.attach();
+        failing.consume(1, queue, held);
+        competitor.attach();
+        competitor.consume(1, queue, 1);
+        later = competitor.takeDeliveries();
+        return failing.takeDeliveries();
     }
 
-    private void resume(TestClient client, List<Deliver> held, ConsumerOptions options) {
+    /** Rolls back every {@code step}th message. They are dispatched to the competitor, and the failing consumer goes on. */
+    private void rollBackAndPass(int count, int step) {
+        List<Deliver> held = start(count * step);
+        List<Deliver> returned =
+                held.stream().filter(each -> each.sequence() % step == 0).toList();
+        failing.acknowledge(
+                1, held.stream().filter(each -> each.sequence() % step != 0).toList());
+        rollBack(failing, returned);
+        rolledBack = returned.stream().map(TestClient::textOf).toList();
+        pass();
+    }
+
+    private void pass() {
+        competitor.credit(1, rolledBack.size());
+        assertThat(competitor.deliveries()).hasSameSizeAs(rolledBack);
+        failing.credit(1, 1);
+        last = failing.takeDeliveries();
+        assertThat(last).hasSize(1);
+        failing.acknowledge(1, last);
+    }
+
+    /** Only protocol version 1 does not report the last settled message. */
+    private void resume(TestClient client, List<Deliver> held, List<Deliver> settled) {
         client.attach();
-        client.done(open(client, held, options.map()));
+        client.done(client.consumer(1, 1, queue, SubscriptionSpec.OF_QUEUE, "", 0, TestClient.rangesOf(held)));
+        if (client.protocolVersion >= ProtocolVersion.V2 && !settled.isEmpty()) {
+            client.release(1, true, settled);
+        }
         client.resumed();
+        respondToRecall(client);
     }
 
-    @Test
-    void aHealthyCompetitorTakesItAlthoughItHasLaterMessages() {
-        sender.send(producer, queue, numbers(3));
-        TestClient failing = consuming(2);
-        TestClient competitor = consuming(10);
+    private static void rollBack(TestClient client, List<Deliver> seen) {
+        client.release(1, true, seen);
+        respondToRecall(client);
+    }
 
-        failing.release(1, true, failing.takeDeliveries().subList(0, 1));
+    /** The application has seen all that the client holds. */
+    private static void respondToRecall(TestClient client) {
+        if (client.received.removeIf(ServerFrame.Recall.class::isInstance)) {
+            client.release(1, false, List.of());
+        }
+    }
 
-        assertThat(competitor.takeTexts()).containsExactly("2", "0");
+    private void crashAndResume() {
+        partition.crash();
+        resume(failing, List.of(), last);
+        resume(competitor, later, List.of());
+    }
+
+    private void assertOnlyTheCompetitorGetsThem() {
+        failing.credit(1, PLENTY);
+        assertThat(failing.takeTexts().size()).as("behind a later message").isZero();
+        competitor.credit(1, PLENTY);
+        assertThat(competitor.takeTexts()).isEqualTo(rolledBack);
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void afterACrashItWaitsForTheCompetitorUntilThatCloses(boolean competitorRuns) {
-        sender.send(producer, queue, numbers(6));
-        TestClient failing = consuming(5);
-        TestClient competitor = consuming(10);
-        List<Deliver> later = competitor.takeDeliveries();
-        List<Deliver> held = failing.takeDeliveries();
-        failing.release(1, true, held.subList(0, 4));
-        assertThat(competitor.takeTexts()).as("lost in the crash").containsExactly(numbers(4));
+    @ValueSource(ints = {1, 300, 9_000})
+    void aHealthyCompetitorTakesThemAlthoughItHasLaterMessages(int count) {
+        rollBack(failing, start(count));
 
-        partition.crash();
-        ConsumerOptions rolledBack = ConsumerOptions.NONE.withRolledBack(TestClient.rangesOf(held.subList(0, 4)));
-        resume(failing, held.subList(4, 5), rolledBack);
-        failing.release(1, false, List.of()); // responds to the recall
-        failing.credit(1, 10);
-        resume(competitor, later, ConsumerOptions.NONE);
-        competitor.release(1, false, List.of());
-        if (competitorRuns) {
-            competitor.credit(1, 10);
-        } else {
-            competitor.done(new ClientFrame.CloseConsumer(1, competitor.nextRequest(), 1, TestClient.rangesOf(later)));
-        }
+        competitor.credit(1, count);
 
-        assertThat((competitorRuns ? failing : competitor).takeTexts()).isEmpty();
-        assertThat((competitorRuns ? competitor : failing).takeTexts()).containsExactly(numbers(4));
+        assertThat(competitor.takeTexts()).isEqualTo(List.of(numbers(count)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 300, 9_000})
+    void theConsumerGetsThemAgainInOrderBesideABusyCompetitor(int count) {
+        rollBack(failing, start(count));
+
+        failing.credit(1, PLENTY);
+
+        assertThat(failing.takeTexts()).startsWith(numbers(count)).hasSize(count + 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1, 1", "3, 300, 1", "3, 1500, 2", "2, 300, 1", "2, 9000, 1", "2, 1500, 2", "1, 1, 1", "1, 1500, 2"})
+    void afterACrashTheyWaitForTheCompetitor(int protocolVersion, int count, int step) {
+        failing.protocolVersion = protocolVersion;
+        competitor.protocolVersion = protocolVersion;
+        rollBackAndPass(count, step);
+
+        crashAndResume();
+
+        assertOnlyTheCompetitorGetsThem();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {300, 9_000})
+    void aCheckpointKeepsWhoRolledThemBack(int count) {
+        rollBackAndPass(count, 1);
+        partition.assertRebuilt();
+
+        crashAndResume();
+
+        assertOnlyTheCompetitorGetsThem();
     }
 
     @Test
-    void malformedRangesAreRejected() {
-        for (String text : List.of("", "4:1", "4:1+", "30:1+0", "4:1+-1", "4:1+0,".repeat(1_024) + "4:1+0")) {
-            assertThat(sender.failed(open(sender, List.of(), Map.of("consumer.rolled-back", text)))
-                            .code())
-                    .isEqualTo(ErrorCode.INVALID_ARGUMENT);
-        }
+    void theyWaitThroughASecondCrash() {
+        rollBackAndPass(300, 1);
+        crashAndResume();
+
+        crashAndResume();
+
+        assertOnlyTheCompetitorGetsThem();
+    }
+
+    @Test
+    void theRollbackOfAPreparedBranchCountsToo() {
+        BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
+        failing.done(failing.acknowledgment(1, 2, start(300)));
+        failing.done(failing.prepare(branch, 1, 2, 0, 300, 1));
+        failing.decide(branch, false);
+        rolledBack = List.of(numbers(300));
+        pass();
+
+        crashAndResume();
+
+        assertOnlyTheCompetitorGetsThem();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "1500, 2"})
+    void theyWaitForACompetitorThatLostThemWithItsLink(int count, int step) {
+        rollBackAndPass(count, step);
+
+        partition.disconnect(competitor, false);
+        resume(competitor, later, List.of());
+
+        assertOnlyTheCompetitorGetsThem();
+    }
+
+    @Test
+    void theyWaitForACompetitorThatReturnedThemUnseenAndAcknowledgedALaterOne() {
+        rollBackAndPass(300, 1);
+
+        competitor.tell(new ClientFrame.Suspend(1, 1));
+        competitor.release(1, false, competitor.takeDeliveries());
+        competitor.acknowledge(1, later);
+
+        assertOnlyTheCompetitorGetsThem();
+    }
+
+    @Test
+    void eachOfTwoFailingConsumersGetsWhatTheOtherRolledBack() {
+        rollBackAndPass(4, 1);
+        rollBack(competitor, competitor.takeDeliveries().subList(0, 2));
+
+        crashAndResume();
+        failing.credit(1, PLENTY);
+        competitor.credit(1, PLENTY);
+
+        assertThat(failing.takeTexts()).containsExactly("0", "1");
+        assertThat(competitor.takeTexts()).containsExactly("2", "3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void theyReturnToTheirConsumerWhenTheCompetitorCloses(int protocolVersion) {
+        failing.protocolVersion = protocolVersion;
+        rollBackAndPass(300, 1);
+        crashAndResume();
+        failing.credit(1, PLENTY);
+
+        competitor.closeConsumer(1, TestClient.rangesOf(later));
+
+        assertThat(failing.takeTexts()).isEqualTo(rolledBack);
+    }
+
+    @Test
+    void theyDoNotWaitForAConsumerThatCannotHaveHadThem() {
+        rollBackAndPass(300, 1);
+        crashAndResume();
+        TestClient.attached(partition).consume(1, queue, 0);
+        competitor.closeConsumer(1, TestClient.rangesOf(later));
+
+        failing.credit(1, PLENTY);
+
+        assertThat(failing.takeTexts()).isEqualTo(rolledBack);
+    }
+
+    @Test
+    void theDiagnosisNamesTheCompetitor() {
+        rollBackAndPass(300, 1);
+        crashAndResume();
+        failing.credit(1, PLENTY);
+
+        assertThat(failing.rows("queue.diagnose", Map.of("name", "orders")))
+                .filteredOn(row -> "reserved".equals(row.get("reason")))
+                .singleElement()
+                .satisfies(row -> {
+                    assertThat(row).containsEntry("messages", "300");
+                    assertThat(row.get("detail")).contains("connection " + competitor.id);
+                });
+    }
+
+    @Test
+    void belowClusterLevel3TheLogKeepsItsFormatAndTheyAreDeliveredOnce() {
+        partition = TestPartition.atLevel(2);
+        failing = new TestClient(partition);
+        competitor = new TestClient(partition);
+        rollBackAndPass(300, 1);
+        partition.assertRebuilt();
+
+        crashAndResume();
+        competitor.credit(1, PLENTY);
+        failing.credit(1, PLENTY);
+
+        Subscription orders = Objects.requireNonNull(partition.engine.state().subscription(1));
+        assertThat(orders.releaser(4, 0)).isZero();
+        assertThat(competitor.takeTexts()).isEqualTo(rolledBack);
+        assertThat(failing.takeTexts()).isEmpty();
     }
 }

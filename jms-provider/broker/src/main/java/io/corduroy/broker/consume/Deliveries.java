@@ -496,7 +496,7 @@ public final class Deliveries {
             return;
         }
         ConsumerOptions options = new ConsumerOptions(command.redelivery());
-        delivery.onClaiming(consumer, options.rolledBack(), !options.hasNoCreditYet() && clients.isAwaited(client));
+        delivery.onClaiming(consumer, command.held(), !options.hasNoCreditYet() && clients.isAwaited(client));
         boolean[] accepted = {!command.held().isEmpty()};
         RangeSlices.ofRequest(client.work, command.held(), pendingOf(delivery), claims -> {
             Ranges.forEachPending(delivery.subscription(), claims, (progress, lane, s) -> {

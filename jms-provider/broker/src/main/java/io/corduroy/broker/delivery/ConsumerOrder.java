@@ -10,16 +10,18 @@ import java.util.List;
  * <p>A message is <i>late</i> for a consumer that holds or has settled a later one. A consumer skips a late message that is
  * reserved for another one. A reservation ends when its consumer closes, or gets or settles a later message, or when another
  * holder releases the message.
+ *
+ * <p>A reservation that ends because its consumer claims or settles a later message has <i>lapsed</i>. The consumer may have been
+ * sent the message late, after a competitor's rollback. A lapsed reservation therefore still keeps the message from the session that
+ * rolled it back, which may have gone on since.
  */
 final class ConsumerOrder {
     /** Dispatched to it and not settled; maintained by {@link Holdings}. */
     final LaneRangeSet held = new LaneRangeSet();
-    /** Whether deliveries to it may have been lost with the previous leader. */
-    boolean ofPreviousEpoch;
-    /** Rolled back under the previous leader, which may have dispatched them to a competitor. */
-    final LaneRangeSet rolledBack = new LaneRangeSet();
     /** Returned unseen, or perhaps lost with a link or a leader. */
     private LaneRangeSet reserved = new LaneRangeSet();
+    /** Emptied up to each message that it is sent, because dispatch has then offered it the earlier ones. */
+    private LaneRangeSet lapsed = new LaneRangeSet();
     /** The end of what it has acknowledged or rolled back. */
     private final LaneEnds seen = new LaneEnds();
     /** The end of its rejected claims, and of what it has passed in a topic's other log. */
@@ -52,6 +54,16 @@ final class ConsumerOrder {
         return reserved.contains(lane, sequence);
     }
 
+    /** Whether it has a reservation of a message, lapsed or not. */
+    boolean mayHaveHad(int lane, long sequence) {
+        return reserves(lane, sequence) || lapsed.contains(lane, sequence);
+    }
+
+    /** Its lapsed reservations, in order. */
+    List<LaneRange> lapsed() {
+        return lapsed.toList();
+    }
+
     /** Its reservations, in order. */
     List<LaneRange> reserved() {
         return reserved.toList();
@@ -59,7 +71,7 @@ final class ConsumerOrder {
 
     /** Nothing from this sequence on is reserved. */
     long reservedEnd(int lane) {
-        return reserved.end(lane);
+        return Math.max(reserved.end(lane), lapsed.end(lane));
     }
 
     void reserve(List<LaneRange> ranges) {
@@ -70,17 +82,39 @@ final class ConsumerOrder {
         if (!reserved.isEmpty()) {
             reserved.removeAll(ranges);
         }
+        if (!lapsed.isEmpty()) {
+            lapsed.removeAll(ranges);
+        }
     }
 
-    /** Records a delivered or settled message. Returns whether that ends an earlier reservation. */
+    /** A message leaves its redelivery delay, during which no consumer can have had it. */
+    void onDelayEnded(int lane, long sequence) {
+        lapsed.remove(lane, sequence, sequence);
+    }
+
+    /** Records a delivery. Returns whether that ends an earlier reservation, lapsed or not. */
+    boolean onDispatched(int lane, long sequence) {
+        boolean ended = removeUpTo(reserved, lane, sequence);
+        return removeUpTo(lapsed, lane, sequence) || ended;
+    }
+
+    /** Records a claimed or settled message. Returns whether an earlier reservation lapses. */
     boolean onReached(int lane, long sequence) {
-        if (reserved.isEmpty()) {
+        if (!reserved.isEmpty()) {
+            lapsed.addAll(reserved.within(new LaneRange(lane, 0, sequence)));
+        }
+        return removeUpTo(reserved, lane, sequence);
+    }
+
+    /** Returns whether an earlier message was among those removed. */
+    private static boolean removeUpTo(LaneRangeSet messages, int lane, long sequence) {
+        if (messages.isEmpty()) {
             return false;
         }
-        reserved.remove(lane, sequence, sequence);
-        long before = reserved.count();
-        reserved.remove(lane, 0, sequence);
-        return reserved.count() < before;
+        messages.remove(lane, sequence, sequence);
+        long before = messages.count();
+        messages.remove(lane, 0, sequence);
+        return messages.count() < before;
     }
 
     /** Returns whether a reservation has ended. */
@@ -118,8 +152,7 @@ final class ConsumerOrder {
 
     /** Continues from the same consumer on the previous link, whose deliveries may have been lost with that link. */
     void follow(ConsumerOrder before) {
-        ofPreviousEpoch |= before.ofPreviousEpoch;
-        rolledBack.addAll(before.rolledBack.toList());
+        lapsed = before.lapsed.copy();
         seen.cover(before.seen);
         passed.cover(before.passed);
         reserved = before.held.copy(); // it has just been opened, and has no reservations of its own

@@ -51,25 +51,11 @@ public final class Consumers {
         return found;
     }
 
-    /** An open consumer that reserves and selects a message, null if there is none. */
+    /** The first open consumer that meets a condition, null if there is none. */
     @Nullable
-    Consumer reserving(int lane, long sequence, Predicate<Consumer> selects) {
+    Consumer firstCurrent(Predicate<Consumer> condition) {
         for (Consumer each : all) {
-            if (each.isCurrent() && each.order.reserves(lane, sequence) && selects.test(each)) {
-                return each;
-            }
-        }
-        return null;
-    }
-
-    /** A consumer that may have lost a rolled-back message with the previous leader, null if there is none. */
-    @Nullable
-    Consumer takingOver(int lane, long sequence, Predicate<Consumer> selects) {
-        for (Consumer each : all) {
-            if (each.isCurrent()
-                    && each.order.ofPreviousEpoch
-                    && !each.order.rolledBack.contains(lane, sequence)
-                    && selects.test(each)) {
+            if (each.isCurrent() && condition.test(each)) {
                 return each;
             }
         }
@@ -79,9 +65,6 @@ public final class Consumers {
     /** Messages are released: their reservations end, except those of the holder and of its successor after a reconnect. */
     void endReservations(List<LaneRange> ranges, @Nullable Consumer holder) {
         for (Consumer each : all) {
-            if (!each.order.rolledBack.isEmpty()) {
-                each.order.rolledBack.removeAll(ranges);
-            }
             if (holder == null || each.owner != holder.owner) {
                 each.order.endReservations(ranges);
             }

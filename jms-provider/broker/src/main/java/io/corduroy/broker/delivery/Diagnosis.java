@@ -7,6 +7,7 @@ import io.corduroy.protocol.LaneRangeSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /** Explains from the dispatch state why a queue's messages are not consumed. It reads no message. */
 public final class Diagnosis {
@@ -18,6 +19,7 @@ public final class Diagnosis {
     private final SubscriptionDelivery delivery;
     private final long nowMs;
     private final List<Finding> findings = new ArrayList<>();
+    private int looks;
 
     /**
      * One cause.
@@ -104,16 +106,12 @@ public final class Diagnosis {
     /** Names the consumers that available messages are reserved for, and returns how many messages those are. */
     private long explainReserved() {
         LaneRangeSet counted = new LaneRangeSet();
-        int looks = 0;
         for (Consumer each : delivery.consumers().all()) {
             long before = counted.count();
-            for (LaneRange range : each.isCurrent() ? each.order.reserved() : List.<LaneRange>of()) {
-                LaneProgress progress = delivery.subscription().lane(range.lane());
-                long next = progress == null ? -1 : progress.nextAvailable(range.firstSequence());
-                for (; progress != null && next >= 0 && next <= range.lastSequence() && looks < MAX_LOOKS; looks++) {
-                    counted.add(range.lane(), next);
-                    next = progress.nextAvailable(next + 1);
-                }
+            if (each.isCurrent()) {
+                long own = each.sessionName().fingerprint();
+                addAvailable(each.order.reserved(), releaser -> true, counted);
+                addAvailable(each.order.lapsed(), releaser -> releaser != 0 && releaser != own, counted);
             }
             if (findings.size() < MAX_NAMED) {
                 add(
@@ -124,6 +122,20 @@ public final class Diagnosis {
             }
         }
         return counted.count();
+    }
+
+    private void addAvailable(List<LaneRange> ranges, LongPredicate byReleaser, LaneRangeSet to) {
+        Subscription queue = delivery.subscription();
+        for (LaneRange range : ranges) {
+            LaneProgress progress = queue.lane(range.lane());
+            long next = progress == null ? -1 : progress.nextAvailable(range.firstSequence());
+            for (; progress != null && next >= 0 && next <= range.lastSequence() && looks < MAX_LOOKS; looks++) {
+                if (byReleaser.test(queue.releaser(range.lane(), next))) {
+                    to.add(range.lane(), next);
+                }
+                next = progress.nextAvailable(next + 1);
+            }
+        }
     }
 
     private static boolean matchesNothing(Consumer consumer) {

@@ -1,6 +1,8 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -37,17 +39,33 @@ final class DispatchTimers {
     /** Returns the consumer that a message is reserved for if it would be out of order for this one; otherwise null. */
     @Nullable
     Consumer reservedFor(Consumer consumer, int lane, long sequence, boolean grouped, Predicate<Consumer> selects) {
-        if (!consumer.order.isLate(lane, sequence)
-                || consumer.mode() == Mode.EXCLUSIVE
-                || consumer.order.reserves(lane, sequence)) {
+        boolean late = consumer.order.isLate(lane, sequence) && !consumer.order.reserves(lane, sequence);
+        if (!(late || mayBeLateInVersion1(consumer, lane, sequence, grouped)) || consumer.mode() == Mode.EXCLUSIVE) {
             return null;
         }
-        Consumer other = consumers.reserving(lane, sequence, selects);
-        if (other == null && !grouped && consumer.order.rolledBack.contains(lane, sequence)) {
-            other = consumers.takingOver(lane, sequence, selects);
+        Consumer other = consumers.firstCurrent(each -> each.order.reserves(lane, sequence)
+                && !mayBeLateInVersion1(each, lane, sequence, grouped)
+                && selects.test(each));
+        if (other == null && !grouped && hasRolledBack(consumer, lane, sequence)) {
+            other = consumers.firstCurrent(each -> each.order.mayHaveHad(lane, sequence)
+                    && !hasRolledBack(each, lane, sequence)
+                    && selects.test(each));
         }
         skippedReserved |= other != null;
         return other;
+    }
+
+    private boolean hasRolledBack(Consumer consumer, int lane, long sequence) {
+        return subscription.releaser(lane, sequence) == consumer.sessionName().fingerprint();
+    }
+
+    /** Protocol version 1 does not tell a new leader how far a consumer has gone on after its rollback. */
+    private boolean mayBeLateInVersion1(Consumer consumer, int lane, long sequence, boolean grouped) {
+        if (grouped || consumer.link().protocolVersion() >= ProtocolVersion.V2) {
+            return false;
+        }
+        LaneProgress progress = subscription.lane(lane);
+        return progress != null && sequence < progress.redeliveredBelow() && hasRolledBack(consumer, lane, sequence);
     }
 
     boolean mustSettleFirst(Consumer consumer, int lane, long sequence) {

@@ -87,7 +87,7 @@ final class Redeliveries {
         attributed.remove(lane, sequence, sequence);
         for (Consumer each : consumers.all()) {
             each.delayed.remove(lane, sequence, sequence);
-            each.order.rolledBack.remove(lane, sequence, sequence);
+            each.order.onDelayEnded(lane, sequence);
         }
         delivery.signal();
     }

@@ -122,14 +122,8 @@ public final class SubscriptionDelivery
      *
      * @param ofPreviousEpoch whether deliveries to it may have been lost with the previous leader
      */
-    public void onClaiming(Consumer consumer, List<LaneRange> rolledBack, boolean ofPreviousEpoch) {
-        if (!ofPreviousEpoch) {
-            return;
-        }
-        consumer.order.ofPreviousEpoch = true;
-        consumer.order.rolledBack.clear();
-        consumer.order.rolledBack.addAll(rolledBack);
-        for (int lane = 0; lane < FIRST_TRANSIENT; lane++) {
+    public void onClaiming(Consumer consumer, List<LaneRange> claimed, boolean ofPreviousEpoch) {
+        for (int lane = 0; lane < FIRST_TRANSIENT && ofPreviousEpoch; lane++) {
             LaneProgress progress = subscription.lane(lane);
             if (progress != null && progress.redeliveredBelow() > 0) {
                 consumer.order.reserve(List.of(new LaneRange(lane, 0, progress.redeliveredBelow() - 1)));
@@ -174,15 +168,18 @@ public final class SubscriptionDelivery
     /** Makes a consumer, open or closed, the holder of a taken entry. */
     public void hold(Consumer consumer, int lane, long sequence) {
         consumers.addIfForgotten(consumer);
-        onDispatched(consumer, lane, sequence);
+        consumer.recalls.onDispatched(lane, consumer.heldCount() == 0, nowMs());
+        if (consumer.order.onReached(lane, sequence)) {
+            onReservationEnded();
+        }
         consumer.removeFormer(lane, sequence);
         holdings.assign(lane, sequence, consumer);
     }
 
-    /** A consumer is about to hold a message. */
+    /** A consumer is about to be sent a message. */
     void onDispatched(Consumer consumer, int lane, long sequence) {
         consumer.recalls.onDispatched(lane, consumer.heldCount() == 0, nowMs());
-        if (consumer.order.onReached(lane, sequence)) {
+        if (consumer.order.onDispatched(lane, sequence)) {
             onReservationEnded();
         }
     }
@@ -334,6 +331,15 @@ public final class SubscriptionDelivery
         if (!subscription.isDeleted()) {
             redeliveries.onBack(ranges, returnedThem);
         }
+    }
+
+    /** The {@link SessionName#fingerprint} of the first consumer that is selected; 0 if there is none. */
+    public long fingerprintOf(Predicate<Consumer> which) {
+        return consumers.all().stream()
+                .filter(which)
+                .findFirst()
+                .map(each -> each.sessionName().fingerprint())
+                .orElse(0L);
     }
 
     boolean isBlockedByDelay(Consumer consumer) {

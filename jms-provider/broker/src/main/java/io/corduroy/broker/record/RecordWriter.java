@@ -239,6 +239,21 @@ public final class RecordWriter {
         return ranges(RecordType.RELEASED, subscription, dueTimeMs, ranges);
     }
 
+    /** Like {@link #released(int, long, List)}, and names the releasing session unless that is 0. */
+    public ByteBuffer released(int subscription, long dueTimeMs, List<LaneRange> ranges, long releaser) {
+        ByteBuffer record = released(subscription, dueTimeMs, ranges);
+        if (releaser == 0) {
+            return record;
+        }
+        if (level.getAsInt() < ClusterLevel.L3) {
+            throw new IllegalStateException(ClusterLevel.required("the session of a release", ClusterLevel.L3));
+        }
+        return ByteBuffer.allocate(record.remaining() + Long.BYTES)
+                .put(record)
+                .putLong(releaser)
+                .flip();
+    }
+
     /** Ends the redelivery delay of messages that are due at or before the given time. */
     public ByteBuffer rested(int subscription, long timeMs, List<LaneRange> ranges) {
         return ranges(RecordType.RESTED, subscription, timeMs, ranges);

@@ -25,7 +25,7 @@
  * 13 SUBSCRIPTION_DELETED  subscription:v
  * 14 DISPATCH_MARK         subscription:v  lane:v  sequence:v
  * 15 ACKNOWLEDGED          subscription:v  transaction:v (0 none)  ranges
- * 16 RELEASED              subscription:v  dueTime:v (0 at once)  ranges
+ * 16 RELEASED              subscription:v  dueTime:v (0 at once)  ranges  [releaser:8 (level 3; a hash of the session)]
  * 17 DUE                   time:v  atMost:v
  * 18 MOVED                 reason:v (0 command, 1 delivery limit, 2 expired, 3 overflow)  subscription:v  kind:v  name:s  ranges
  * 19 REMOVED               subscription:v  reason:v  ranges

@@ -7,8 +7,30 @@ public final class CountMap extends LongKeyTable {
     /** A table of this size does not shrink. */
     private static final int KEPT_SLOTS = 64;
 
+    private static final int FIRST_SLOTS = 8;
+
     public CountMap() {
-        super(true, NO_OBJECTS, new int[8], NO_LONGS);
+        this(NO_LONGS);
+    }
+
+    private CountMap(long[] tags) {
+        super(true, NO_OBJECTS, new int[FIRST_SLOTS], tags);
+    }
+
+    /** A map that keeps a number, the tag, with each count. */
+    static CountMap tagged() {
+        return new CountMap(new long[FIRST_SLOTS]);
+    }
+
+    /** The tag of a key, 0 if it has none. */
+    long tag(long key) {
+        int slot = slotOf(key);
+        return ints[slot] == 0 ? 0 : longs[slot];
+    }
+
+    /** Tags a key that has a count, until its count is set again. */
+    void setTag(long key, long tag) {
+        longs[slotOf(key)] = tag;
     }
 
     /** The count of a key, 0 if it has none. */
@@ -24,6 +46,9 @@ public final class CountMap extends LongKeyTable {
         }
         int slot = claimSlot(key);
         ints[slot] = count;
+        if (longs.length > 0) {
+            longs[slot] = 0;
+        }
         if (size > keys.length / 2) {
             resize(2 * keys.length);
         }
@@ -41,6 +66,7 @@ public final class CountMap extends LongKeyTable {
         CountMap copy = new CountMap();
         copy.keys = keys.clone();
         copy.ints = ints.clone();
+        copy.longs = longs.clone();
         copy.size = size;
         return copy;
     }

@@ -29,12 +29,27 @@ final class CountsWriter extends ItemWriter {
                 .toArray();
     }
 
-    /** Writes the keys from an index on as MORE_COUNTS items. */
+    /** Writes the keys from an index on as MORE_COUNTS items, then the releasers of all keys. */
     static void writeMore(ItemWriter to, long subscription, CountMap counts, long[] keys, int first) {
         for (int from = first; from < keys.length; from += PER_ITEM) {
             to.begin(ItemType.MORE_COUNTS, 2 * Varints.MAX_BYTES * PER_ITEM);
             Varints.put(to.out, subscription);
             write(to, counts, keys, from, Math.min(keys.length, from + PER_ITEM));
+        }
+        writeReleasers(to, subscription, counts, keys);
+    }
+
+    private static void writeReleasers(ItemWriter to, long subscription, CountMap counts, long[] all) {
+        long[] keys = Arrays.stream(all).filter(key -> counts.tag(key) != 0).toArray();
+        for (int from = 0; from < keys.length; from += PER_ITEM) {
+            int count = Math.min(PER_ITEM, keys.length - from);
+            to.begin(ItemType.RELEASERS, (Varints.MAX_BYTES + Long.BYTES) * count);
+            Varints.put(to.out, subscription);
+            Varints.put(to.out, count);
+            for (int i = from; i < from + count; i++) {
+                Varints.put(to.out, keys[i]);
+                to.out.putLong(counts.tag(keys[i]));
+            }
         }
     }
 

@@ -17,7 +17,7 @@ public final class Footprint {
     public static final int LARGE_MESSAGE_BYTES = 600;
     public static final int BODY_CHUNK_BYTES = 24;
     public static final int DUPLICATE_ID_BYTES = 40;
-    public static final int DELIVERY_COUNT_BYTES = 56;
+    public static final int DELIVERY_COUNT_BYTES = 88;
 
     /** With its first lane and, for a queue, its subscription. */
     private static final int DESTINATION_BYTES = 2_000;

@@ -352,7 +352,7 @@ final class Lanes {
     }
 
     void acknowledge(Subscription subscription, LaneProgress progress, int lane, long sequence) {
-        subscription.setReleasedCount(lane, sequence, 0);
+        subscription.forgetReleases(lane, sequence);
         subscription.setRedeliveryDueMs(lane, sequence, 0);
         int recordIndex = progress.lane().recordIndexOf(sequence);
         long dead = progress.acknowledge(sequence);
@@ -473,12 +473,12 @@ final class Lanes {
     }
 
     /** Counts a failed delivery. With a due time, the messages stay taken until the leader ends the delay. */
-    void releaseCounted(Subscription subscription, LaneRange range, long dueMs, StateListener listener) {
+    void releaseCounted(Subscription subscription, LaneRange range, long dueMs, long releaser, StateListener listener) {
         LaneProgress progress = progress(subscription, range.lane());
         for (long s = progress.nextPending(range.firstSequence());
                 s >= 0 && s <= range.lastSequence();
                 s = progress.nextPending(s + 1)) {
-            subscription.setReleasedCount(range.lane(), s, subscription.releasedCount(range.lane(), s) + 1);
+            subscription.countRelease(range.lane(), s, releaser);
             subscription.setRedeliveryDueMs(range.lane(), s, dueMs);
             if (dueMs == 0) {
                 makeAvailable(subscription, range.lane(), s);

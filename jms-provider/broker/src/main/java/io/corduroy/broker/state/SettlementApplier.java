@@ -62,8 +62,9 @@ final class SettlementApplier {
         Subscription subscription = destinations.subscription(Varints.get(record));
         long dueMs = Varints.get(record);
         List<LaneRange> ranges = RecordFields.ranges(record);
+        long releaser = record.hasRemaining() ? record.getLong() : 0;
         if (subscription != null) {
-            ranges.forEach(range -> release(subscription, range, dueMs));
+            ranges.forEach(range -> release(subscription, range, dueMs, releaser));
         }
     }
 
@@ -96,8 +97,8 @@ final class SettlementApplier {
     }
 
     /** Counts a failed delivery; the message is available again at once, or at the due time. */
-    void release(Subscription subscription, LaneRange range, long dueMs) {
-        lanes.releaseCounted(subscription, range, dueMs, listener);
+    void release(Subscription subscription, LaneRange range, long dueMs, long releaser) {
+        lanes.releaseCounted(subscription, range, dueMs, releaser, listener);
     }
 
     /** Moves messages to the end of a queue; they stay if the queue does not exist. */

@@ -86,6 +86,7 @@ public final class StateReader {
             case ItemType.MORE_SENDS -> sends(transactionOf(Varints.get(in)), in);
             case ItemType.MORE_ACKNOWLEDGMENTS -> acknowledgments(transactionOf(Varints.get(in)), in);
             case ItemType.MORE_COUNTS -> counts(subscriptionOf(Varints.get(in)), in);
+            case ItemType.RELEASERS -> releasers(subscriptionOf(Varints.get(in)), in);
             case ItemType.REDELIVERY_DELAY -> delayed(in);
             case ItemType.DEPARTED -> departed(in);
             case ItemType.PREPARED -> state.preparations.applyPrepared(in);
@@ -224,6 +225,13 @@ public final class StateReader {
         for (int i = 0; i < counts; i++) {
             long key = Varints.get(in);
             subscription.deliveryCounts().put(key, Varints.getInt(in));
+        }
+    }
+
+    private static void releasers(Subscription subscription, ByteBuffer in) {
+        int count = Varints.getInt(in);
+        for (int i = 0; i < count; i++) {
+            subscription.deliveryCounts().setTag(Varints.get(in), in.getLong());
         }
     }
 

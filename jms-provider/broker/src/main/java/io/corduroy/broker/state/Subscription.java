@@ -22,7 +22,8 @@ public final class Subscription {
     private final @Nullable Selector selector;
     private final @Nullable ClientInstanceId subscriber;
     private final @Nullable LaneProgress[] lanes = new LaneProgress[LaneRange.LANES];
-    private final CountMap deliveryCounts = new CountMap();
+    /** Each count is tagged with its {@link #releaser}. */
+    private final CountMap deliveryCounts = CountMap.tagged();
     /** The end of the redelivery delay, by {@link #key}. */
     private final TreeMap<Long, Long> delayedUntilMs = new TreeMap<>();
 
@@ -185,8 +186,19 @@ public final class Subscription {
         return deliveryCounts.sortedKeys();
     }
 
-    void setReleasedCount(int lane, long sequence, int count) {
-        deliveryCounts.put(key(lane, sequence), count);
+    /** The fingerprint of the session that last released a message with a {@link #releasedCount}; 0 if it is unknown. */
+    public long releaser(int lane, long sequence) {
+        return deliveryCounts.tag(key(lane, sequence));
+    }
+
+    void countRelease(int lane, long sequence, long releaser) {
+        long key = key(lane, sequence);
+        deliveryCounts.put(key, deliveryCounts.get(key) + 1);
+        deliveryCounts.setTag(key, releaser);
+    }
+
+    void forgetReleases(int lane, long sequence) {
+        deliveryCounts.put(key(lane, sequence), 0);
     }
 
     CountMap deliveryCounts() {

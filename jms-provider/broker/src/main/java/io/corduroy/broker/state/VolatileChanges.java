@@ -110,9 +110,14 @@ public final class VolatileChanges {
 
     /** Returns such messages and counts their deliveries. */
     public void release(Subscription subscription, LaneRange range, long dueMs) {
+        release(subscription, range, dueMs, 0);
+    }
+
+    /** The same, with their {@link Subscription#releaser}. */
+    public void release(Subscription subscription, LaneRange range, long dueMs, long releaser) {
         requireVolatile(subscription, range);
         if (!subscription.isDeleted()) {
-            consumption.release(subscription, range, dueMs);
+            consumption.release(subscription, range, dueMs, releaser);
         }
     }
 

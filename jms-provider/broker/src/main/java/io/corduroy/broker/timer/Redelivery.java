@@ -8,6 +8,7 @@ import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.destination.DeadLetterRouter;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -123,7 +124,8 @@ public final class Redelivery {
         if (!deadRanges.isEmpty()) {
             removals.remove(MoveReason.DELIVERIES_USED_UP, settings.deadLetterQueue(), subscription, deadRanges);
         }
-        byDueTime.forEach((dueMs, builder) -> release(subscription, dueMs, builder.build()));
+        long releaser = journal.level() < ClusterLevel.L3 ? 0 : delivery.fingerprintOf(returnedThem);
+        byDueTime.forEach((dueMs, builder) -> release(subscription, dueMs, releaser, builder.build()));
         List<LaneRange> flagged = uncounted.build();
         flagged.forEach(subscription::flagUpTo);
         int admitted = newCounts;
@@ -153,16 +155,16 @@ public final class Redelivery {
         return returning.contains(subscription, lane, sequence);
     }
 
-    private void release(Subscription subscription, long dueMs, List<LaneRange> ranges) {
+    private void release(Subscription subscription, long dueMs, long releaser, List<LaneRange> ranges) {
         List<LaneRange> durable = ranges.stream()
                 .filter(range -> subscription.isDurable(range.lane()))
                 .toList();
         if (!durable.isEmpty()) {
-            journal.append(durable, part -> journal.write.released(subscription.id(), dueMs, part));
+            journal.append(durable, part -> journal.write.released(subscription.id(), dueMs, part, releaser));
         }
         for (LaneRange range : ranges) {
             if (!subscription.isDurable(range.lane())) {
-                state.volatileChanges().release(subscription, range, dueMs);
+                state.volatileChanges().release(subscription, range, dueMs, releaser);
             }
         }
     }

@@ -91,6 +91,7 @@ class RecordGoldenTest {
         Origin shared = Origin.copyOf(new MessageIdentity(-2, 3, 300));
         Send copy = new Send(1, 7, 300, 5, 0, true, false, 4, 5, 0, 0, "", 0, shared, ByteBuffer.allocate(0));
         add("MESSAGE head of a copy", write.messageHead(copy, 0, false, false, 0));
+        add("RELEASED by a session", write.released(5, 0, ranges, -2));
 
         assertThat(written).containsExactlyEntriesOf(golden());
     }

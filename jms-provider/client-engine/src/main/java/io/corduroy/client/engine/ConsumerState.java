@@ -3,7 +3,6 @@ package io.corduroy.client.engine;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.SubscriptionSpec.Kind;
-import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,9 +66,6 @@ final class ConsumerState {
 
     /** By lane, the highest sequence that the application has acknowledged or rolled back, or has seen and cannot claim. */
     private final NavigableMap<Integer, Long> lastSeen = new TreeMap<>();
-
-    /** Stored messages that it has rolled back and not received again. A competitor may have them. */
-    private final LaneRangeSet rolledBack = new LaneRangeSet();
 
     private int wireId;
     private long granted;
@@ -214,9 +210,6 @@ final class ConsumerState {
     void onDelivered(Delivery delivery) {
         long sequence = ShareSequence.inLane(delivery.sequence());
         held.add(delivery.lane(), sequence);
-        if (!rolledBack.isEmpty()) {
-            rolledBack.remove(delivery.lane(), sequence, sequence);
-        }
         if (!reclaimed.isEmpty()) {
             reclaimed.remove(new LaneRange(delivery.lane(), sequence, sequence));
         }
@@ -353,24 +346,10 @@ final class ConsumerState {
         release.removeAll(notHeld(present)); // other consumers have them
         if (seen) {
             noteSeen(present);
-            noteRolledBack(release.toList());
         }
         stopHolding(present);
         releases.add(new Returned(release, seen));
         return release;
-    }
-
-    /** The client never learns that a competitor has consumed one, so it keeps only the last ranges. */
-    private void noteRolledBack(List<LaneRange> ranges) {
-        List<LaneRange> earlier = rolledBack.toList();
-        int kept = Math.max(0, ConsumerOptions.MAX_ROLLED_BACK_RANGES - ranges.size());
-        rolledBack.removeAll(earlier.subList(0, Math.max(0, earlier.size() - kept)));
-        ranges.stream().filter(range -> !isTransient(range.lane())).forEach(rolledBack::add);
-    }
-
-    List<LaneRange> rolledBack() {
-        List<LaneRange> all = competes() ? rolledBack.toList() : List.of();
-        return all.subList(Math.max(0, all.size() - ConsumerOptions.MAX_ROLLED_BACK_RANGES), all.size());
     }
 
     private void stopHolding(List<LaneRange> ranges) {
@@ -407,7 +386,6 @@ final class ConsumerState {
     void onDestinationReplaced() {
         ofDeletedDestination.addAll(held.toList());
         lastSeen.clear();
-        rolledBack.clear();
         held.removeAll(held.toList());
         releases.forEach(release -> release.ranges.removeAll(release.ranges.toList()));
         unclaimed.clear();

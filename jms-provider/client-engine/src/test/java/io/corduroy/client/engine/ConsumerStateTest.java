@@ -79,17 +79,6 @@ class ConsumerStateTest {
     }
 
     @Test
-    void reportsARolledBackMessageUntilItReturns() {
-        deliver(1);
-        consumer.endRelease(consumer.beginRelease(true, List.of(SECOND)));
-        assertThat(consumer.rolledBack()).containsExactly(SECOND);
-
-        deliver(1);
-
-        assertThat(consumer.rolledBack()).isEmpty();
-    }
-
-    @Test
     void reportsWhatItNoLongerClaimsAsProgress() {
         deliver(1);
         consumer.onRevoked(List.of());

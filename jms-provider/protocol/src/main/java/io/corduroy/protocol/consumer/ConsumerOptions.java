@@ -21,12 +21,8 @@ public record ConsumerOptions(Map<String, String> map) {
     /** No option. */
     public static final ConsumerOptions NONE = new ConsumerOptions(Map.of());
 
-    /** The most ranges in {@link #rolledBack}. */
-    public static final int MAX_ROLLED_BACK_RANGES = 1_024;
-
     private static final String START_OFFSETS = "stream.offsets";
     private static final String SEEN_CLAIMS = "consumer.seen-claims";
-    private static final String ROLLED_BACK = "consumer.rolled-back";
     private static final String REOPENS = "consumer.reopens";
     private static final String EXTENDS = "wildcard.extends";
     private static final String NEWEST_FIRST = "browse.newest-first";
@@ -34,7 +30,6 @@ public record ConsumerOptions(Map<String, String> map) {
     private static final String ONLY_PARTITION = "browse.share";
 
     private static final String LANE_AND_SEQUENCE = "[012]?[0-9]:[0-9]{1,18}";
-    private static final Pattern RANGE = Pattern.compile(LANE_AND_SEQUENCE + "\\+[0-9]{1,18}");
     private static final Pattern ONE_PER_LANE =
             Pattern.compile(LANE_AND_SEQUENCE + "(," + LANE_AND_SEQUENCE + "){0," + (LaneRange.LANES - 1) + "}");
 
@@ -44,7 +39,7 @@ public record ConsumerOptions(Map<String, String> map) {
         if (rest.remove(StreamStart.OPTION) != null) {
             rest.remove(START_OFFSETS);
         }
-        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, ROLLED_BACK, REOPENS, EXTENDS)
+        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, REOPENS, EXTENDS)
                 .forEach(rest::remove);
         return rest;
     }
@@ -99,40 +94,12 @@ public record ConsumerOptions(Map<String, String> map) {
                 .toList();
     }
 
-    /** Must precede {@link #seenClaims} and {@link #rolledBack} for options from a client. */
-    public void checkRanges() throws InvalidArgumentException {
+    /** Must precede {@link #seenClaims} for options from a client. */
+    public void checkSeenClaims() throws InvalidArgumentException {
         if (map.containsKey(SEEN_CLAIMS)
                 && !ONE_PER_LANE.matcher(map.get(SEEN_CLAIMS)).matches()) {
             throw new InvalidArgumentException(SEEN_CLAIMS + " must list lane:sequence pairs");
         }
-        if (!rolledBackTexts().allMatch(RANGE.asMatchPredicate())) {
-            throw new InvalidArgumentException(
-                    ROLLED_BACK + " must list at most " + MAX_ROLLED_BACK_RANGES + " ranges as lane:first+more");
-        }
-    }
-
-    /** Since version 3: the messages that the application has rolled back and not received again. */
-    public List<LaneRange> rolledBack() {
-        return rolledBackTexts()
-                .map(text -> {
-                    int plus = text.indexOf('+');
-                    LaneRange first = message(text.substring(0, plus));
-                    long more = Long.parseLong(text.substring(plus + 1));
-                    return new LaneRange(first.lane(), first.firstSequence(), first.firstSequence() + more);
-                })
-                .toList();
-    }
-
-    private Stream<String> rolledBackTexts() {
-        return text(ROLLED_BACK).stream().flatMap(text -> Stream.of(text.split(",", MAX_ROLLED_BACK_RANGES)));
-    }
-
-    public ConsumerOptions withRolledBack(List<LaneRange> ranges) {
-        return with(
-                ROLLED_BACK,
-                ranges.stream()
-                        .map(each -> each.lane() + ":" + each.firstSequence() + "+" + (each.count() - 1))
-                        .collect(Collectors.joining(",")));
     }
 
     public ConsumerOptions withSeenClaims(List<LaneRange> messages) {

@@ -5,6 +5,7 @@ import static io.corduroy.scale.isolation.FramePeer.ID;
 import static io.corduroy.scale.isolation.FramePeer.LANE;
 import static io.corduroy.scale.isolation.FramePeer.consumer;
 import static io.corduroy.scale.isolation.Target.size;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -35,6 +36,8 @@ final class ConsumerFrameInputs {
                 input("Receipt", "a flood without acknowledgments", ConsumerFrameInputs::receipts),
                 input("Release CloseConsumer", "the most ranges", ConsumerFrameInputs::releases)
                         .spoilingServer(),
+                input("Release OpenConsumer", "a scattered rollback beside competitors", ConsumerFrameInputs::rollbacks)
+                        .spoilingServer(),
                 input("Drain Suspend", "floods", ConsumerFrameInputs::drains),
                 input("OpenConsumer", "claims of a whole backlog", ConsumerFrameInputs::claims)
                         .spoilingServer(),
@@ -47,9 +50,7 @@ final class ConsumerFrameInputs {
         int queue = peer.queue(name);
         peer.send(queue, HELD, 0, FramePeer.message(0)).is("SendConfirmed");
         peer.call(consumer(1, queue, HELD, List.of()), ServerFrame.Done.class);
-        for (int i = 0; i < HELD; i++) {
-            peer.next(ServerFrame.Deliver.class);
-        }
+        awaitDeliveries(peer, HELD);
         return queue;
     }
 
@@ -108,6 +109,48 @@ final class ConsumerFrameInputs {
                             1, ID, 1, 1, true, Collections.nCopies(MAX_RANGES, EVERYTHING), false))
                     .is("Done")
                     .toString();
+        }
+    }
+
+    /**
+     * Each rolled-back message is a range of its own. Consumer 2 gets them late, returns them unseen and acknowledges a later one.
+     * Consumer 1 must then skip each of them, and looks through all competitors for the one that has had it.
+     */
+    private static String rollbacks(Target target) throws Exception {
+        int idle = size(100, 1_000);
+        int count = HELD / 4;
+        try (FramePeer peer = new FramePeer(target)) {
+            int queue = peer.queue("rolled-back");
+            peer.send(queue, 2 * count + 2, 0, FramePeer.message(0)).is("SendConfirmed");
+            peer.call(consumer(1, queue, 2 * count, List.of()), ServerFrame.Done.class);
+            awaitDeliveries(peer, 2 * count);
+            peer.flood(idle, i -> consumer(i + 3, queue, 0, List.of())).is("Done");
+            peer.call(consumer(2, queue, 1, List.of()), ServerFrame.Done.class);
+            awaitDeliveries(peer, 1);
+
+            List<LaneRange> even = scattered(0, 2, count);
+            peer.ask(acknowledge(0, scattered(1, 2, count))).is("Done");
+            peer.ask(new ClientFrame.Release(1, ID, 1, 1, true, even, false)).is("Done");
+            peer.ask(new ClientFrame.Release(1, ID, 1, 1, false, List.of(), false)) // ends a recall
+                    .is("Done");
+            peer.call(new ClientFrame.Credit(1, 2, count), ServerFrame.Deliver.class);
+            awaitDeliveries(peer, count - 1);
+            peer.ask(new ClientFrame.Release(1, ID, 2, 2, false, even, true)).is("Done");
+            peer.ask(new ClientFrame.Acknowledge(1, ID, 2, 2, 0, scattered(2 * count, 1, 1), false))
+                    .is("Done");
+
+            long first = peer.call(new ClientFrame.Credit(1, 1, count), ServerFrame.Deliver.class)
+                    .sequence();
+            assertThat(first).as("the first message that consumer 1 gets").isEqualTo(2L * count + 1);
+            return peer.flood(1, 1, i -> new ClientFrame.Drain(1, ID, 1))
+                    .is("Drained")
+                    .toString();
+        }
+    }
+
+    private static void awaitDeliveries(FramePeer peer, int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            peer.next(ServerFrame.Deliver.class);
         }
     }
 
