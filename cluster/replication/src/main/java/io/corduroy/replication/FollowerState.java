@@ -18,6 +18,9 @@ final class FollowerState {
     /** Send time of the latest request, by the leader's clock, which may be negative. */
     private long sentNs = Long.MIN_VALUE;
 
+    /** Whether it has dropped batches because its log accepted none, and has not asked for them again. */
+    private boolean awaitsRoom;
+
     /** @param disk this replica's disk ID */
     FollowerState(ReplicaLog copy, SafetyRules rules, long epoch, int leader, long disk) {
         this.copy = copy;
@@ -51,15 +54,35 @@ final class FollowerState {
         long there = held ? history.epochAt(position) : -1;
         if (position > history.knownFrom() && !(held && rules.isEqualUpTo(there, request.previousEpoch()))) {
             long last = Math.min(request.previousEpoch(), history.lastEpoch());
-            long end = Math.min(history.endOf(last), position);
-            return new AppendAnswer(
-                    epoch, false, match(), fsynced(), history.epochAt(end), end, request.sentNs(), disk);
+            return rejection(request, Math.min(history.endOf(last), position));
         }
         long equal = copy.take(request.batches(), position, committed);
         provenPosition = Math.max(provenPosition, equal);
         copy.onFsyncedEverywhere(request.forcedPosition(), Long.MAX_VALUE);
+        awaitsRoom = (awaitsRoom || equal < request.endPosition()) && !copy.isOpen();
+        if (awaitsRoom) {
+            return rejection(request, equal); // also of a probe, which would bring another window to drop
+        }
         boolean isAllTaken = !request.batches().isEmpty() && equal == request.endPosition();
         return isAllTaken && match() < provenPosition ? null : response();
+    }
+
+    private AppendAnswer rejection(AppendRequest request, long tryPosition) {
+        long tryEpoch = copy.history().epochAt(tryPosition);
+        return new AppendAnswer(epoch, false, match(), fsynced(), tryEpoch, tryPosition, request.sentNs(), disk);
+    }
+
+    /**
+     * The response that makes the leader continue once there is room for dropped batches; null if none is due. Without
+     * it, a follower would get one segment per heartbeat, which may be less than the leader appends.
+     */
+    @Nullable
+    AppendAnswer takeRoomNotice() {
+        if (!awaitsRoom || !copy.isOpen()) {
+            return null;
+        }
+        awaitsRoom = false;
+        return response();
     }
 
     /** The acknowledgment to send after a flush; null if the match position has not advanced. */

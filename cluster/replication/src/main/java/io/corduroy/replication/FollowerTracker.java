@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The leader's state for one follower. */
 final class FollowerTracker {
+    private static final int MIN_WINDOW_BYTES = 64 << 10;
+
     final int node;
     /** The disk ID from its responses; initially the recorded one, or 0. A new ID means that it has lost its data. */
     final long disk;
@@ -27,12 +29,48 @@ final class FollowerTracker {
     long resumedPosition = -1;
     /** Whether it rejected that position too, because its disk is full or many messages are lost. */
     boolean backingOff;
+    /**
+     * Limit on its unacknowledged bytes. A follower drops everything after a batch that it has no room for, so a window
+     * that is much larger than its room would fill the link with batches that must be sent again.
+     */
+    long windowBytes;
 
-    FollowerTracker(int node, long disk, long nextPosition, long nowNs, long leaseNs) {
+    private final int maxWindowBytes;
+    /** The end of the leader's log at the last heartbeat. */
+    private long roundEndPosition = Long.MAX_VALUE;
+    /** Whether by the last heartbeat it had acknowledged the log as it was at the one before. */
+    private boolean keepsUp;
+
+    FollowerTracker(int node, long disk, long nextPosition, long nowNs, ReplicaConfig config) {
         this.node = node;
         this.disk = disk;
         this.nextPosition = nextPosition;
-        respondedSentNs = nowNs - leaseNs; // initially unreachable
+        respondedSentNs = nowNs - config.leaseNs(); // initially unreachable
         probedNs = nowNs;
+        maxWindowBytes = config.windowBytes();
+        windowBytes = maxWindowBytes;
+    }
+
+    /** Advances the match position. The window grows by a quarter for each window that is acknowledged. */
+    void onAcknowledged(long position) {
+        if (position > matchPosition) {
+            windowBytes = Math.min(maxWindowBytes, windowBytes + (position - matchPosition) / 4);
+            matchPosition = position;
+        }
+    }
+
+    void halveWindow() {
+        windowBytes = Math.max(windowBytes / 2, Math.min(MIN_WINDOW_BYTES, maxWindowBytes));
+    }
+
+    /** Ends a round of replication and begins the next (dissertation, section 4.2.1). */
+    void onHeartbeat(long leadersEndPosition) {
+        keepsUp = matchPosition >= roundEndPosition;
+        roundEndPosition = leadersEndPosition;
+    }
+
+    /** Under steady load, a follower that is more distant than the quorum never reaches the commit position. */
+    boolean hasCaughtUp(long commitPosition) {
+        return matchPosition >= commitPosition || keepsUp;
     }
 }

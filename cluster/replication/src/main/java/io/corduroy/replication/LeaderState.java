@@ -82,8 +82,7 @@ final class LeaderState {
         offers.retain(others);
         for (int node : others) {
             peers.computeIfAbsent(
-                    node,
-                    key -> new FollowerTracker(key, membership().diskOf(key), nextPosition, nowNs, config.leaseNs()));
+                    node, key -> new FollowerTracker(key, membership().diskOf(key), nextPosition, nowNs, config));
         }
     }
 
@@ -140,7 +139,7 @@ final class LeaderState {
 
     private boolean hasCaughtUp(int node) {
         FollowerTracker peer = peers.get(node);
-        return node == self || (peer != null && peer.matchPosition >= commitPosition);
+        return node == self || (peer != null && peer.hasCaughtUp(commitPosition));
     }
 
     /** Whether a follower has responded within the last lease. */
@@ -149,7 +148,7 @@ final class LeaderState {
         return peer != null && nowNs - peer.respondedSentNs < config.leaseNs();
     }
 
-    /** Whether a node is reachable, has all committed batches and, if it is a voter, can vote with its current disk. */
+    /** Whether a node is reachable, has caught up and, if it is a voter, can vote with its current disk. */
     boolean isInSync(int node, long nowNs) {
         return node == self
                 || (isReachable(node, nowNs)
@@ -249,15 +248,18 @@ final class LeaderState {
     /** Sends a heartbeat: an empty request at each follower's next position, which a follower with a gap rejects. */
     void sendHeartbeats(long nowNs) {
         heartbeatNs = nowNs;
-        peers.values().forEach(peer -> send(peer, List.of(), nowNs));
+        for (FollowerTracker peer : peers.values()) {
+            peer.onHeartbeat(copy.endPosition());
+            send(peer, List.of(), nowNs);
+        }
     }
 
     private void push(FollowerTracker peer, long nowNs) {
         while (!peer.probing
                 && peer.reading == null
                 && peer.nextPosition < copy.endPosition()
-                && peer.nextPosition - peer.matchPosition < config.windowBytes()) {
-            int maxBytes = peer.backingOff ? 1 : config.maxAppendBytes();
+                && peer.nextPosition - peer.matchPosition < peer.windowBytes) {
+            int maxBytes = peer.backingOff ? 1 : (int) Math.min(config.maxAppendBytes(), peer.windowBytes);
             List<RecordBatch> batches = copy.inMemory(peer.nextPosition, maxBytes);
             if (batches == null) {
                 Optional<ReadTask> task =
@@ -325,11 +327,11 @@ final class LeaderState {
             return; // no longer a member
         }
         if (peer.disk != response.disk() || hasLostItsTail(peer, response)) {
-            peer = new FollowerTracker(from, response.disk(), peer.nextPosition, nowNs, config.leaseNs());
+            peer = new FollowerTracker(from, response.disk(), peer.nextPosition, nowNs, config);
             peers.put(from, peer);
         }
         peer.respondedSentNs = Math.max(peer.respondedSentNs, response.sentNs());
-        peer.matchPosition = Math.max(peer.matchPosition, response.matchPosition());
+        peer.onAcknowledged(response.matchPosition());
         peer.fsyncedPosition = Math.max(peer.fsyncedPosition, response.forcedPosition());
         if (offers.isCopying(peer)) {
             commit();
@@ -362,6 +364,9 @@ final class LeaderState {
     private void resume(FollowerTracker peer, long equalPosition, long nowNs) {
         peer.nextPosition = Math.max(equalPosition, peer.matchPosition);
         peer.backingOff = peer.nextPosition == peer.resumedPosition;
+        if (!peer.backingOff) {
+            peer.halveWindow();
+        }
         peer.resumedPosition = peer.nextPosition;
         peer.probing = true;
         peer.probedNs = nowNs;

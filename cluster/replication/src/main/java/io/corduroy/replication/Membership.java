@@ -135,7 +135,7 @@ public record Membership(List<Integer> voters, List<Integer> learners, List<Long
      * their number is never off by more than one.
      *
      * @param wished the target membership
-     * @param isAtWork whether a node is reachable and has all committed batches
+     * @param isAtWork whether a node is reachable and has caught up
      * @param leader the current leader, which is never removed here
      * @return a membership without disk IDs; empty if a learner must catch up first or only the leader is left to
      *     remove

@@ -100,7 +100,7 @@ public sealed interface PeerMessage {
     /**
      * The response to one or more {@link AppendRequest}s.
      *
-     * @param matches whether the logs match up to the request's position; if not, {@code tryEpoch} and
+     * @param matches whether the logs match up to the request's position, and the follower has room; if not, {@code tryEpoch} and
      *     {@code tryPosition} say where to retry
      * @param matchPosition position up to which this leader's requests have proven the logs equal and the follower
      *     acknowledges them; never just the end of its log

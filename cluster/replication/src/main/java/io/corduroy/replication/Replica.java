@@ -202,11 +202,19 @@ public final class Replica {
         }
     }
 
-    /** Replicates the batches sealed since the last call, in parallel with the local flush. */
+    /**
+     * Replicates the batches sealed since the last call, in parallel with the local flush. A follower asks for the
+     * batches that it had no room for, so call this after the log's flushes and maintenance too.
+     */
     public void onAppended(long nowNs) {
         if (leadership != null) {
             leadership.onAppended(nowNs);
             learnCommitted(leadership);
+        } else if (following != null && elections.isSaved()) {
+            AppendAnswer notice = following.takeRoomNotice();
+            if (notice != null) {
+                outbox.send(following.leader(), notice);
+            }
         }
     }
 

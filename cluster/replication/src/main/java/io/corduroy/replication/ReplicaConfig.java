@@ -6,7 +6,7 @@ package io.corduroy.replication;
  * @param leaseNs how long a leader may serve after sending a request that a quorum responded to; a voter grants no vote
  *     for slightly longer after hearing from a leader
  * @param heartbeatNs heartbeat interval, well below the lease
- * @param windowBytes limit on unacknowledged bytes per follower
+ * @param windowBytes limit on unacknowledged bytes per follower; one that rejects requests gets less for a while
  * @param maxAppendBytes size limit of an append request, which holds at least one batch
  * @param keepBytes how much of the log is retained for a lagging replica; one that lags more gets a full copy
  * @param copyBytesPerSecond rate limit for full copies, shared by the replicas of one node

@@ -68,7 +68,7 @@ final class ReplicaLog {
                 if (batch.position() < endPosition()) {
                     truncate(batch.position(), committed);
                 }
-                if (log.admission() != Admission.OPEN || !log.hasRoomFor(batch)) {
+                if (!isOpen() || !log.hasRoomFor(batch)) {
                     break;
                 }
                 log.appendCopy(batch);
@@ -77,6 +77,11 @@ final class ReplicaLog {
             equal = batch.endPosition();
         }
         return equal;
+    }
+
+    /** Whether the log accepts batches: flushes and segment preparation keep up, and the disk has room. */
+    boolean isOpen() {
+        return log.admission() == Admission.OPEN;
     }
 
     private boolean isHeld(RecordBatch batch) {

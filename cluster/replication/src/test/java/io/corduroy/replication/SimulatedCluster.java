@@ -21,12 +21,14 @@ final class SimulatedCluster implements NodeEnvironment {
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final double[] clockRates;
     private final boolean[][] cut;
+    private final long[] fixedDelaysNs;
     private final int lossPercent;
     private final int nominationPercent;
     private final FaultScenarios misfortunes;
     private ReplicaConfig config;
     private long nowNs;
     private int sentCount;
+    private long sentBatchBytes;
     private long eventCount;
     private long highestNominated;
     private int messageCount;
@@ -56,12 +58,16 @@ final class SimulatedCluster implements NodeEnvironment {
     /** Replicas acknowledge before fsync and take a new disk ID after a power loss. */
     static SimulatedCluster acknowledgingWritten(long seed, SafetyRules rules) {
         SimulatedCluster cluster = new SimulatedCluster(seed, rules);
-        cluster.config = cluster.config.vouchingForWritten();
-        cluster.nodes.forEach(node -> {
-            node.stop(false);
-            node.start(); // with that
-        });
+        cluster.restartWith(cluster.config.vouchingForWritten());
         return cluster;
+    }
+
+    void restartWith(ReplicaConfig changed) {
+        config = changed;
+        for (SimulatedNode node : nodes) {
+            node.stop(false);
+            node.start();
+        }
     }
 
     /** Nothing happens but what a test wants. */
@@ -82,6 +88,7 @@ final class SimulatedCluster implements NodeEnvironment {
         clockRates = new double[count];
         deleting = !calm && random.nextBoolean();
         cut = new boolean[count][count];
+        fixedDelaysNs = new long[count];
         List<Integer> voting = new ArrayList<>();
         for (int node = 0; node < voters; node++) {
             voting.add(node);
@@ -128,6 +135,11 @@ final class SimulatedCluster implements NodeEnvironment {
     /** How many messages were sent so far. */
     int sentCount() {
         return sentCount;
+    }
+
+    /** The size of all batches that were sent so far. */
+    long sentBatchBytes() {
+        return sentBatchBytes;
     }
 
     Judge judge() {
@@ -177,6 +189,9 @@ final class SimulatedCluster implements NodeEnvironment {
     @Override
     public void send(int from, int to, PeerMessage message) {
         sentCount++;
+        if (message instanceof PeerMessage.AppendRequest request) {
+            sentBatchBytes += request.endPosition() - request.position();
+        }
         judge.onSaid(from, to, message);
         if (cut[from][to] || misfortunes.swallows(from, message) || (!calm && random.nextInt(100) < lossPercent)) {
             return;
@@ -184,8 +199,15 @@ final class SimulatedCluster implements NodeEnvironment {
         int replicas = !calm && random.nextInt(50) == 0 ? 2 : 1;
         for (int i = 0; i < replicas; i++) {
             long delay = !calm && random.nextInt(30) == 0 ? random.nextInt(200) * MS : random.nextInt(1_000_000);
-            schedule(delay, () -> nodes.get(to).receive(from, message));
+            schedule(
+                    fixedDelaysNs[to] > 0 ? fixedDelaysNs[to] : delay,
+                    () -> nodes.get(to).receive(from, message));
         }
+    }
+
+    /** Makes everything sent to a node take this long, so that it also arrives in order. */
+    void delayTo(int node, long delayNs) {
+        fixedDelaysNs[node] = delayNs;
     }
 
     // Nominations
@@ -385,15 +407,20 @@ final class SimulatedCluster implements NodeEnvironment {
     /** Lets time pass, with a tick for each node every two milliseconds. */
     void advance(long durationNs) {
         for (long end = nowNs + durationNs; nowNs < end; ) {
-            long next = Math.min(end, nowNs + 2 * MS);
-            for (Event event = events.peek(); event != null && event.atNs <= next; event = events.peek()) {
-                events.remove();
-                nowNs = event.atNs;
-                event.action.run();
-            }
-            nowNs = next;
+            advanceWithoutTicks(Math.min(end - nowNs, 2 * MS));
             nodes.forEach(SimulatedNode::tick);
         }
+    }
+
+    /** Lets networks and disks work. No heartbeat is sent meanwhile. */
+    void advanceWithoutTicks(long durationNs) {
+        long end = nowNs + durationNs;
+        for (Event event = events.peek(); event != null && event.atNs <= end; event = events.peek()) {
+            events.remove();
+            nowNs = event.atNs;
+            event.action.run();
+        }
+        nowNs = end;
     }
 
     private void look() {

@@ -56,6 +56,7 @@ final class SimulatedNode implements ReplicaOutbox {
     private @Nullable ReceivedCopy received;
     private int copies;
     private int flushes;
+    private boolean holdsMaintenance;
 
     SimulatedNode(int number, NodeEnvironment cluster, Membership first, long seed) {
         this.number = number;
@@ -332,7 +333,17 @@ final class SimulatedNode implements ReplicaOutbox {
         }
     }
 
+    /** While it is held, no segment is prepared. */
+    void holdMaintenance(boolean held) {
+        holdsMaintenance = held;
+        maintain();
+        settle();
+    }
+
     private void maintain() {
+        if (holdsMaintenance) {
+            return;
+        }
         for (MaintenanceTask task = log().takeMaintenance(0); task != null; task = log().takeMaintenance(0)) {
             log().onMaintained(task.run());
         }

@@ -8,7 +8,6 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ZoneName;
 import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
-import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.util.Collections;
@@ -31,7 +30,6 @@ public final class ZoneFaults {
     private static final long LONGEST_PAUSE_US = 4_000_000;
     private static final long LONGEST_REPAIR_US = 200_000_000;
     private static final long LONGEST_OUTAGE_US = 30_000_000;
-    private static final int SEGMENT_BYTES = 256 << 10;
 
     private final World world;
     private final SimulatedCluster cluster;
@@ -46,23 +44,6 @@ public final class ZoneFaults {
         chance = world.chance("zones");
         founders = cluster.machines().size();
         cluster.zoneOf = this::zoneOf;
-    }
-
-    /**
-     * Replicas must catch up under load here. A follower accepts only as much at a time as it has segments prepared, which
-     * with the smallest simulated segments is less than the applications write meanwhile.
-     */
-    public static NodeSettings fit(NodeSettings settings) {
-        if (settings.log().segmentBytes() >= SEGMENT_BYTES) {
-            return settings;
-        }
-        return new NodeSettings(
-                settings.partitions(),
-                settings.broker(),
-                settings.log().withSegmentBytes(SEGMENT_BYTES, SEGMENT_BYTES),
-                settings.transientLog(),
-                settings.usualTurnUs(),
-                settings.usualFlushUs());
     }
 
     /** Neighbouring founders share a zone, which is the worst case for a placement that ignores zones. */
