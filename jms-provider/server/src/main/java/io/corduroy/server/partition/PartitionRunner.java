@@ -57,6 +57,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     private volatile long servingSinceMs = Long.MIN_VALUE;
     private @Nullable BrokerConfig fitted;
     private Consumer<Throwable> whenFailed = cause -> {};
+    private Runnable whenAbdicated = () -> {};
 
     /**
      * Creates a runner without an engine, whose constructor needs the runner.
@@ -151,6 +152,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         turns.log = null;
         disk.endCheckpoint();
         clients.redirectAll(why);
+        whenAbdicated.run();
     }
 
     /**
@@ -164,7 +166,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     /**
      * Completes and flushes all earlier commands, and writes a checkpoint. Any thread.
      *
-     * @return completes when the checkpoint is on disk or the partition has failed
+     * @return completes when the checkpoint is on disk, the partition has failed, or its leader has stepped down
      */
     public CompletableFuture<Void> stop() {
         CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -174,6 +176,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
                 return;
             }
             whenFailed = cause -> stopped.complete(null);
+            whenAbdicated = () -> stopped.complete(null); // the callbacks below are dropped with the engine
             if (turns.role == FixedRole.STANDALONE) {
                 turns.guarded(PartitionEngine::prepareStop); // a replica does so while its peers can still commit
             }
