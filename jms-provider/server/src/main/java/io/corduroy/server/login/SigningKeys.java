@@ -22,6 +22,7 @@ final class SigningKeys {
      *
      * @param keys from the last download that succeeded
      * @param failed whether the last download failed
+     * @param timeMs when the last download ended
      */
     record Snapshot(JWKSet keys, boolean failed, long timeMs) {}
 
@@ -62,7 +63,16 @@ final class SigningKeys {
 
     /** Whether the provider may have withdrawn one of these keys for too long. */
     boolean isStale(Snapshot keys) {
-        return keys.failed() || monotonicMs.getAsLong() - keys.timeMs() >= maxAgeMs;
+        return keys.failed() || isOld(keys);
+    }
+
+    /** Whether the provider is known to be down. A failure long ago says nothing about that. */
+    boolean isOutage(Snapshot keys) {
+        return keys.failed() && !isOld(keys);
+    }
+
+    private boolean isOld(Snapshot keys) {
+        return monotonicMs.getAsLong() - keys.timeMs() >= maxAgeMs;
     }
 
     /** The result of a download that starts after this call: a running one may have missed the newest key. */
@@ -99,7 +109,7 @@ final class SigningKeys {
                         before.keys().size(),
                         Printable.line(e.toString()));
             }
-            return new Snapshot(before.keys(), true, before.timeMs());
+            return new Snapshot(before.keys(), true, monotonicMs.getAsLong());
         }
     }
 }

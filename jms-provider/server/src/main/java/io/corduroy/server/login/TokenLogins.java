@@ -66,7 +66,7 @@ final class TokenLogins {
         if (result.isEmpty() || (result.get().isAccepted() && keys.isStale(cached))) {
             CompletionStage<SigningKeys.Snapshot> fresh = keys.refresh();
             // During an outage, a token with a known key does not wait for yet another attempt.
-            if ((result.isEmpty() || !cached.failed()) && awaitingKeys.tryAcquire()) {
+            if ((result.isEmpty() || !keys.isOutage(cached)) && awaitingKeys.tryAcquire()) {
                 return fresh.thenApply(downloaded -> checkAgain(login, downloaded));
             }
         }

@@ -19,7 +19,9 @@ import io.corduroy.server.config.OAuthSettings;
 import java.text.ParseException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -81,12 +83,13 @@ final class TokenRules {
             require(COMPACT.matcher(text).matches(), "it is not a signed JWT");
             SignedJWT token = SignedJWT.parse(text);
             checkHeader(token.getHeader());
-            JWTClaimsSet claims = token.getJWTClaimsSet();
+            Map<String, Object> payload = token.getPayload().toJSONObject();
+            JWTClaimsSet claims = JWTClaimsSet.parse(payload);
             require(issuer.equals(claims.getIssuer()), "its issuer is not login.oauth.issuer");
             require(
                     audiences.stream().anyMatch(claims.getAudience()::contains),
                     "its audience is not in login.oauth.audience");
-            long lifetimeMs = lifetimeMs(claims, nowMs);
+            long lifetimeMs = lifetimeMs(payload, nowMs);
             JWKMatcher candidates = JWKMatcher.forJWSHeader(token.getHeader());
             if (keys.getKeys().stream().noneMatch(key -> candidates.matches(key) && isSignedBy(token, key))) {
                 return Optional.empty();
@@ -112,15 +115,20 @@ final class TokenRules {
                 "its type is not JWT or at+jwt");
     }
 
-    private long lifetimeMs(JWTClaimsSet claims, long nowMs) throws InvalidTokenException {
-        require(claims.getExpirationTime() != null, "it has no expiry");
-        long expiryMs = claims.getExpirationTime().toInstant().toEpochMilli();
+    private long lifetimeMs(Map<String, Object> payload, long nowMs) throws InvalidTokenException {
+        long expiryMs = timeMs(payload, "exp").orElseThrow(() -> new InvalidTokenException("it has no expiry"));
         require(expiryMs > nowMs - skewMs, "it has expired");
         require(
-                claims.getNotBeforeTime() == null
-                        || claims.getNotBeforeTime().toInstant().toEpochMilli() <= nowMs + skewMs,
+                timeMs(payload, "nbf").orElse(nowMs) <= nowMs + skewMs,
                 "it is not valid yet; compare the clocks of the server and the provider");
         return Math.min(expiryMs - nowMs, MAX_LIFETIME_MS) + skewMs;
+    }
+
+    /** The cast saturates, whereas the library's conversion to a date overflows. */
+    private static OptionalLong timeMs(Map<String, Object> payload, String claim) {
+        return payload.get(claim) instanceof Number seconds
+                ? OptionalLong.of((long) (seconds.doubleValue() * 1_000))
+                : OptionalLong.empty();
     }
 
     private static boolean isSignedBy(SignedJWT token, JWK key) {

@@ -103,6 +103,25 @@ class TokenLoginsTest {
     }
 
     @Test
+    void aDownloadThatFailedLongAgoDoesNotKeepAWithdrawnKeyValid() throws Exception {
+        published = Optional.empty();
+        nowMs = 300_000;
+        assertThat(afterDownload(first)).isEqualTo(Verdict.ACCEPTED);
+
+        published = Optional.of(second);
+        nowMs += 300_000;
+
+        assertThat(afterDownload(first)).isEqualTo(Verdict.REJECTED);
+    }
+
+    @Test
+    void timesThatOverflowAsMillisecondsKeepTheirMeaning() throws Exception {
+        assertThat(check(Map.of("nbf", Long.MAX_VALUE)).reason()).contains("not valid yet");
+        assertThat(check(Map.of("exp", -10_000_000_000_000_000L)).reason()).contains("has expired");
+        assertThat(check(Map.of("exp", Long.MAX_VALUE)).isAccepted()).isTrue();
+    }
+
+    @Test
     void claimsBecomeGroups() throws Exception {
         Map<String, ?> claims = Map.of(
                 "groups",
