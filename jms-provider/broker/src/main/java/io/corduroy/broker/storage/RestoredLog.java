@@ -8,9 +8,13 @@ import io.corduroy.log.LogFullException;
 import io.corduroy.log.MaintenanceTask;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
+import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.MetadataImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
@@ -36,12 +40,18 @@ public final class RestoredLog {
      * @param isComplete whether it has everything that the source told any client, so that the clients may resume
      */
     public static void promote(OpenedLog opened, boolean isComplete, long nowMs) throws IOException {
-        append(
-                opened,
-                nowMs,
-                isComplete
-                        ? List.of(RecordWriter::promoted)
-                        : List.of(RecordWriter::promoted, write -> write.restored(nowMs)));
+        promote(opened, isComplete, List.of(), nowMs);
+    }
+
+    /** The same, and rolls back prepared XA branches that this partition coordinates. */
+    public static void promote(OpenedLog opened, boolean isComplete, Collection<BranchId> toRollBack, long nowMs)
+            throws IOException {
+        List<Function<RecordWriter, ByteBuffer>> records = new ArrayList<>(List.of(RecordWriter::promoted));
+        if (!isComplete) {
+            records.add(write -> write.restored(nowMs));
+        }
+        toRollBack.forEach(branch -> records.add(write -> write.branchDecided(BranchState.ROLLED_BACK, 0, branch)));
+        append(opened, nowMs, records);
     }
 
     private static void append(OpenedLog opened, long nowMs, List<Function<RecordWriter, ByteBuffer>> records)

@@ -196,6 +196,10 @@ public final class Mirror {
             release(cut);
             throw e;
         }
+        if (switchover.hasLeftOverFence(cut)) {
+            // The source must not wait for a long copy or a full disk. If this is lost, the next cut repeats it.
+            source.send(++lastRequestId, new MirrorRequest.Unfence(false));
+        }
         transfer = new Transfer(store, cut, askedMs, copyBytesPerSecond);
         if (cut.hasPinnedLogs()) {
             copies++;

@@ -1,19 +1,25 @@
 package io.corduroy.server.mirror;
 
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.storage.RestoredLog;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReceivedCopy;
 import io.corduroy.log.storage.DiskFullException;
 import io.corduroy.log.storage.Storage;
+import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.mirror.Cut;
 import io.corduroy.protocol.mirror.LogEnd;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A mirror's directory: its logs, and the cut that they all reach. Storing a cut is the only commit point. Whatever a
@@ -21,6 +27,8 @@ import java.util.function.LongSupplier;
  * {@link IOException} the directory has to be opened again.
  */
 public final class MirrorStore implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorStore.class);
 
     private final Storage directory;
     private final IntFunction<LogSettings> settings;
@@ -41,6 +49,7 @@ public final class MirrorStore implements AutoCloseable {
      */
     public static MirrorStore open(Storage directory, IntFunction<LogSettings> settings, LongSupplier newId)
             throws IOException {
+        directory.forceDirectory(); // a killed process may have left a cut that is visible but not durable
         StoredCut stored = StoredCut.read(directory).orElse(null);
         if (stored == null) {
             stored = StoredCut.none(newId.getAsLong());
@@ -195,18 +204,35 @@ public final class MirrorStore implements AutoCloseable {
      * @param isComplete whether a switch was decided, so that the source's clients may resume here
      */
     public void promote(boolean isComplete, long nowMs) throws IOException {
+        Optional<IncompleteBranches> branches = isComplete ? Optional.empty() : Optional.of(incompleteBranches(nowMs));
         boolean endAtCut = !logs.isEmpty() && logs.stream().allMatch(MirrorLog::endsAtCut);
         close();
         LogSettings fitted = settings.apply(stored.cut().created());
         for (LogEnd end : stored.cut().logs()) {
+            Set<BranchId> incomplete =
+                    branches.map(found -> found.of(end.partition())).orElse(Set.of());
+            incomplete.forEach(branch ->
+                    LOG.warn("rolling back an XA branch that was only partly prepared at the cut: branch={}", branch));
             OpenedLog opened = open(end, endAtCut, fitted);
             try {
-                RestoredLog.promote(opened, isComplete, nowMs);
+                RestoredLog.promote(opened, isComplete, incomplete, nowMs);
             } finally {
                 opened.log().close();
             }
             transientDirectory(end.partition()); // a directory without it is taken for a backup
         }
+    }
+
+    /** After a switch there are none, since their clients resume and complete the prepare. */
+    private IncompleteBranches incompleteBranches(long nowMs) throws IOException {
+        if (logs.isEmpty()) {
+            follow(nowMs);
+        }
+        List<PartitionState> states = new ArrayList<>();
+        for (MirrorLog log : logs) {
+            states.add(log.stateAtCut(nowMs));
+        }
+        return new IncompleteBranches(states);
     }
 
     /** Closes the logs, but not the directory. */

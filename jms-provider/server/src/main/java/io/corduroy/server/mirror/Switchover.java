@@ -69,6 +69,13 @@ final class Switchover {
         return taken;
     }
 
+    /** Whether a cut shows a fence of this mirror that belongs to no switch any more. */
+    boolean hasLeftOverFence(Cut cut) {
+        return !isInProgress()
+                && !Fence.isDecided(cut.logs().get(0).fence())
+                && cut.logs().stream().map(LogEnd::fence).anyMatch(fence -> Fence.isOf(fence, mirror));
+    }
+
     void onCutStored(Cut cut, long tookMs) {
         long first = cut.logs().get(0).fence();
         decisionSent = false;
@@ -78,7 +85,7 @@ final class Switchover {
                 fail("another mirror has taken over from the source");
             }
         } else if (!isInProgress()) {
-            if (cut.logs().stream().map(LogEnd::fence).anyMatch(fence -> Fence.isOf(fence, mirror))) {
+            if (hasLeftOverFence(cut)) {
                 next = Optional.of(new MirrorRequest.Unfence(false));
             }
         } else if (fenceSeen && first == Fence.NONE) {

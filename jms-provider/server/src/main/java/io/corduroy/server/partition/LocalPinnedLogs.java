@@ -98,7 +98,7 @@ final class LocalPinnedLogs implements LogHolder {
     @Override
     public CompletableFuture<Cut> holdForMirror(long cut, List<Integer> numbers, MirrorRequest.TakeCut request) {
         cuts.forEach((earlier, held) -> {
-            if (held.mirror == request.mirror()) {
+            if (held.mirror == request.mirror() && earlier != cut) {
                 release(earlier); // the mirror has given it up, or has restarted
             }
         });
@@ -142,7 +142,10 @@ final class LocalPinnedLogs implements LogHolder {
             return CompletableFuture.completedFuture(List.of());
         }
         Held held = new Held(runners, mirror);
-        cuts.put(cut, held);
+        if (cuts.putIfAbsent(cut, held) != null) {
+            // A second hold would confirm the ends of the first, although output was sent in between.
+            return CompletableFuture.failedFuture(new IOException("the request for a cut has arrived twice"));
+        }
         watch(cut, held);
         return MirrorGateway.all(runners.stream()
                 .map(partition -> onLoop(partition, same -> holding.on(same, held)))
