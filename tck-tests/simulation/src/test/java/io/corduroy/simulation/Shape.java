@@ -1,6 +1,7 @@
 package io.corduroy.simulation;
 
 import io.corduroy.simulation.cluster.ClusterMutant;
+import io.corduroy.simulation.mirror.MirrorMutant;
 import io.corduroy.simulation.node.Mutant;
 import io.corduroy.simulation.script.Mix;
 import io.corduroy.simulation.world.Chance;
@@ -26,14 +27,17 @@ record Shape(int nodes, int partitions, Mix mix) {
         return mixed(seed, GIVEN_MIX);
     }
 
-    /** One seed in five is clustered, and three in five of either kind have several partitions. */
+    /** One seed in five is clustered, and three in five of either kind have several partitions; with a mirror, four. */
     static Shape mixed(long seed, Mix mix) {
         Chance chance = new World(seed, false).chance("shape");
         int nodes = seed % 5 != 0 ? 1 : chance.oneIn(10) ? 5 : 3;
-        return new Shape(nodes, chance.pick(List.of(1, 1, 2, 3, 4)), mix);
+        return new Shape(nodes, chance.pick(mix == Mix.MIRROR ? List.of(1, 2, 2, 3, 4) : List.of(1, 1, 2, 3, 4)), mix);
     }
 
     Run prepare(long seed, boolean keepsTrace) {
+        if (mix == Mix.MIRROR) {
+            return new MirrorSimulation(seed, nodes, partitions, keepsTrace, MirrorMutant.NONE);
+        }
         return nodes == 1
                 ? new Simulation(seed, partitions, keepsTrace, Mutant.NONE, mix)
                 : new ClusterSimulation(seed, nodes, partitions, keepsTrace, ClusterMutant.NONE, mix);

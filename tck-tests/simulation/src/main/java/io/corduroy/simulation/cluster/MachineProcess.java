@@ -23,21 +23,16 @@ import io.corduroy.server.link.GrowingPartitions;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.partition.DiskThreads;
+import io.corduroy.server.partition.MirrorGateway;
 import io.corduroy.server.partition.Neighbours;
 import io.corduroy.server.partition.PartitionRunner;
-import io.corduroy.simulation.network.LinkEnd;
-import io.corduroy.simulation.network.SimulatedLink;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.script.OpenCalls;
-import io.corduroy.simulation.world.ScheduledEvent;
-import io.corduroy.simulation.world.World;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -47,51 +42,37 @@ import org.jspecify.annotations.Nullable;
  * One incarnation of a node's process: the real server's partitions, replicas and links on simulated loops and disk
  * threads. It runs no events while it is suspended or after it has died.
  */
-final class MachineProcess implements Surroundings {
+final class MachineProcess extends SimulatedProcess implements Surroundings {
 
     private static final int MAX_FRAME_BYTES = 1 << 20;
     private static final int MOST_LINKS = 10_000;
     private static final long SAMPLE_INTERVAL_US = 2_000_000;
 
     final Machine machine;
-    final World world;
     private final SimulatedCluster cluster;
     private final long life;
-    private final List<SimulatedLoop> loops = new ArrayList<>();
     private final List<WatchedPartition> partitions = new ArrayList<>();
-    private final List<NodeLink> links = new ArrayList<>();
-    private final Queue<Runnable> whenAwake = new ArrayDeque<>();
     private final OpenCalls calls = new OpenCalls();
     private @Nullable Cluster node;
     private @Nullable InternalClients internal;
     private @Nullable SimulatedPeers others;
-    private @Nullable SimulatedLoop loopAtWork;
-    private @Nullable SimulatedDiskThread diskAtWork;
-    private final SimulatedDiskThread flushing = new SimulatedDiskThread(this, true);
-    private int accepted;
     private long incarnation;
-    private boolean asleep;
-    private boolean dead;
     private boolean failed;
 
     MachineProcess(Machine machine, long life) {
+        super(machine.world);
         this.machine = machine;
         this.life = life;
         cluster = machine.cluster;
-        world = machine.world;
     }
 
     /** Recovers the partitions and joins the cluster. */
     void start() throws IOException {
         NodeSettings settings = cluster.settings;
-        int loopCount = machine.chance.between(1, 2);
-        for (int i = 0; i < loopCount; i++) {
-            loops.add(new SimulatedLoop(this));
-        }
-        DiskThreads disks =
-                new DiskThreads(flushing, new SimulatedDiskThread(this, false), new SimulatedDiskThread(this, true));
+        DiskThreads disks = startThreads(machine.chance.between(1, 2));
         Neighbours neighbours = new Neighbours(settings.partitions(), Optional.empty());
         neighbours.grow(machine.storedCounts);
+        neighbours.mirrorBudget().allow(cluster.mirrorKeepBytes);
         PartitionHost host = new PartitionHost() {
             @Override
             public PartitionRunner add(int number) {
@@ -137,6 +118,7 @@ final class MachineProcess implements Surroundings {
                 NodeSettings.CHUNK_BYTES,
                 0);
         FrontDoor opened = new FrontDoor(context, MOST_LINKS);
+        opened.serveMirrors(new MirrorGateway(neighbours, this::newIdentity));
         internal = new InternalClients(machine.number, loopFor(0), opened, this::newIdentity, joining);
         neighbours.forwardWith(internal);
         if (cluster.mutant.sendsClientsAway()) {
@@ -152,23 +134,13 @@ final class MachineProcess implements Surroundings {
         after(SAMPLE_INTERVAL_US, this::sampleMetrics);
     }
 
-    private LinkEnd accept(SimulatedLink.Side side, FrontDoor opened) {
-        NodeLink link = new NodeLink(this, loops.get(++accepted % loops.size()), side, opened);
-        links.add(link);
-        if (asleep) {
-            link.freeze(true);
-        }
-        link.onOpened();
-        return link;
-    }
-
     /** Runs a cluster command. Its outcome, if any, shows only in the metadata. */
     void administer(AdminVerb verb, Map<String, String> arguments) {
         Cluster asked = node;
         if (asked == null) {
             return;
         }
-        whenAwake(() -> loopFor(0).happen(() -> {
+        whenAwake(() -> simulatedLoop(0).happen(() -> {
             try {
                 asked.desk()
                         .administer(verb.parse(arguments))
@@ -209,10 +181,6 @@ final class MachineProcess implements Surroundings {
         return Optional.ofNullable(node).map(Cluster::health);
     }
 
-    void forget(NodeLink link) {
-        links.remove(link);
-    }
-
     List<WatchedPartition> partitions() {
         return partitions;
     }
@@ -221,79 +189,37 @@ final class MachineProcess implements Surroundings {
 
     /** Kills the process and breaks its links. */
     void die(boolean power) {
-        dead = true;
+        markDead();
         calls.failAll();
         cluster.applications.stopListening(cluster.addressOf(machine.number));
         cluster.peers.stopListening(machine.number);
-        links.forEach(link -> link.vanish(power));
-    }
-
-    boolean isAsleep() {
-        return asleep;
-    }
-
-    void sleep(long durationUs) {
-        asleep = true;
-        links.forEach(link -> link.freeze(true));
-        world.after(durationUs, this::wake);
-    }
-
-    /** Resumes, and runs all events that became due meanwhile. */
-    private void wake() {
-        if (dead) {
-            return;
-        }
-        asleep = false;
-        while (!whenAwake.isEmpty() && !dead) {
-            whenAwake.remove().run();
-        }
-        List.copyOf(links).forEach(link -> link.freeze(false));
-    }
-
-    /** Schedules an event, which is dropped if the process has died by then. */
-    ScheduledEvent after(long delayUs, Runnable action) {
-        return world.after(delayUs, () -> whenAwake(action));
-    }
-
-    void whenAwake(Runnable action) {
-        if (asleep && !dead) {
-            whenAwake.add(action);
-        } else if (!dead) {
-            action.run();
-        }
+        breakLinks(power);
     }
 
     // Threads
 
-    SimulatedLoop loopFor(int number) {
-        return loops.get(number % loops.size());
+    @Override
+    protected long nowNs() {
+        return machine.nowNs();
     }
 
-    long turnUs() {
+    @Override
+    protected long worldUs(long ms) {
+        return machine.worldUs(ms);
+    }
+
+    @Override
+    protected long turnUs() {
         return machine.chance.delayUs(cluster.settings.usualTurnUs());
     }
 
-    boolean isOn(SimulatedLoop loop) {
-        return loopAtWork == loop && diskAtWork == null;
+    @Override
+    protected long diskTakesUs() {
+        return machine.diskTakesUs();
     }
 
-    void runOn(SimulatedLoop loop, Runnable task) {
-        SimulatedLoop before = loopAtWork;
-        loopAtWork = loop;
-        run(task);
-        loopAtWork = before;
-    }
-
-    void runOnDisk(SimulatedDiskThread thread, Runnable task) {
-        diskAtWork = thread;
-        run(task);
-        diskAtWork = null;
-    }
-
-    private void run(Runnable task) {
-        if (dead) {
-            return;
-        }
+    @Override
+    protected void run(Runnable task) {
         try {
             task.run();
             look();
@@ -303,14 +229,14 @@ final class MachineProcess implements Surroundings {
             world.violated("node " + machine.number + " threw " + e);
             world.trace().onException(e);
         }
-        if (!dead) {
+        if (!isDead()) {
             machine.dieIfCrashed(); // also if the server caught the crash as an ordinary failure
         }
     }
 
     /** Checks that an operation that may take seconds does not run on the flush thread. */
     void onLongWork(String what) {
-        if (diskAtWork == flushing) {
+        if (isFlushing()) {
             world.violated("node " + machine.number + ": " + what + " by the thread that flushes for all partitions");
         }
     }
@@ -324,15 +250,6 @@ final class MachineProcess implements Surroundings {
         Cluster joined = node;
         if (joined != null && joined.failure().isPresent()) {
             onFailed("partition 0", joined.failure().get());
-        }
-    }
-
-    /** Runs an action at once or, if called from a disk task, when that task completes. */
-    void fromDisk(Runnable action) {
-        if (diskAtWork == null) {
-            action.run();
-        } else {
-            diskAtWork.tell(action);
         }
     }
 

@@ -13,7 +13,7 @@ import io.corduroy.transport.Loop;
 /** A node's end of an application's link, which adapts the simulated network to the real server. */
 final class NodeLink implements Link<Frame>, LinkEnd {
 
-    private final MachineProcess process;
+    private final SimulatedProcess process;
     private final SimulatedLoop loop;
     private final SimulatedLink.Side side;
     private final LinkHandler<Frame> handler;
@@ -21,7 +21,7 @@ final class NodeLink implements Link<Frame>, LinkEnd {
     private boolean paused;
     private boolean frozen;
 
-    NodeLink(MachineProcess process, SimulatedLoop loop, SimulatedLink.Side side, FrontDoor acceptor) {
+    NodeLink(SimulatedProcess process, SimulatedLoop loop, SimulatedLink.Side side, FrontDoor acceptor) {
         this.process = process;
         this.loop = loop;
         this.side = side;

@@ -27,6 +27,11 @@ final class PeerNetwork {
     private static final int MAX_FRAME_BYTES = 1 << 20;
     private static final int MISHAP = 40;
 
+    /** The note subject of requests for a leader's logs, and the type at its ninth byte that holds them for a mirror. */
+    private static final int LOG_REQUEST = 8;
+
+    private static final int HOLD_FOR_MIRROR = 6;
+
     private final World world;
     private final Chance chance;
     private final Totals totals;
@@ -34,6 +39,7 @@ final class PeerNetwork {
     private final FrameBytes output = new FrameBytes();
     private final long usualTravelUs;
     private boolean unordered;
+    private boolean stallsHolds = true;
     private final Set<Route> cut = new HashSet<>();
     private final Map<Route, Long> lastArrivalUs = new HashMap<>();
     private final Map<Integer, Receiver> hearers = new HashMap<>();
@@ -75,6 +81,7 @@ final class PeerNetwork {
     void calmDown() {
         cut.clear();
         unordered = false;
+        stallsHolds = false;
     }
 
     boolean isConnected(int one, int other) {
@@ -89,17 +96,25 @@ final class PeerNetwork {
             world.note("node " + from.node() + " to " + to, said, bytes.length);
         }
         int copies = !unordered || !chance.oneIn(MISHAP) ? 1 : chance.oneIn(2) ? 2 : 0;
+        long stallUs = stallsHolds && isHoldForMirror(frame) && chance.oneIn(2) ? chance.between(0L, 250_000L) : 0;
         for (int i = 0; i < copies; i++) {
-            travel(from, new Route(from.node(), to), bytes);
+            travel(from, new Route(from.node(), to), bytes, stallUs);
         }
+    }
+
+    /** A late one makes the ends of a cut lie far apart, or lets the holds of other leaders time out. */
+    private static boolean isHoldForMirror(PeerFrame frame) {
+        return frame instanceof PeerFrame.Note note
+                && note.subject() == LOG_REQUEST
+                && note.text().get(note.text().position() + Long.BYTES) == HOLD_FOR_MIRROR;
     }
 
     private static boolean isCommon(PeerMessage message) {
         return message instanceof AppendRequest || message instanceof AppendAnswer;
     }
 
-    private void travel(Hello from, Route way, byte[] bytes) {
-        long arrivalUs = world.nowUs() + chance.delayUs(usualTravelUs) + bytes.length / 125;
+    private void travel(Hello from, Route way, byte[] bytes, long stallUs) {
+        long arrivalUs = world.nowUs() + stallUs + chance.delayUs(usualTravelUs) + bytes.length / 125;
         if (!unordered) {
             arrivalUs = Math.max(arrivalUs, lastArrivalUs.getOrDefault(way, 0L));
             lastArrivalUs.put(way, arrivalUs);

@@ -59,6 +59,8 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
     private final TreeMap<Integer, PartitionView> thrones = new TreeMap<>();
     private int policyChanges;
 
+    long mirrorKeepBytes;
+
     /** The zone with which a node starts. */
     IntFunction<String> zoneOf = node -> "";
 
@@ -141,6 +143,11 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         Map<Integer, ListenAddress> nodes = new TreeMap<>();
         named.forEach(each -> nodes.put(each, new ListenAddress("node-" + each, PEER_PORT)));
         return new Machine(number, config.with(Settings.CLUSTER_NODES, nodes), this, world, totals());
+    }
+
+    /** Sets {@code mirror.keep} of the nodes that start from now on. */
+    public void keepForMirrors(long bytes) {
+        mirrorKeepBytes = bytes;
     }
 
     /** Starts all nodes, at slightly different times. */

@@ -9,7 +9,7 @@ import java.util.Queue;
 /** A simulated disk thread or pool. A task takes time, and its results become visible when it completes. */
 final class SimulatedDiskThread implements DiskTasks {
 
-    private final MachineProcess process;
+    private final SimulatedProcess process;
     private final boolean alone;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private List<Runnable> outcomes = new ArrayList<>();
@@ -18,7 +18,7 @@ final class SimulatedDiskThread implements DiskTasks {
     /**
      * @param alone whether it is a single thread, which runs tasks serially
      */
-    SimulatedDiskThread(MachineProcess process, boolean alone) {
+    SimulatedDiskThread(SimulatedProcess process, boolean alone) {
         this.process = process;
         this.alone = alone;
     }
@@ -34,11 +34,11 @@ final class SimulatedDiskThread implements DiskTasks {
     private void begin() {
         busy = alone;
         Runnable task = waiting.remove();
-        process.after(process.machine.diskTakesUs(), () -> {
+        process.after(process.diskTakesUs(), () -> {
             process.runOnDisk(this, task);
             List<Runnable> told = outcomes;
             outcomes = new ArrayList<>();
-            process.after(process.machine.diskTakesUs(), () -> end(told));
+            process.after(process.diskTakesUs(), () -> end(told));
         });
     }
 

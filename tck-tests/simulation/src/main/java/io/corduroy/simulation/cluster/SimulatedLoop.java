@@ -9,12 +9,12 @@ import java.util.Queue;
 /** A simulated event loop. An external event starts a turn, which ends a little later. */
 final class SimulatedLoop implements Loop {
 
-    private final MachineProcess process;
+    private final SimulatedProcess process;
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final Queue<Runnable> atTheEnd = new ArrayDeque<>();
     private boolean turnScheduled;
 
-    SimulatedLoop(MachineProcess process) {
+    SimulatedLoop(SimulatedProcess process) {
         this.process = process;
     }
 
@@ -39,7 +39,7 @@ final class SimulatedLoop implements Loop {
     @Override
     public Cancellable schedule(long delayMs, Runnable task) {
         boolean[] over = {false};
-        ScheduledEvent alarm = process.after(process.machine.worldUs(delayMs), () -> {
+        ScheduledEvent alarm = process.after(process.worldUs(delayMs), () -> {
             if (!over[0]) {
                 over[0] = true;
                 happen(task);
@@ -61,7 +61,7 @@ final class SimulatedLoop implements Loop {
 
     @Override
     public long nowNs() {
-        return process.machine.nowNs();
+        return process.nowNs();
     }
 
     private void endTurnSoon() {

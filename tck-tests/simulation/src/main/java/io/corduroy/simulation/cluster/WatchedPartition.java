@@ -367,6 +367,11 @@ final class WatchedPartition implements PartitionDoor {
         }
 
         @Override
+        public long mirrorKeepBytes() {
+            return runner.mirrorKeepBytes();
+        }
+
+        @Override
         public int partitionCount() {
             return runner.partitionCount();
         }

@@ -42,6 +42,14 @@ public final class PartitionFinalCheck {
         this.isHere = isHere;
     }
 
+    public PartitionState state() {
+        return state;
+    }
+
+    public PartitionLog log() {
+        return log;
+    }
+
     /** Checks that the partition accepts messages again and keeps no unneeded data. */
     public void requireInOrder() {
         if (engine.isFailed() || log.admission() != Admission.OPEN) {

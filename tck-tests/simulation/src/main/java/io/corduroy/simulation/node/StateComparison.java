@@ -26,7 +26,7 @@ import java.util.Optional;
  * Checks that the live state has the same hash as the state recovered from a copy of the disk: from the newest
  * checkpoint and, if the log is complete, from its start.
  */
-final class StateComparison {
+public final class StateComparison {
 
     private final World world;
     private final NodeSettings settings;
@@ -62,7 +62,7 @@ final class StateComparison {
 
     private void compare(SimulatedPartition partition, long expected, SimulatedDisk copy, String from) {
         try {
-            long found = replayed(partition.number(), copy.storage());
+            long found = replayed(partition.number(), copy.storage(), settings, world.nowMs());
             totals.count("states compared");
             if (found != expected) {
                 world.violated("partition " + partition.number() + " has a state of hash " + Long.toHexString(expected)
@@ -73,14 +73,15 @@ final class StateComparison {
         }
     }
 
-    private long replayed(int number, Storage storage) throws IOException {
+    /** The hash of the state that a partition recovers from a directory, which it may change. */
+    public static long replayed(int number, Storage storage, NodeSettings settings, long nowMs) throws IOException {
         OpenedLog opened = PartitionLog.open(storage.directory("partition-" + number), settings.log());
         OpenedLog openedTransient =
                 PartitionLog.open(storage.directory("transient-" + number), settings.transientLog());
         openedTransient.replay(batch -> {});
         PartitionEngine engine =
                 new PartitionEngine(number, settings.broker(), opened.log(), openedTransient.log(), new NoOpShell());
-        engine.recover(opened, 1, world.nowMs());
+        engine.recover(opened, 1, nowMs);
         return engine.state().stateHash();
     }
 

@@ -7,7 +7,9 @@ public enum Mix {
     /** The Kafka workload, and in one run of eight a JMS producer and a consumer of other destinations. */
     KAFKA,
     /** Like {@link #ORDINARY}, on a cluster whose nodes are in three zones. */
-    ZONES;
+    ZONES,
+    /** A mirror, and transactions of a workload of its own. */
+    MIRROR;
 
     /** How much longer than usual faults go on. Compaction leaves records alone for five seconds. */
     public long extraTroubleUs() {

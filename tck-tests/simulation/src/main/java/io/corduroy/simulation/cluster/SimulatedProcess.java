@@ -1,0 +1,172 @@
+package io.corduroy.simulation.cluster;
+
+import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.partition.DiskThreads;
+import io.corduroy.simulation.network.LinkEnd;
+import io.corduroy.simulation.network.SimulatedLink;
+import io.corduroy.simulation.world.ScheduledEvent;
+import io.corduroy.simulation.world.World;
+import io.corduroy.transport.Loop;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/** The loops, disk threads and client links of a server's process. It runs no events while it is suspended or after it has died. */
+public abstract class SimulatedProcess {
+
+    protected final World world;
+    private final List<SimulatedLoop> loops = new ArrayList<>();
+    private final List<NodeLink> links = new ArrayList<>();
+    private final Queue<Runnable> whenAwake = new ArrayDeque<>();
+    private @Nullable SimulatedLoop loopAtWork;
+    private @Nullable SimulatedDiskThread diskAtWork;
+    private @Nullable SimulatedDiskThread flushing;
+    private int accepted;
+    private boolean asleep;
+    private boolean dead;
+
+    protected SimulatedProcess(World world) {
+        this.world = world;
+    }
+
+    /** The monotonic clock. */
+    protected abstract long nowNs();
+
+    /** Converts a duration on that clock to world time. */
+    protected abstract long worldUs(long ms);
+
+    /** The duration of the next turn of a loop. */
+    protected abstract long turnUs();
+
+    /** The latency of the next disk operation. */
+    protected abstract long diskTakesUs();
+
+    /** Runs a task of any thread, and handles what it throws. */
+    protected abstract void run(Runnable task);
+
+    // Links
+
+    /** Passes a client's link to the server. */
+    protected final LinkEnd accept(SimulatedLink.Side side, FrontDoor acceptor) {
+        NodeLink link = new NodeLink(this, simulatedLoop(++accepted), side, acceptor);
+        links.add(link);
+        if (asleep) {
+            link.freeze(true);
+        }
+        link.onOpened();
+        return link;
+    }
+
+    final void forget(NodeLink link) {
+        links.remove(link);
+    }
+
+    /** After a power cut, the clients notice only by silence. */
+    protected final void breakLinks(boolean power) {
+        links.forEach(link -> link.vanish(power));
+    }
+
+    // Lifecycle
+
+    protected final void markDead() {
+        dead = true;
+    }
+
+    protected final boolean isDead() {
+        return dead;
+    }
+
+    final boolean isAsleep() {
+        return asleep;
+    }
+
+    final void sleep(long durationUs) {
+        asleep = true;
+        links.forEach(link -> link.freeze(true));
+        world.after(durationUs, this::wake);
+    }
+
+    /** Resumes, and runs all events that became due meanwhile. */
+    private void wake() {
+        if (dead) {
+            return;
+        }
+        asleep = false;
+        while (!whenAwake.isEmpty() && !dead) {
+            whenAwake.remove().run();
+        }
+        List.copyOf(links).forEach(link -> link.freeze(false));
+    }
+
+    /** Schedules an event, which is dropped if the process has died by then. */
+    protected final ScheduledEvent after(long delayUs, Runnable action) {
+        return world.after(delayUs, () -> whenAwake(action));
+    }
+
+    final void whenAwake(Runnable action) {
+        if (asleep && !dead) {
+            whenAwake.add(action);
+        } else if (!dead) {
+            action.run();
+        }
+    }
+
+    // Threads
+
+    /** Creates the loops, and returns the disk threads. */
+    protected final DiskThreads startThreads(int loopCount) {
+        for (int i = 0; i < loopCount; i++) {
+            loops.add(new SimulatedLoop(this));
+        }
+        flushing = new SimulatedDiskThread(this, true);
+        return new DiskThreads(flushing, new SimulatedDiskThread(this, false), new SimulatedDiskThread(this, true));
+    }
+
+    /** Consecutive numbers take the loops in turn. */
+    protected final Loop loopFor(int number) {
+        return simulatedLoop(number);
+    }
+
+    final SimulatedLoop simulatedLoop(int number) {
+        return loops.get(number % loops.size());
+    }
+
+    final boolean isOn(SimulatedLoop loop) {
+        return loopAtWork == loop && diskAtWork == null;
+    }
+
+    /** Whether the caller is on the thread that flushes for all partitions. */
+    final boolean isFlushing() {
+        return diskAtWork != null && diskAtWork == flushing;
+    }
+
+    final void runOn(SimulatedLoop loop, Runnable task) {
+        SimulatedLoop before = loopAtWork;
+        loopAtWork = loop;
+        runIfAlive(task);
+        loopAtWork = before;
+    }
+
+    final void runOnDisk(SimulatedDiskThread thread, Runnable task) {
+        diskAtWork = thread;
+        runIfAlive(task);
+        diskAtWork = null;
+    }
+
+    private void runIfAlive(Runnable task) {
+        if (!dead) {
+            run(task);
+        }
+    }
+
+    /** Runs an action at once or, if called from a disk task, when that task completes. */
+    final void fromDisk(Runnable action) {
+        if (diskAtWork == null) {
+            action.run();
+        } else {
+            diskAtWork.tell(action);
+        }
+    }
+}
