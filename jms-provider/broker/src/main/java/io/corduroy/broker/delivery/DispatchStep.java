@@ -24,6 +24,8 @@ final class DispatchStep {
             1 | 1 << FIRST_TRANSIENT | 1 << LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
     /** The number of selector evaluations on a loaded message that cost about one step. */
     private static final int SELECTORS_PER_STEP = 4;
+    /** Looking for a reservation at this many consumers costs about one selector evaluation. */
+    private static final int RESERVATIONS_PER_SELECTOR = 8;
 
     enum Step {
         DELIVERED,
@@ -53,7 +55,7 @@ final class DispatchStep {
     /** Lanes that may have something available. */
     int availableLanes = -1;
 
-    /** How many other consumers' selectors were evaluated since {@link #takeExtraCost}. */
+    /** The work for other consumers since {@link #takeExtraCost}, in selector evaluations. */
     private int otherSelectors;
 
     private boolean nonPersistentFirst;
@@ -257,6 +259,9 @@ final class DispatchStep {
             reserverUndecided = verdict == Verdict.UNDECIDED;
             return verdict != Verdict.NO_MATCH;
         });
+        if (reserver != null) {
+            otherSelectors += delivery.consumers().all().size() / RESERVATIONS_PER_SELECTOR;
+        }
         if (reserverUndecided) {
             return Step.LOOKED;
         }
