@@ -28,6 +28,7 @@ import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.destination.Quotas;
+import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.destination.VirtualTopics;
 import io.corduroy.broker.destination.WildcardReplication;
 import io.corduroy.broker.destination.WildcardTopics;
@@ -90,6 +91,7 @@ final class PartitionComponents {
     final Outboxes outboxes;
     final VirtualTopics virtualTopics;
     final WildcardTopics wildcards;
+    final TopicMoves moves;
     final WildcardReplication wildcardCopies;
     final LayoutFence fence;
     final DeadLetterCopies copies;
@@ -138,6 +140,7 @@ final class PartitionComponents {
         TransactionCoordinator coordinator = new TransactionCoordinator(state.preparations(), journal, effects);
         transactions = new Transactions(partition, state, journal, inDoubt, coordinator, redelivery);
         clients = new AttachedClients(partition, config, state, journal, awaited, effects, slices);
+        moves = new TopicMoves(partition, config, state, journal, clients, effects);
         XABranches branches = new XABranches(partition, state, journal, clients, transactions, inDoubt, coordinator);
         outcomes = new OutcomeResolver(partition, state, journal, clients, transactions, inDoubt, coordinator);
         limits = new RequestLimits(partition, config, state, journal, clients);
@@ -212,6 +215,7 @@ final class PartitionComponents {
                 placement,
                 fence,
                 wildcards,
+                moves,
                 rules);
         clients.use(new SessionCleanup(sends, transactions, inDoubt, deliveries));
         flushes = new FlushScheduler(

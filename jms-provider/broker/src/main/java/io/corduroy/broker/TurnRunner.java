@@ -94,6 +94,7 @@ final class TurnRunner {
             parts.groups.run();
             parts.kafka.run(parts.maintenance.isPagingBehind());
             parts.wildcards.sweep();
+            parts.moves.run();
             boolean more = parts.timers.run();
             more |= parts.virtualTopics.run();
             parts.sends.unblock();
@@ -163,6 +164,7 @@ final class TurnRunner {
         long othersMs =
                 Math.min(Math.min(parts.clients.nextDueMs(), parts.outcomes.nextDueMs()), parts.policies.nextDueMs());
         othersMs = Math.min(othersMs, parts.wildcardCopies.nextDueMs());
+        othersMs = Math.min(othersMs, parts.moves.nextDueMs());
         othersMs = Math.min(othersMs, parts.router.nextDueMs());
         return Math.min(Math.min(parts.maintenance.nextRoundMs(), othersMs), parts.maintenance.nextRelocationMs());
     }

@@ -12,6 +12,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -106,6 +107,17 @@ class AuthorizationTest {
 
         assertThat(PartitionMessageCodec.encode(message)).isEqualTo(golden);
         assertThat(PartitionMessageCodec.decode(golden)).isEqualTo(message);
+    }
+
+    @Test
+    void gatheringTopicsNeedsTheRightToSubscribeToTheirPattern() {
+        DestinationName pattern = new DestinationName(DestinationName.Kind.TOPIC, TopicPattern.PREFIX + "a.*");
+        ClientFrame.Command gather = new ClientFrame.GatherTopics(1, 99, pattern);
+        change("acl.revoke", "user:*", "consume", "*");
+        change("acl.grant", "user:ada", "consume", "a.*");
+
+        user("ada").done(gather);
+        assertDenied(user("eve"), gather);
     }
 
     @Test

@@ -71,6 +71,47 @@ final class ReleasedTopicsTest {
     }
 
     @Test
+    void aNewPatternMovesNoTopicThatAReleasedClientHasUsed() throws Exception {
+        try (BrokerProcess server = current.server(directory)) {
+            server.start();
+            try (JMSContext routing =
+                    current.client(server.url() + "?routing=true").createContext()) {
+                for (Release release : Release.values()) {
+                    String prefix = release + ".";
+                    sendGroup(routing, prefix);
+                    try (JMSContext old = release.build().client(server.url()).createContext()) {
+                        sendGroup(old, prefix);
+                    }
+                    JMSConsumer subscriber = routing.createConsumer(routing.createTopic(prefix + "*"));
+
+                    try (JMSContext old = release.build().client(server.url()).createContext()) {
+                        List<Integer> sent = sendGroup(old, prefix);
+
+                        assertThat(receive(subscriber, sent.size())).containsExactlyInAnyOrderElementsOf(sent);
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void clientsOfTheSecondReleaseFollowTopicsThatANewPatternHasGathered() throws Exception {
+        try (BrokerProcess server = current.server(directory)) {
+            server.start();
+            try (JMSContext routing =
+                            current.client(server.url() + "?routing=true").createContext();
+                    JMSContext old = Release.SECOND.build().client(server.url()).createContext()) {
+                sendGroup(routing, "orders.");
+                JMSConsumer subscriber = routing.createConsumer(routing.createTopic("orders.*"));
+
+                List<Integer> sent = sendGroup(old, "orders.");
+
+                assertThat(receive(subscriber, sent.size())).isEqualTo(sent);
+            }
+        }
+    }
+
+    @Test
     void topicsThatAReleaseHasStoredApartStayUsableAndDrawAWarning() throws Exception {
         Build first = Release.FIRST.build();
         try (BrokerProcess server = first.server(directory)) {

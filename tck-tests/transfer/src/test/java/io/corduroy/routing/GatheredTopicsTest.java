@@ -269,10 +269,16 @@ class GatheredTopicsTest {
     void topicsThatAreApartDrawAWarningAndCanBeMoved() throws Exception {
         start();
         GroupedOrders orders = orders(connect(false), "orders.");
-        orders.send(Sending.BLOCKING);
+        List<MessageConsumer> own = new ArrayList<>();
+        for (String topic : orders.topics()) {
+            own.add(client.consumer("t:" + topic));
+        }
         String first = orders.topics().get(0);
         administer(AdminVerb.TOPIC_ALTER, first, "max-deliveries", "7");
         MessageConsumer subscriber = client.session.createDurableSubscriber(client.topic("orders.*"), "all");
+        for (MessageConsumer each : own) {
+            each.close();
+        }
 
         assertThat(logOf(orders).lines().filter(line -> line.contains(WARNING)))
                 .hasSize(PARTITIONS - 1)

@@ -33,7 +33,7 @@ interface GroupCases {
         }
     }
 
-    /** Corduroy needs a rule that gathers such topics. */
+    /** Corduroy needs a rule that gathers such topics, because they have subscribers of their own. */
     @ParameterizedTest
     @ValueSource(strings = {"*.$.*", "earlya.$.0,earlyb.$.1,earlya.$.2,earlyb.$.3,earlya.$.4,earlyb.$.5"})
     default void topicsMayBeInUseBeforeThePattern(String pattern) throws Exception {

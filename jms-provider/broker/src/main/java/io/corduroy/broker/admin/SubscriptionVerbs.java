@@ -126,6 +126,9 @@ final class SubscriptionVerbs {
                 return true;
             }
         }
+        if (topic.hasMoved()) {
+            throw new Refused(ErrorCode.IN_USE, topic.name() + " has just moved to another log partition; try again");
+        }
         if (topic.name().kind().isTemporary()) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, topic.name() + " is temporary");
         }

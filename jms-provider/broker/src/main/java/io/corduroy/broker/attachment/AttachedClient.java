@@ -69,7 +69,10 @@ public final class AttachedClient {
 
     public long trafficWindowEndMs = Long.MIN_VALUE;
 
-    /** One bit per opened home of a partitioned queue, by ID modulo 64. */
+    /** The latest request to forget routes since it attached; null if there was none. */
+    public @Nullable RouteRequest routeRequest;
+
+    /** One bit per opened home of a partitioned queue or movable topic, by ID modulo 64. */
     private long openedLayouts;
 
     public AttachedClient(
@@ -100,7 +103,12 @@ public final class AttachedClient {
 
     /** Whether it may have cached a queue's partition count. What it opened under an earlier leader is unknown. */
     public boolean mayKnowLayout(int destinationId) {
-        return !detaching && (reattached || !attached || (openedLayouts & (1L << destinationId)) != 0);
+        return mayKnowAnyLayout(1L << destinationId);
+    }
+
+    /** The same for several destinations, given as one bit per ID modulo 64. */
+    public boolean mayKnowAnyLayout(long bits) {
+        return !detaching && (reattached || !attached || (openedLayouts & bits) != 0);
     }
 
     public SessionSide session(int id) {
@@ -183,6 +191,9 @@ public final class AttachedClient {
             send(new ServerFrame.Failed(partition, requestId, code, text));
         }
     }
+
+    /** A {@link ServerFrame.ForgetRoutes} frame that was sent to the client. */
+    public record RouteRequest(long round, long sentMs, boolean confirmed) {}
 
     /** The open transactions of one session. */
     public static final class SessionSide {

@@ -11,6 +11,7 @@ import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.destination.TopicGathering;
+import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.group.GroupCoordinator;
 import io.corduroy.broker.journal.Journal;
@@ -64,6 +65,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     private final LayoutFence fence;
     private final FrameRules rules;
     private final WildcardTopics wildcards;
+    private final TopicMoves moves;
     private final StepWaits waits;
     private @Nullable AttachedClient current;
 
@@ -86,6 +88,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             Placement placement,
             LayoutFence fence,
             WildcardTopics wildcards,
+            TopicMoves moves,
             FrameRules rules) {
         this.partition = partition;
         this.config = config;
@@ -105,8 +108,9 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         this.placement = placement;
         this.fence = fence;
         this.rules = rules;
-        this.waits = new StepWaits(state, journal, administration.operations());
+        this.waits = new StepWaits(state, journal, administration.operations(), moves);
         this.wildcards = wildcards;
+        this.moves = moves;
     }
 
     public void route(AttachedClient client, ClientFrame.Command command) {
@@ -158,7 +162,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             refuse(client, command, ErrorCode.NOT_AUTHORIZED, denial.get());
             return;
         }
-        String refusal = limits.admit(client, command);
+        String refusal = moves.delays(command) ? "topics are being gathered; try again" : limits.admit(client, command);
         if (refusal != null) {
             refuse(client, command, ErrorCode.RESOURCE_EXHAUSTED, refusal);
             return;
@@ -234,27 +238,33 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             }
         }
         AttachedClient.LinkSide link = client.link;
-        journal.whenApplied(() -> {
-            Destination destination = state.destination(name);
-            if (destination == null) {
-                link.failed(
-                        command.requestId(),
-                        ErrorCode.DESTINATION_UNKNOWN,
-                        name + " does not exist and is not created automatically");
-            } else {
-                if (destination.settings().partitions() > 1) {
-                    client.onLayoutRead(destination.id());
-                }
-                Placement.versionProblem(destination, link.protocolVersion())
-                        .ifPresentOrElse(
-                                problem -> link.failed(command.requestId(), ErrorCode.INVALID_ARGUMENT, problem),
-                                () -> link.send(new ServerFrame.DestinationOpened(
-                                        partition,
-                                        command.requestId(),
-                                        destination.id(),
-                                        placement.isHome(name) ? destination.settingsForClients() : Map.of())));
-            }
-        });
+        journal.whenApplied(() -> respond(client, link, command));
+    }
+
+    private void respond(AttachedClient client, AttachedClient.LinkSide link, ClientFrame.OpenDestination command) {
+        DestinationName name = command.destination();
+        Destination destination = state.destination(name);
+        if (destination == null) {
+            link.failed(
+                    command.requestId(),
+                    ErrorCode.DESTINATION_UNKNOWN,
+                    name + " does not exist and is not created automatically");
+            return;
+        }
+        if (moves.holdsOpen(link, destination, () -> respond(client, link, command))) {
+            return;
+        }
+        if (destination.settings().partitions() > 1 || state.movableTopics().contains(destination)) {
+            client.onLayoutRead(destination.id());
+        }
+        Placement.versionProblem(destination, link.protocolVersion())
+                .ifPresentOrElse(
+                        problem -> link.failed(command.requestId(), ErrorCode.INVALID_ARGUMENT, problem),
+                        () -> link.send(new ServerFrame.DestinationOpened(
+                                partition,
+                                command.requestId(),
+                                destination.id(),
+                                placement.isHome(name) ? destination.settingsForClients() : Map.of())));
     }
 
     private void create(AttachedClient client, ClientFrame.OpenDestination command, Map<String, String> settings)
@@ -275,6 +285,16 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
                     temporary ? client.client().number() : 0,
                     TopicGathering.settingsFor(name, Map.of(), client.link.protocolVersion(), state, journal));
         }
+    }
+
+    @Override
+    public void onGatherTopics(ClientFrame.GatherTopics command) {
+        moves.onGather(client().link, command);
+    }
+
+    @Override
+    public void onRoutesForgotten(ClientFrame.RoutesForgotten command) {
+        moves.onRoutesForgotten(client(), command.round());
     }
 
     @Override

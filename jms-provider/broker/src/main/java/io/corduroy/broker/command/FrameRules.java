@@ -32,6 +32,9 @@ public final class FrameRules {
 
     static {
         rule(ClientFrame.OpenDestination.class, FrameRules::openDestination);
+        rule(
+                ClientFrame.GatherTopics.class,
+                (rules, client, frame) -> rules.user(client).denial(Right.CONSUME, frame.wildcard()));
         rule(ClientFrame.OpenConsumer.class, FrameRules::openConsumer);
         rule(ClientFrame.Read.class, (rules, client, frame) -> rules.denialToRead(client, frame.destinationId()));
         rule(ClientFrame.FindOffset.class, (rules, client, frame) -> rules.denialToRead(client, frame.destinationId()));
@@ -61,6 +64,7 @@ public final class FrameRules {
         allow(ClientFrame.Resumed.class);
         allow(ClientFrame.OpenProducer.class);
         allow(ClientFrame.AwaitRoom.class);
+        allow(ClientFrame.RoutesForgotten.class);
         allow(ClientFrame.Credit.class);
         allow(ClientFrame.Processing.class);
         allow(ClientFrame.Suspend.class);

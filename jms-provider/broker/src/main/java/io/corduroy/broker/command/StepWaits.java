@@ -2,6 +2,7 @@ package io.corduroy.broker.command;
 
 import io.corduroy.broker.admin.Operations;
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.PreparedStep;
 import io.corduroy.broker.state.Destination;
@@ -20,7 +21,8 @@ import java.util.function.Predicate;
 
 /**
  * Holds the commands that a prepared step of an operation would reject, and their client's later commands, until the
- * step's outcome, usually for milliseconds. At the time or memory limit they are executed and rejected.
+ * step's outcome, usually for milliseconds. At the time or memory limit they are executed and rejected. Commands
+ * that {@link TopicMoves#delays} wait in the same way.
  */
 final class StepWaits {
     private static final int MAX_WAIT_MS = 15_000;
@@ -30,25 +32,26 @@ final class StepWaits {
     private final PartitionState state;
     private final Journal journal;
     private final Operations operations;
+    private final TopicMoves moves;
     private final Map<AttachedClient.LinkSide, Waiting> waiting = new LinkedHashMap<>();
     private long bytes;
     private long nextDueMs = Long.MAX_VALUE;
 
     private record Waiting(AttachedClient client, ArrayDeque<Command> commands) {}
 
-    StepWaits(PartitionState state, Journal journal, Operations operations) {
+    StepWaits(PartitionState state, Journal journal, Operations operations, TopicMoves moves) {
+        this.moves = moves;
         this.state = state;
         this.journal = journal;
         this.operations = operations;
     }
 
-    /** Keeps a command if it has to wait. The server's own clients never do: they finish the operations. */
+    /** Keeps a command if it has to wait. The server's own clients never wait for operations: they finish them. */
     boolean keep(AttachedClient client, Command command) {
-        if (waiting.isEmpty() && state.operations().prepared().isEmpty()) {
+        if (waiting.isEmpty() && state.operations().prepared().isEmpty() && !moves.delays(command)) {
             return false;
         }
-        if (!waiting.containsKey(client.link)
-                && (client.instance.isInternal() || waitEndMs(command) <= journal.nowMs())) {
+        if (!waiting.containsKey(client.link) && waitEndMs(client.link, command) <= journal.nowMs()) {
             return false;
         }
         Command kept = KeptCommand.copyOf(command);
@@ -70,7 +73,7 @@ final class StepWaits {
             ArrayDeque<Command> commands = each.getValue().commands();
             boolean overflow = bytes > MAX_BYTES;
             while (!commands.isEmpty() && (!link.isOpen() || hasRoom.getAsBoolean())) {
-                long endMs = link.isOpen() && !overflow ? waitEndMs(commands.element()) : 0;
+                long endMs = link.isOpen() && !overflow ? waitEndMs(link, commands.element()) : 0;
                 if (endMs > journal.nowMs()) {
                     nextDueMs = Math.min(nextDueMs, endMs);
                     break;
@@ -89,6 +92,13 @@ final class StepWaits {
 
     long nextDueMs() {
         return nextDueMs;
+    }
+
+    private long waitEndMs(AttachedClient.LinkSide link, Command command) {
+        if (moves.delays(command)) {
+            return Long.MAX_VALUE; // until the next records are applied
+        }
+        return link.isInternal() ? 0 : waitEndMs(command);
     }
 
     /** Until when a command waits for the steps that are prepared now; 0 if none concerns it. */

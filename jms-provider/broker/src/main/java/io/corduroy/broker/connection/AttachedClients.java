@@ -267,6 +267,7 @@ public final class AttachedClients {
         }
         client.resuming = true;
         client.reattached = command.client() != 0;
+        client.routeRequest = null;
         client.attaching = true;
         client.wasDropped = !known && command.client() != 0;
         client.hasStaleSequences |=

@@ -12,7 +12,8 @@ import java.util.Map;
 
 /**
  * Decides which new topics get the layout {@link ShareLayout#GATHERED}. Only a partition orders messages and assigns groups
- * to consumers, so the topics of a pattern have to share one.
+ * to consumers, so the topics of a pattern have to share one. {@link TopicMoves} gathers those that are older than their
+ * pattern.
  */
 public final class TopicGathering {
     private static final String LAYOUT = DestinationSetting.LAYOUT.key();
@@ -36,11 +37,14 @@ public final class TopicGathering {
             return given;
         }
         Map<String, String> settings = new LinkedHashMap<>(given);
-        if (name.kind() == DestinationName.Kind.TOPIC
-                && protocolVersion >= ProtocolVersion.V3
-                && journal.configured(name).layout().isEmpty()
-                && (name.name().startsWith(VirtualQueue.TOPIC_PREFIX)
-                        || state.routes().hasPatternFor(name))) {
+        if (name.kind() != DestinationName.Kind.TOPIC
+                || !journal.configured(name).layout().isEmpty()) {
+            return settings;
+        }
+        if (protocolVersion < ProtocolVersion.V3) {
+            settings.put(LAYOUT, ShareLayout.HASHED);
+        } else if (name.name().startsWith(VirtualQueue.TOPIC_PREFIX)
+                || state.routes().hasPatternFor(name)) {
             settings.put(LAYOUT, ShareLayout.GATHERED);
         }
         return settings;

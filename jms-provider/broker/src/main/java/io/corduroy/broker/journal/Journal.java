@@ -204,7 +204,9 @@ public final class Journal {
         if (level() < ClusterLevel.L2 && "true".equals(settings.remove(DestinationSetting.PAUSED.key()))) {
             LOG.warn("{} is created unpaused: {}", name, ClusterLevel.required("pausing", ClusterLevel.L2));
         }
-        append(write.destinationCreated(name, owner, withoutNewer(name, withLayout(name, settings))));
+        boolean movable = NewLayouts.isMovable(name, settings, level(), shell);
+        Map<String, String> recorded = withoutNewer(name, withLayout(name, settings));
+        append(movable ? write.movableTopicCreated(name, recorded) : write.destinationCreated(name, owner, recorded));
         if (!ShareLayout.textIn(settings).isEmpty()) {
             unappliedLayouts++;
             onceApplied(() -> unappliedLayouts--);

@@ -76,6 +76,13 @@ final class NewLayouts {
         settings.put(LAYOUT, new ShareLayout(partitions, count, id).text());
     }
 
+    /** Whether a new destination is a topic that is placed by its name only until a pattern needs it elsewhere. */
+    static boolean isMovable(DestinationName name, Map<String, String> requested, int level, Effects shell) {
+        return ShareLayout.textIn(requested).isEmpty()
+                && !"true".equals(requested.get(DestinationSetting.STREAM.key()))
+                && needsGathering(name, level, shell);
+    }
+
     /** A topic whose name hashes to the right partition needs no layout. */
     private static boolean needsGathering(DestinationName name, int level, Effects shell) {
         return name.kind() == DestinationName.Kind.TOPIC

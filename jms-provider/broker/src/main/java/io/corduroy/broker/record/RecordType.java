@@ -75,6 +75,12 @@ public final class RecordType {
     public static final int FENCE_CHANGED = 97;
     /** A mirror has become the server: the fence and the mirrors of the former source do not apply to it. */
     public static final int PROMOTED = 98;
+    /** Creates a topic that may still be gathered. */
+    public static final int MOVABLE_TOPIC_CREATED = 100;
+    /** Keeps a movable topic where it is. */
+    public static final int TOPIC_FIXED = 101;
+    /** Gives a movable topic the gathered layout, unless it has been put to use meanwhile. */
+    public static final int TOPIC_GATHERED = 102;
 
     public static final int OPERATION_DECIDED = 106;
     public static final int OPERATION_ENDED = 107;

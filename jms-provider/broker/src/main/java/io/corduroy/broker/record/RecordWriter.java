@@ -140,8 +140,23 @@ public final class RecordWriter {
 
     /** As above, with the settings that differ from the defaults. */
     public ByteBuffer destinationCreated(DestinationName name, long owner, Map<String, String> settings) {
-        ByteBuffer out =
-                begin(RecordType.DESTINATION_CREATED, name.name().length() + SettingsText.characters(settings));
+        return created(RecordType.DESTINATION_CREATED, name, owner, settings);
+    }
+
+    public ByteBuffer movableTopicCreated(DestinationName name, Map<String, String> settings) {
+        return created(RecordType.MOVABLE_TOPIC_CREATED, name, 0, settings);
+    }
+
+    public ByteBuffer topicFixed(int topic) {
+        return numbers(RecordType.TOPIC_FIXED, topic);
+    }
+
+    public ByteBuffer topicGathered(int topic) {
+        return numbers(RecordType.TOPIC_GATHERED, topic);
+    }
+
+    private ByteBuffer created(int type, DestinationName name, long owner, Map<String, String> settings) {
+        ByteBuffer out = begin(type, name.name().length() + SettingsText.characters(settings));
         NameFields.put(out, name);
         Varints.put(out, owner);
         if (!settings.isEmpty()) {

@@ -397,6 +397,7 @@ public final class Sends {
             return unknown(send);
         }
         if (journal.level() >= ClusterLevel.L2
+                && !destination.hasMovedDuring(client.client())
                 && placement.isMisrouted(destination, send.groupId(), client.link.protocolVersion())) {
             return new Refusal(
                     ErrorCode.DESTINATION_UNKNOWN, destination.name() + " has a new partition count; send again");

@@ -36,6 +36,7 @@ public final class Destination {
     private @Nullable StreamIndex streamIndex;
     private CompactionMark compactionMark = CompactionMark.NONE;
     private boolean deleted;
+    private long firstClientAfterMove;
     private long durableDelayedCount;
     private long transientDelayedCount;
     private long discardingCount;
@@ -132,6 +133,24 @@ public final class Destination {
     /** Whether this entry only records the layout, because queue or stream partition 0 is on another log partition. */
     public boolean isOnlyLayoutOn(int partition) {
         return hasLayout() && name.share() == 0 && !ShareLayout.startsOn(settings.layout(), partition);
+    }
+
+    /** Whether this is the home of a topic that was gathered after its creation. It then has no subscribers of any kind. */
+    public boolean hasMoved() {
+        return firstClientAfterMove != 0;
+    }
+
+    /** Whether it {@link #hasMoved} while a client was attached. That client's sends here all began before the move. */
+    public boolean hasMovedDuring(Client client) {
+        return client.number() < firstClientAfterMove;
+    }
+
+    long firstClientAfterMove() {
+        return firstClientAfterMove;
+    }
+
+    void onMoved(long nextClient) {
+        firstClientAfterMove = nextClient;
     }
 
     /** Number of delayed messages, which no subscription sees before they are due. */

@@ -21,8 +21,10 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,8 @@ final class Destinations {
     private int nextVolatileSubscription = -1;
     final NumberMap<Destination> all = new NumberMap<>();
     final NumberMap<Subscription> subscriptions = new NumberMap<>();
+    /** The {@link MovableTopics} by ID. */
+    final NavigableMap<Integer, Destination> movable = new TreeMap<>();
     // For look-ups only, never iterated.
     private final Map<DestinationName, Destination> byName = new HashMap<>();
     private final Map<Long, SortedSet<Integer>> idsByOwner = new HashMap<>();
@@ -201,6 +205,7 @@ final class Destinations {
             return;
         }
         byName.remove(destination.name());
+        movable.remove(destination.id());
         SortedSet<Integer> owned = idsByOwner.get(destination.owner());
         if (owned != null && owned.remove(destination.id()) && owned.isEmpty()) {
             idsByOwner.remove(destination.owner());

@@ -7,7 +7,11 @@ import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +69,25 @@ final class OpenTransactions {
             transientSends.put(id, sends);
         }
         return sends;
+    }
+
+    Map<Long, Set<Destination>> sendsTo(Set<Destination> wanted) {
+        Map<Long, Set<Destination>> found = new TreeMap<>();
+        open.forEach(each -> collect(each.id(), each.durableSends(), wanted, found));
+        for (long id : transientSends.sortedKeys()) {
+            collect(id, transientSendsOf(id), wanted, found);
+        }
+        return found;
+    }
+
+    private void collect(long id, Transaction.Sends sends, Set<Destination> wanted, Map<Long, Set<Destination>> found) {
+        for (int i = 0; i < sends.count; i++) {
+            boolean repeats = i > 0 && sends.destinations[i] == sends.destinations[i - 1];
+            Destination destination = repeats ? null : destinations.get(sends.destinations[i]);
+            if (destination != null && wanted.contains(destination)) {
+                found.computeIfAbsent(id, any -> new LinkedHashSet<>()).add(destination);
+            }
+        }
     }
 
     void applyCommitted(long id) {

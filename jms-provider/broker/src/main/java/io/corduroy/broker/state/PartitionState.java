@@ -15,6 +15,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +55,7 @@ public final class PartitionState {
     private final JoinedProducers joinedProducers = new JoinedProducers(this);
     private final OperationState operations = new OperationState();
     private final MirrorState mirrors = new MirrorState();
+    private final MovableTopics movableTopics = new MovableTopics(this);
 
     /**
      * An empty state.
@@ -182,6 +185,9 @@ public final class PartitionState {
             case RecordType.DESTINATION_ALTERED -> destinations.applyAltered(record);
             case RecordType.DESTINATION_DELETED -> destinations.applyDeleted(Varints.get(record));
             case RecordType.DESTINATION_REPLACED -> destinations.applyReplaced(record);
+            case RecordType.MOVABLE_TOPIC_CREATED -> movableTopics.applyCreated(record);
+            case RecordType.TOPIC_FIXED -> movableTopics.applyFixed(Varints.getInt(record));
+            case RecordType.TOPIC_GATHERED -> movableTopics.applyGathered(Varints.getInt(record));
             case RecordType.SUBSCRIPTION_CREATED -> destinations.applySubscriptionCreated(record);
             case RecordType.SUBSCRIPTION_DELETED -> destinations.applySubscriptionDeleted(Varints.get(record));
             case RecordType.DISPATCH_MARK -> consumption.applyDispatchMark(record);
@@ -318,6 +324,10 @@ public final class PartitionState {
     /** Wildcard and virtual topics. */
     public TopicRoutes routes() {
         return lanes.routes;
+    }
+
+    public MovableTopics movableTopics() {
+        return movableTopics;
     }
 
     public TopicHistory topicHistory() {
@@ -505,6 +515,16 @@ public final class PartitionState {
         return all.stream()
                 .flatMapToInt(sends -> Arrays.stream(sends.destinations, 0, sends.count))
                 .anyMatch(id -> id == destination.id());
+    }
+
+    /** The undecided transactions that have sent to some of these destinations, each with those that it has sent to. */
+    public Map<Long, Set<Destination>> uncommittedSendsTo(Set<Destination> wanted) {
+        return transactions.sendsTo(wanted);
+    }
+
+    /** Whether a transaction that has sent is undecided. */
+    public boolean isUndecided(long transaction) {
+        return transactions.open.get(transaction) != null || transactions.transientSends.get(transaction) != null;
     }
 
     public long nextTransaction() {

@@ -114,6 +114,8 @@ public final class StateReader {
             case ItemType.FORKED -> state.replays().forks.read(in);
             case ItemType.FORK_TARGET -> state.replays().forks.onStarted(destinationOf(Varints.get(in)));
             case ItemType.COMPACTED -> destinationOf(Varints.get(in)).onCompacted(CompactionMark.read(in));
+            case ItemType.MOVABLE -> state.movableTopics().add(destinationOf(Varints.get(in)));
+            case ItemType.GATHERED -> destinationOf(Varints.get(in)).onMoved(Varints.get(in));
             case ItemType.HORIZON -> state.horizons().read(in);
             case ItemType.ZONES -> state.traceIndex().zones().read(in);
             case ItemType.REMOVED_ENTRIES -> state.traceIndex().removed().read(in);

@@ -166,6 +166,7 @@ final class StateWriter extends ItemWriter {
         if (!destination.compactionMark().equals(CompactionMark.NONE)) {
             item(ItemType.COMPACTED, destination.compactionMark().fields(destination.id()));
         }
+        state.movableTopics().write(this, destination);
     }
 
     @SuppressWarnings("EnumOrdinal") // the ordinal is the stored value

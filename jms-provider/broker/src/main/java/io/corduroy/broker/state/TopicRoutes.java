@@ -85,6 +85,7 @@ public final class TopicRoutes {
         DestinationName name = destination.name();
         if (wildcards.isEmpty()
                 || !enabled
+                || destination.hasMoved()
                 || name.kind() != DestinationName.Kind.TOPIC
                 || TopicPattern.isWildcardTopic(name)) {
             return List.of();

@@ -92,6 +92,9 @@ class RecordGoldenTest {
         Send copy = new Send(1, 7, 300, 5, 0, true, false, 4, 5, 0, 0, "", 0, shared, ByteBuffer.allocate(0));
         add("MESSAGE head of a copy", write.messageHead(copy, 0, false, false, 0));
         add("RELEASED by a session", write.released(5, 0, ranges, -2));
+        add("MOVABLE_TOPIC_CREATED", write.movableTopicCreated(NEWS, Map.of()));
+        add("TOPIC_FIXED", write.topicFixed(300));
+        add("TOPIC_GATHERED", write.topicGathered(300));
 
         assertThat(written).containsExactlyEntriesOf(golden());
     }

@@ -68,17 +68,19 @@ public final class ServerDefinitions {
                 .map(row -> cell(row, "name"))
                 .filter(name -> !name.startsWith(DestinationName.OUTBOX_PREFIX))
                 .toList();
-        boolean hasPatterns = names.stream().anyMatch(name -> name.startsWith(TopicPattern.PREFIX));
+        List<TopicPattern> patterns = names.stream()
+                .flatMap(name -> TopicPattern.of(new DestinationName(DestinationName.Kind.TOPIC, name)).stream())
+                .toList();
         for (String name : names) {
             Map<String, String> named = Map.of("name", name);
             if (wanted.test(new Definition(listed, named).identity())) {
-                stat(stat, named).ifPresent(row -> entries.add(destination(listed, row, hasPatterns)));
+                stat(stat, named).ifPresent(row -> entries.add(destination(listed, row, patterns)));
             }
         }
     }
 
     /** With every setting, since the defaults and rules of another server may differ. */
-    private static Definition destination(Section listed, Map<String, String> row, boolean hasPatterns) {
+    private static Definition destination(Section listed, Map<String, String> row, List<TopicPattern> patterns) {
         Section section = cell(row, "stream").equals("true") ? Section.STREAMS : listed;
         Map<String, String> fields = new LinkedHashMap<>(Map.of("name", cell(row, "name")));
         DestinationSetting.keys().stream().filter(row::containsKey).forEach(key -> fields.put(key, cell(row, key)));
@@ -87,13 +89,13 @@ public final class ServerDefinitions {
         if (section == Section.TOPICS) {
             fields.remove("partitions");
         }
-        fields.put("layout", portableLayout(section, row, hasPatterns));
+        fields.put("layout", portableLayout(section, row, patterns));
         fields.remove("layout", "");
         return new Definition(section, fields);
     }
 
     /** Numbers of log partitions mean nothing on another cluster, so a layout becomes the keyword with the same purpose. */
-    private static String portableLayout(Section section, Map<String, String> row, boolean hasPatterns) {
+    private static String portableLayout(Section section, Map<String, String> row, List<TopicPattern> patterns) {
         String name = cell(row, "name");
         String layout = cell(row, "layout");
         if (section != Section.TOPICS) {
@@ -108,7 +110,11 @@ public final class ServerDefinitions {
                     : ShareLayout.EVEN;
         }
         boolean apart = !cell(row, "partition").equals(String.valueOf(ShareLayout.GATHERING_PARTITION));
-        return apart && (hasPatterns || name.startsWith(VirtualQueue.TOPIC_PREFIX)) ? ShareLayout.HASHED : "";
+        return apart
+                        && (name.startsWith(VirtualQueue.TOPIC_PREFIX)
+                                || patterns.stream().anyMatch(pattern -> pattern.matches(name)))
+                ? ShareLayout.HASHED
+                : "";
     }
 
     private void readSubscriptions() throws JMSException {

@@ -27,7 +27,7 @@ final class Attachment {
 
     private State state = State.DETACHED;
     private boolean everLive;
-    private boolean known;
+    private boolean attachedBefore;
     private long client;
     private long epoch;
     private int pendingResponses;
@@ -60,7 +60,7 @@ final class Attachment {
 
     /** Whether the broker expects a Resumed frame, even if the previous link was lost before it was used. */
     boolean isAwaited() {
-        return everLive || known;
+        return attachedBefore;
     }
 
     /**
@@ -81,12 +81,11 @@ final class Attachment {
     /**
      * Handles the Attach response.
      *
-     * @param newKnown whether the broker has kept this client's state from an earlier link
      * @param newClient the number that the broker assigned to this client
      */
-    void onRestoring(boolean newKnown, long newClient) {
+    void onRestoring(long newClient) {
         state = State.RESTORING;
-        known = newKnown;
+        attachedBefore = client != 0;
         client = newClient;
         pendingResponses = 0;
     }

@@ -54,8 +54,17 @@ final class Consumers {
         Optional<String> problem = FrameCheck.problemOfText("the selector", spec.selector());
         if (problem.isPresent()) {
             completion.onFailed(Failure.refused(ErrorCode.INVALID_SELECTOR, problem.get()));
-            return;
+        } else if (openings.needsGathering(spec.destination())) {
+            openings.openShares(
+                    spec.destination(),
+                    true,
+                    Completion.of(gathered -> subscribe(spec, completion), completion::onFailed));
+        } else {
+            subscribe(spec, completion);
         }
+    }
+
+    private void subscribe(ConsumerSpec spec, Completion<Nothing> completion) {
         openings.openDestination(
                 spec.destination(),
                 true,

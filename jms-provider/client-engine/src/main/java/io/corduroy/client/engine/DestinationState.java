@@ -33,6 +33,9 @@ final class DestinationState {
     private final DestinationState home;
     State state = State.CLOSED;
     int id;
+    /** New routes and consumers have to open it again. Sends that have a route already do not wait for that. */
+    boolean mayHaveMoved;
+
     private int idOfHome;
     private boolean logReplaced;
     /** Home entry only: the settings of a partitioned destination, otherwise empty. */
@@ -96,6 +99,10 @@ final class DestinationState {
         }
     }
 
+    boolean isGathered() {
+        return ShareLayout.textIn(home.settings).equals(ShareLayout.OF_GATHERED.text());
+    }
+
     boolean isWildcard() {
         return TopicPattern.isWildcardTopic(name);
     }
@@ -150,6 +157,7 @@ final class DestinationState {
         }
         id = newId;
         logReplaced = false;
+        mayHaveMoved = false;
         idOfHome = home.id;
         state = State.OPEN;
         onSettings(newSettings);

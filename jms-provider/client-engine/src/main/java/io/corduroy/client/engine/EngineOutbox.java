@@ -82,6 +82,16 @@ public interface EngineOutbox {
     /** A destination was deleted: routes to it are no longer valid. */
     default void onDestinationDeleted(DestinationName name) {}
 
+    /**
+     * Forgets every {@link Route} that {@linkplain Route#mayLeave may leave} a partition. A send that begins after this call
+     * must ask for its route again; the broker may discard one that does not.
+     *
+     * @return false if that is not ensured; the topics that this connection has opened then stay where they are
+     */
+    default boolean forgetRoutes(int partition) {
+        return false;
+    }
+
     /** A producer has got its number on a partition, or a new one after the broker expired this client. */
     void onProducerOpened(int sessionId, int partition, ProducerIdentity identity);
 

@@ -1,6 +1,8 @@
 package io.corduroy.client.engine;
 
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -224,6 +226,16 @@ final class FrameDispatcher implements ServerFrame.Handler {
         if (known == null || (known.partition == frame.partition() && known.id == frame.destinationId())) {
             registry.invalidate(frame.destination());
             outbox.onDestinationDeleted(frame.destination());
+        }
+    }
+
+    @Override
+    public void onForgetRoutes(ServerFrame.ForgetRoutes frame) {
+        registry.destinationsOn(frame.partition()).stream()
+                .filter(each -> each.name.kind() == DestinationName.Kind.TOPIC && !each.isPartitioned())
+                .forEach(each -> each.mayHaveMoved = true);
+        if (outbox.forgetRoutes(frame.partition())) {
+            wire.uplink.send(new ClientFrame.RoutesForgotten(frame.partition(), frame.round()));
         }
     }
 

@@ -2,6 +2,7 @@ package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.routing.TopicPattern;
@@ -59,8 +60,8 @@ final class ResourceOpener {
 
     void openDestination(DestinationName name, boolean create, Completion<Integer> completion) {
         DestinationState destination = destination(name, create);
-        if (name.kind().isTemporary() && !destination.create && destination.isOpen()) {
-            destination.state = DestinationState.State.CLOSED; // it may have ended with its connection
+        if (destination.mayHaveMoved || (name.kind().isTemporary() && !destination.create)) {
+            destination.invalidate(); // a temporary one may have ended with its connection
         }
         whenOpen(destination, completion);
     }
@@ -132,10 +133,34 @@ final class ResourceOpener {
                                 if (!each.isHome()) {
                                     each.invalidate();
                                 }
-                                whenOpen(each, Completion.of(open -> all.onDone(Nothing.NOTHING), all::onFailed));
+                                whenOpen(each, Completion.of(open -> gather(each, all), all::onFailed));
                             }
                         },
                         completion::onFailed));
+    }
+
+    /** Whether the topics of a wildcard may have to be gathered, which {@link #openShares} does. */
+    boolean needsGathering(DestinationName name) {
+        return TopicPattern.isWildcardTopic(name) && registry.image().hashModulus() > 1;
+    }
+
+    private void gather(DestinationState share, Completion<Nothing> completion) {
+        int partition = share.partition;
+        if (!needsGathering(share.name) || partition == ShareLayout.GATHERING_PARTITION) {
+            completion.onDone(Nothing.NOTHING);
+            return;
+        }
+        submit(
+                partition,
+                Repetition.REPEATED,
+                id -> new ClientFrame.GatherTopics(partition, id, share.name),
+                Completion.of(completion::onDone, failure -> {
+                    if (failure.code() == ErrorCode.UNSUPPORTED_VERSION) { // an older server gathers nothing
+                        completion.onDone(Nothing.NOTHING);
+                    } else {
+                        completion.onFailed(failure);
+                    }
+                }));
     }
 
     void open(DestinationState destination) {

@@ -70,7 +70,7 @@ final class Resumption {
     }
 
     private void onAttached(Attachment attachment, Attached attached) {
-        attachment.onRestoring(attached.known(), attached.client());
+        attachment.onRestoring(attached.client());
         boolean forgotten = attachment.wasEverLive() && !attached.known();
         if (forgotten) {
             registry.consumersOn(attachment.partition).forEach(ConsumerState::onClientExpired);
@@ -171,6 +171,7 @@ final class Resumption {
         for (DestinationState destination : registry.destinationsOn(partition)) {
             destination.state = DestinationState.State.CLOSED;
         }
+        outbox.forgetRoutes(partition); // the broker gathers topics without asking a client that it has expired
     }
 
     private Set<DestinationState> destinationsToReopen(Attachment attachment) {

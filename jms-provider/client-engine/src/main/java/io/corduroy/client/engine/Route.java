@@ -55,6 +55,11 @@ public record Route(Spread spread, int own, int ownShare, boolean explicit) {
                 name.withShare(explicit ? share : 0), spread.partitions().get(share));
     }
 
+    /** Whether this is a route to a topic that a partition may hand over to log partition 1. */
+    public boolean mayLeave(DestinationName name, int partition) {
+        return name.kind() == DestinationName.Kind.TOPIC && !explicit && own == partition;
+    }
+
     /** Whether the destination has several shares. */
     public boolean isSpread() {
         return spread.size() > 1;

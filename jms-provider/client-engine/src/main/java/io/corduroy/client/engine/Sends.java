@@ -55,7 +55,8 @@ final class Sends {
     void send(SendRequest request, SendCompletion completion) {
         SessionState session = registry.session(request.sessionId());
         DestinationState home = openings.destination(request.destination().withShare(0), true);
-        boolean plain = !home.isPartitioned()
+        // If the topic was gathered during this send, its home decides whether the send is still valid.
+        boolean plain = (!home.isPartitioned() || home.isGathered())
                 && request.partition() == home.partition
                 && request.destination().share() == 0;
         Optional<DestinationState> found = plain ? Optional.of(home) : share(home, request);

@@ -59,6 +59,9 @@ public final class ConnectionCore implements EngineOutbox {
 
         void onDestinationDeleted(DestinationName name);
 
+        /** See {@link EngineOutbox#forgetRoutes}. */
+        void forgetRoutes(int partition);
+
         void onConnectionFailed(Failure failure);
     }
 
@@ -610,5 +613,11 @@ public final class ConnectionCore implements EngineOutbox {
     @Override
     public void onDestinationDeleted(DestinationName name) {
         observer.onDestinationDeleted(name);
+    }
+
+    @Override
+    public boolean forgetRoutes(int partition) {
+        observer.forgetRoutes(partition);
+        return true;
     }
 }

@@ -65,6 +65,16 @@ public final class SessionRoutes {
         remove(name);
     }
 
+    /** The topics on a log partition may be about to leave it. */
+    public synchronized void invalidateTopicsOn(int partition) {
+        invalidations++;
+        named.entrySet().stream()
+                .filter(each -> each.getValue().mayLeave(each.getKey(), partition))
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(this::remove);
+    }
+
     /** A route that was resolved while this number changed may be outdated already. */
     public synchronized long invalidations() {
         return invalidations;

@@ -163,6 +163,11 @@ final class BrokerClient implements ConnectionCore.Observer {
     }
 
     @Override
+    public void forgetRoutes(int partition) {
+        connections().forEach(each -> each.sessions().forEach(session -> session.sends.forgetRoutes(partition)));
+    }
+
+    @Override
     public void onConnectionFailed(Failure why) {
         LOG.error("the connection has failed: {}", why);
         synchronized (this) {

@@ -567,4 +567,8 @@ public final class SessionSends {
     void forget(DestinationName name) {
         routes.invalidate(name);
     }
+
+    void forgetRoutes(int partition) {
+        routes.invalidateTopicsOn(partition);
+    }
 }

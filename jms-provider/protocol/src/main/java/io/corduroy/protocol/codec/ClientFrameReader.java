@@ -187,6 +187,14 @@ final class ClientFrameReader {
                 in.number("partition"), in.longNumber("requestId"), in.longNumber("producer"), in.number("maxWaitMs"));
     }
 
+    static ClientFrame.GatherTopics gatherTopics(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.GatherTopics(in.number("partition"), in.longNumber("requestId"), in.destination());
+    }
+
+    static ClientFrame.RoutesForgotten routesForgotten(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.RoutesForgotten(in.number("partition"), in.longNumber("round"));
+    }
+
     static ClientFrame.Processing processing(FieldReader in) throws MalformedFrameException {
         return new ClientFrame.Processing(in.number("partition"), in.number("consumerId"), in.ranges());
     }

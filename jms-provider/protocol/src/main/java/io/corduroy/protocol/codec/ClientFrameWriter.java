@@ -160,6 +160,16 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
     }
 
     @Override
+    public void onGatherTopics(ClientFrame.GatherTopics command) {
+        out.number("requestId", command.requestId()).destination(command.wildcard());
+    }
+
+    @Override
+    public void onRoutesForgotten(ClientFrame.RoutesForgotten command) {
+        out.number("round", command.round());
+    }
+
+    @Override
     public void onProcessing(ClientFrame.Processing command) {
         out.number("consumerId", command.consumerId()).ranges(command.ranges());
     }

@@ -137,6 +137,8 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case RECEIPT -> ClientFrameReader.receipt(in);
             case SUSPEND -> ClientFrameReader.suspend(in);
             case AWAIT_ROOM -> ClientFrameReader.awaitRoom(in);
+            case GATHER_TOPICS -> ClientFrameReader.gatherTopics(in);
+            case ROUTES_FORGOTTEN -> ClientFrameReader.routesForgotten(in);
             case APPEND -> ClientFrameReader.append(in);
             case GROUP_CALL -> ClientFrameReader.groupCall(in);
             case TRANSACTION_CALL -> ClientFrameReader.transactionCall(in);
@@ -153,6 +155,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case SEND_CONFIRMED -> ServerFrameReader.sendConfirmed(in);
             case SEND_REJECTED -> ServerFrameReader.sendRejected(in);
             case NEAR_LIMIT -> ServerFrameReader.nearLimit(in);
+            case FORGET_ROUTES -> ServerFrameReader.forgetRoutes(in);
             case PIECE_CONFIRMED -> ServerFrameReader.chunkConfirmed(in);
             case DELIVER -> ServerFrameReader.deliver(in);
             case DRAINED -> ServerFrameReader.drained(in);

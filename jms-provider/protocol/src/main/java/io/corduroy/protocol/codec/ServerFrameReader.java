@@ -135,6 +135,10 @@ final class ServerFrameReader {
         return new ServerFrame.NearLimit(in.number("partition"), in.longNumber("producer"), in.longNumber("sequence"));
     }
 
+    static ServerFrame forgetRoutes(FieldReader in) throws MalformedFrameException {
+        return new ServerFrame.ForgetRoutes(in.number("partition"), in.longNumber("round"));
+    }
+
     static ServerFrame chunkConfirmed(FieldReader in) throws MalformedFrameException {
         return new ServerFrame.PieceConfirmed(
                 in.number("partition"), in.longNumber("producer"), in.longNumber("sequence"), in.number("chunk"));

@@ -121,6 +121,11 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     }
 
     @Override
+    public void onForgetRoutes(ServerFrame.ForgetRoutes frame) {
+        out.number("partition", frame.partition()).number("round", frame.round());
+    }
+
+    @Override
     public void onPieceConfirmed(ServerFrame.PieceConfirmed frame) {
         out.number("partition", frame.partition())
                 .number("producer", frame.producer())

@@ -177,6 +177,12 @@ public sealed interface ClientFrame extends Frame {
         /** Only a handler that blocks sends receives it. */
         default void onAwaitRoom(AwaitRoom command) {}
 
+        /** Only a handler of one of several log partitions receives it. */
+        default void onGatherTopics(GatherTopics command) {}
+
+        /** Only a handler that sends {@link ServerFrame.ForgetRoutes} receives it. */
+        default void onRoutesForgotten(RoutesForgotten command) {}
+
         /** Needs no response, so a handler may ignore it. */
         default void onProcessing(Processing command) {}
 
@@ -648,6 +654,28 @@ public sealed interface ClientFrame extends Frame {
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onAwaitRoom(this);
+        }
+    }
+
+    /**
+     * Precedes a subscription to a wildcard topic. The partition moves the matching topics to log partition 1 as far as it
+     * can, and then responds with Done. Since protocol version 3.
+     */
+    record GatherTopics(int partition, long requestId, DestinationName wildcard) implements Command {
+        @Override
+        public void dispatch(CommandHandler handler) {
+            handler.onGatherTopics(this);
+        }
+    }
+
+    /**
+     * Responds to {@link ServerFrame.ForgetRoutes}: every send that begins from now on opens its topic again. No response.
+     * Since protocol version 3.
+     */
+    record RoutesForgotten(int partition, long round) implements Command {
+        @Override
+        public void dispatch(CommandHandler handler) {
+            handler.onRoutesForgotten(this);
         }
     }
 

@@ -44,6 +44,8 @@ public enum FrameType {
     AWAIT_ROOM(38, V3, ClientFrame.AwaitRoom.class),
     RECEIPT(39, V3, ClientFrame.Receipt.class),
     SEND_RUN(40, V3, ClientFrame.SendRun.class),
+    GATHER_TOPICS(41, V3, ClientFrame.GatherTopics.class),
+    ROUTES_FORGOTTEN(42, V3, ClientFrame.RoutesForgotten.class),
     APPEND(44, V2, ClientFrame.Append.class),
     GROUP_CALL(45, V2, ClientFrame.GroupCall.class),
     READ(46, V2, ClientFrame.Read.class),
@@ -79,7 +81,8 @@ public enum FrameType {
     OFFSET_FOUND(103, V2, ServerFrame.OffsetFound.class),
     MORE_ROWS(110, V3, ServerFrame.MoreRows.class),
     NEAR_LIMIT(111, V3, ServerFrame.NearLimit.class),
-    TRANSACTION_REPLY(112, V3, ServerFrame.TransactionReply.class);
+    TRANSACTION_REPLY(112, V3, ServerFrame.TransactionReply.class),
+    FORGET_ROUTES(113, V3, ServerFrame.ForgetRoutes.class);
 
     private static final @Nullable FrameType[] BY_NUMBER = new FrameType[128];
     private static final IdentityHashMap<Class<? extends Frame>, FrameType> BY_CLASS =

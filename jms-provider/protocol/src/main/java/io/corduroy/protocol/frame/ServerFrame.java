@@ -47,6 +47,8 @@ public sealed interface ServerFrame extends Frame {
 
         default void onNearLimit(NearLimit frame) {}
 
+        default void onForgetRoutes(ForgetRoutes frame) {}
+
         default void onAppended(Appended frame) {}
 
         default void onGroupReply(GroupReply frame) {}
@@ -326,6 +328,17 @@ public sealed interface ServerFrame extends Frame {
         @Override
         public void dispatch(Handler handler) {
             handler.onNearLimit(this);
+        }
+    }
+
+    /**
+     * Topics are about to leave this partition. The client forgets its routes to all topics here, and responds with
+     * {@link ClientFrame.RoutesForgotten}. Since protocol version 3.
+     */
+    record ForgetRoutes(int partition, long round) implements ServerFrame {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onForgetRoutes(this);
         }
     }
 

@@ -93,6 +93,9 @@ final class SampleFrames {
                 new ClientFrame.Receipt(1, 30, 4, 300),
                 new ClientFrame.Processing(1, 30, List.of(new LaneRange(4, 300, 300))),
                 new ClientFrame.AwaitRoom(1, 204, 300, 5_000),
+                new ClientFrame.GatherTopics(
+                        2, 204, new DestinationName(DestinationName.Kind.TOPIC, "corduroy.wildcard:a.*")),
+                new ClientFrame.RoutesForgotten(2, 300),
                 new ClientFrame.Drain(1, 205, 30),
                 new ClientFrame.CloseConsumer(1, 206, 30, RANGES),
                 new ClientFrame.CloseSession(1, 207, 9),
@@ -128,6 +131,7 @@ final class SampleFrames {
                 new ServerFrame.SendConfirmed(1, 20, 21, 24),
                 new ServerFrame.SendRejected(1, 20, 25, ErrorCode.RESOURCE_EXHAUSTED, "full"),
                 new ServerFrame.NearLimit(1, 20, 26),
+                new ServerFrame.ForgetRoutes(2, 300),
                 new ServerFrame.PieceConfirmed(1, 20, 21, 3),
                 new ServerFrame.Deliver(
                         1,

@@ -217,6 +217,11 @@ final class InternalClient implements EngineOutbox {
     }
 
     @Override
+    public boolean forgetRoutes(int partition) {
+        return true; // a route to a topic serves one request
+    }
+
+    @Override
     public void onProducerOpened(int sessionId, int partition, ProducerIdentity identity) {}
 
     @Override

@@ -30,6 +30,7 @@ final class FailedPartition {
                 || command instanceof ClientFrame.Processing
                 || command instanceof ClientFrame.Receipt
                 || command instanceof ClientFrame.Suspend
+                || command instanceof ClientFrame.RoutesForgotten
                 || command instanceof ClientFrame.AwaitRoom);
     }
 

@@ -12,6 +12,7 @@ import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
+import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.scale.isolation.Peer.Crowd;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -48,6 +49,7 @@ final class FrameInputs implements Catalogue {
                 input("SendRun", "the most sends, on many connections", FrameInputs::runs),
                 input("SendPiece FetchPiece", "the smallest chunks", FrameInputs::chunks),
                 input("AwaitRoom", "a flood", FrameInputs::awaitRoom),
+                input("GatherTopics RoutesForgotten", "floods", FrameInputs::gatherTopics),
                 input("Credit", "many consumers that do not read", FrameInputs::unreadDeliveries),
                 input("Unsubscribe", "long errors that are not read", FrameInputs::unreadErrors),
                 input("Admin", "the longest arguments, and a flood", FrameInputs::admin)));
@@ -186,6 +188,22 @@ final class FrameInputs implements Catalogue {
             long producer = peer.producer();
             return peer.flood(size(10_000, 1_000_000), i -> new ClientFrame.AwaitRoom(1, ID, producer, 0))
                     .is("Done")
+                    .toString();
+        }
+    }
+
+    private static String gatherTopics(Target target) throws Exception {
+        DestinationName pattern = new DestinationName(DestinationName.Kind.TOPIC, TopicPattern.PREFIX + "gathered.#");
+        try (FramePeer peer = new FramePeer(target)) {
+            return peer.flood(size(10_000, 1_000_000), i -> {
+                        if (i == 0) {
+                            return new ClientFrame.OpenDestination(1, ID, pattern, true);
+                        }
+                        return i % 2 == 0
+                                ? new ClientFrame.RoutesForgotten(1, i)
+                                : new ClientFrame.GatherTopics(1, ID, pattern);
+                    })
+                    .isAmong("DestinationOpened", "Done", "RESOURCE_EXHAUSTED")
                     .toString();
         }
     }

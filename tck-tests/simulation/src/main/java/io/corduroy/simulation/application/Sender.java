@@ -66,6 +66,10 @@ final class Sender {
         return unconfirmed == 0;
     }
 
+    void forgetRoutes(int partition) {
+        routes.entrySet().removeIf(each -> each.getValue().mayLeave(each.getKey(), partition));
+    }
+
     /** Sends a message to a random destination, or first resolves its route. */
     void send(Optional<UnitOfWork> unit) {
         send(unit, session.name());

@@ -365,6 +365,12 @@ public final class SimulatedClient {
         }
 
         @Override
+        public boolean forgetRoutes(int partition) {
+            sessions.forEach(session -> session.sender.forgetRoutes(partition));
+            return true;
+        }
+
+        @Override
         public void onProducerOpened(int sessionId, int partition, ProducerIdentity identity) {
             world.note("producer", identity, identity.number());
         }

@@ -18,9 +18,11 @@ import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.ScheduledEvent;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -50,6 +52,8 @@ public final class ScriptedConnection implements EngineOutbox {
     private Listener listener = new Listener() {};
     private Consumer<Failure> failed;
     private boolean dead;
+    private final Set<Integer> everAttached = new HashSet<>();
+    private boolean expired;
 
     /** Is called from within the engine. */
     public interface Listener {
@@ -60,6 +64,9 @@ public final class ScriptedConnection implements EngineOutbox {
 
         /** The broker may have given the consumer's messages to others. */
         default void onRevoked() {}
+
+        /** A script that keeps routes to movable topics must forget them. */
+        default void forgetRoutes(int partition) {}
     }
 
     /**
@@ -90,6 +97,11 @@ public final class ScriptedConnection implements EngineOutbox {
 
     public long nowMs() {
         return world.nowMs();
+    }
+
+    /** Whether a partition has ever dropped this client for staying away too long. */
+    public boolean hasExpired() {
+        return expired;
     }
 
     /** Kills the process; none of its events run afterwards. */
@@ -127,6 +139,9 @@ public final class ScriptedConnection implements EngineOutbox {
 
             @Override
             public void onFrame(Frame frame) {
+                if (frame instanceof ServerFrame.Attached response) {
+                    expired |= !everAttached.add(response.partition()) && !response.known();
+                }
                 engine.onFrame(link, (ServerFrame) frame, world.nowMs());
                 engine.onTurnEnd();
                 if (frame instanceof ServerFrame.Attached response) {
@@ -207,6 +222,12 @@ public final class ScriptedConnection implements EngineOutbox {
     public void onConsumerClosed(int consumer, Failure failure) {
         drop(consumer, any -> true);
         listener.onConsumerClosed(consumer, failure);
+    }
+
+    @Override
+    public boolean forgetRoutes(int partition) {
+        listener.forgetRoutes(partition);
+        return true;
     }
 
     @Override

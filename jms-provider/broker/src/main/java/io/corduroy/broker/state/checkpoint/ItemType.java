@@ -89,6 +89,8 @@ import io.corduroy.broker.lane.LaneImage;
  * 90 RESTORED       the number below those of all clients and producers since the latest restore
  * 96 MIRROR_POSITION as its record, least recently updated first
  * 97 FENCE          value (only if it is not 0)
+ * 100 MOVABLE       destination
+ * 102 GATHERED      destination, the lowest number of a client that attached after it was gathered
  * 106 OPERATION_DECIDED, 108 STEP_PREPARED as their records
  * 113 COMPACTED     as its record
  * 117 TRANSACTIONAL_ID, 120 PRODUCER_JOINED, 121 PRODUCER_OFFSETS, 122 PRODUCER_ENDED as their records
@@ -161,6 +163,8 @@ public final class ItemType {
     public static final int RESTORED = 90;
     public static final int MIRROR_POSITION = 96;
     public static final int FENCE = 97;
+    public static final int MOVABLE = 100;
+    public static final int GATHERED = 102;
     public static final int OPERATION_DECIDED = 106;
     public static final int STEP_PREPARED = 108;
     public static final int COMPACTED = 113;

@@ -1,0 +1,329 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.broker.port.Forwarder;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.operation.OperationCall;
+import io.corduroy.protocol.routing.TopicPattern;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Partition 2 hands the topics of a new pattern over to partition 1. */
+@SuppressWarnings("NullAway.Init")
+class TopicMovesTest {
+    private static final int HOME = 2;
+    private static final DestinationName TOPIC = topic("a.b");
+    private static final DestinationName PATTERN = topic(TopicPattern.PREFIX + "a.*");
+    private static final SubscriptionSpec DURABLE =
+            new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "s", false);
+    private static final SubscriptionSpec NON_DURABLE =
+            new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false);
+
+    private final TestPartition partition = new TestPartition(HOME, BrokerConfig.defaults(), TestPartition.SMALL, 1);
+    private TestClient publisher;
+    private TestClient subscriber;
+    private int topic;
+    private int wildcard;
+    private long producer;
+
+    /** Topics are gathered only on a node that can reach other partitions. A move itself asks none. */
+    private static final class Unused implements Forwarder {
+        @Override
+        public void call(int number, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {
+            throw new AssertionError();
+        }
+
+        @Override
+        public void unsubscribe(AdminRequest deletion, int number, String ticket, Consumer<Reply> whenEnded) {
+            throw new AssertionError();
+        }
+
+        @Override
+        public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
+            throw new AssertionError();
+        }
+
+        @Override
+        public boolean canConfirmOn(int number) {
+            return true;
+        }
+
+        @Override
+        public void confirmLayout(
+                DestinationName name, int number, boolean create, Consumer<Optional<Map<String, String>>> whenEnded) {
+            throw new AssertionError();
+        }
+
+        @Override
+        public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
+            throw new AssertionError();
+        }
+
+        @Override
+        public void checkShare(DestinationName queue, int number, Consumer<Optional<String>> whenEnded) {
+            throw new AssertionError();
+        }
+
+        @Override
+        public void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
+            throw new AssertionError();
+        }
+    }
+
+    private static DestinationName topic(String name) {
+        return new DestinationName(DestinationName.Kind.TOPIC, name);
+    }
+
+    @BeforeEach
+    void aTopicIsInUse() {
+        partition.partitionCount = 2;
+        partition.forwarder = Optional.of(new Unused());
+        publisher = TestClient.attached(partition);
+        topic = publisher.open(TOPIC);
+        producer = publisher.producer(1);
+        subscriber = TestClient.attached(partition);
+        wildcard = subscriber.open(PATTERN);
+    }
+
+    private void gather() {
+        gather(PATTERN);
+    }
+
+    private void gather(DestinationName pattern) {
+        subscriber.tell(new ClientFrame.GatherTopics(HOME, subscriber.nextRequest(), pattern));
+        partition.settle();
+    }
+
+    private void tellForgotten(TestClient client) {
+        long round = client.take(ServerFrame.ForgetRoutes.class).round();
+        client.tell(new ClientFrame.RoutesForgotten(HOME, round));
+    }
+
+    private void forget(TestClient client) {
+        tellForgotten(client);
+        partition.settle();
+    }
+
+    private void tellOpen(TestClient client) {
+        client.tell(new ClientFrame.OpenDestination(HOME, client.nextRequest(), TOPIC, true));
+        partition.settle();
+    }
+
+    private boolean mayHaveSubscribed() {
+        return !subscriber.all(ServerFrame.Done.class).isEmpty();
+    }
+
+    private boolean hasMoved(int id) {
+        Destination home = Objects.requireNonNull(partition.engine.state().destination(id));
+        return home.hasMoved();
+    }
+
+    @Test
+    void aTopicMovesOnceItsPublishersHaveForgottenIt() {
+        int unmatched = publisher.open(topic("c.d"));
+
+        gather();
+        tellOpen(publisher);
+        assertThat(mayHaveSubscribed()).isFalse();
+        assertThat(publisher.all(ServerFrame.DestinationOpened.class)).isEmpty();
+        forget(publisher);
+
+        assertThat(mayHaveSubscribed()).isTrue();
+        assertThat(ShareLayout.textIn(
+                        publisher.take(ServerFrame.DestinationOpened.class).settings()))
+                .isEqualTo(ShareLayout.OF_GATHERED.text());
+        assertThat(hasMoved(unmatched)).isFalse();
+        partition.assertRebuilt();
+    }
+
+    @Test
+    void aSendThatWasUnderWayIsConfirmedAndCannotBeOvertakenAlsoAfterACrash() {
+        gather();
+        forget(publisher);
+        subscriber.subscribe(1, wildcard, DURABLE, "");
+        partition.assertRebuilt();
+        partition.crash();
+        publisher.attach();
+
+        publisher.ask(publisher.message(producer, topic, "late"), ServerFrame.SendConfirmed.class);
+
+        assertThat(partition.depth(wildcard)).isZero();
+    }
+
+    @Test
+    void aClientThatWasDroppedBeforeTheMoveHasItsSendsRejected() {
+        partition.disconnect(publisher, false);
+        gather();
+        assertThat(mayHaveSubscribed()).isFalse();
+        partition.advance(partition.config.graceMs());
+        assertThat(mayHaveSubscribed()).isTrue();
+
+        publisher.attach();
+        ClientFrame.Send stale = publisher.message(publisher.producer(1), topic, "stale");
+
+        assertThat(publisher.ask(stale, ServerFrame.SendRejected.class).code())
+                .isEqualTo(ErrorCode.DESTINATION_UNKNOWN);
+    }
+
+    @Test
+    void aSilentClientHoldsUpOthersBrieflyAndTheMoveUntilItResponds() {
+        TestClient silent = TestClient.attached(partition);
+        silent.open(TOPIC);
+        gather();
+        forget(publisher);
+        tellOpen(publisher);
+
+        partition.advance(2_000);
+        assertThat(publisher.take(ServerFrame.DestinationOpened.class).settings())
+                .isEmpty();
+        forget(silent);
+        forget(silent);
+        assertThat(hasMoved(topic)).isFalse();
+        forget(publisher);
+
+        assertThat(hasMoved(topic)).isTrue();
+    }
+
+    @Test
+    void aTopicStaysIfAClientNeverResponds() {
+        gather();
+        partition.advance(60_000);
+        subscriber.subscribe(1, wildcard, DURABLE, "");
+
+        publisher.send(producer, topic, "here");
+
+        assertThat(subscriber.takeTexts()).containsExactly("here");
+    }
+
+    @Test
+    void aSubscriberThatResumesAfterACrashKeepsItsTopic() {
+        publisher.subscribe(1, topic, NON_DURABLE, "");
+        partition.crash();
+        subscriber.attach();
+        subscriber.resumed();
+        gather();
+        publisher.attach();
+        partition.advance(100);
+        assertThat(publisher.all(ServerFrame.ForgetRoutes.class)).isEmpty();
+
+        publisher.subscribe(1, publisher.open(TOPIC), NON_DURABLE, "");
+        publisher.resumed();
+        partition.advance(100);
+        forget(subscriber);
+        forget(publisher);
+
+        assertThat(mayHaveSubscribed()).isTrue();
+        assertThat(hasMoved(topic)).isFalse();
+    }
+
+    @Test
+    void theMoveWaitsForAnEarlierTransactionAndTheSubscriptionForOneThatOverlaps() {
+        publisher.sendIn(1, producer, topic, "earlier");
+        gather();
+        assertThat(publisher.all(ServerFrame.ForgetRoutes.class)).isEmpty();
+        publisher.done(publisher.commit(1, 1, 0));
+        publisher.sendIn(2, producer, topic, "overlapping");
+        partition.advance(100);
+        forget(publisher);
+        assertThat(hasMoved(topic)).isTrue();
+        assertThat(mayHaveSubscribed()).isFalse();
+
+        publisher.done(publisher.commit(2, 1, 0));
+        partition.advance(100);
+
+        assertThat(mayHaveSubscribed()).isTrue();
+    }
+
+    @Test
+    void aTransactionThatStaysOpenKeepsItsTopicHereAndReachesTheSubscription() {
+        publisher.sendIn(1, producer, topic, "long");
+        gather();
+        partition.advance(partition.config.graceMs() + 5_000);
+        assertThat(mayHaveSubscribed()).isTrue();
+        subscriber.subscribe(1, wildcard, DURABLE, "");
+
+        publisher.done(publisher.commit(1, 1, 0));
+
+        assertThat(subscriber.takeTexts()).containsExactly("long");
+    }
+
+    @Test
+    void aSubscriptionThatIsRecordedFirstKeepsTheTopicHere() {
+        gather();
+        subscriber.tell(subscriber.consumer(1, 1, topic, DURABLE, "", 10, List.of()));
+
+        forget(publisher);
+
+        assertThat(hasMoved(topic)).isFalse();
+        partition.assertRebuilt();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noSubscriptionBeginsWhileTheMoveIsBeingRecorded(boolean ofPattern) {
+        TestClient other = TestClient.attached(partition);
+        gather();
+        tellForgotten(publisher);
+        partition.turn();
+
+        other.tell(other.consumer(1, 1, ofPattern ? wildcard : topic, NON_DURABLE, "", 10, List.of()));
+        publisher.tell(publisher.message(producer, topic, "late"));
+        partition.settle();
+
+        assertThat(hasMoved(topic)).isTrue();
+        assertThat(other.deliveries()).isEmpty();
+        assertThat(other.all(ServerFrame.Failed.class).stream().map(ServerFrame.Failed::code))
+                .isEqualTo(ofPattern ? List.of() : List.of(ErrorCode.DESTINATION_UNKNOWN));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {ProtocolVersion.OLDEST, ProtocolVersion.V2})
+    void topicsThatAReleasedClientHasOpenedOrCreatedStay(int version) {
+        TestClient released = new TestClient(partition);
+        released.protocolVersion = version;
+        released.attach();
+        released.open(TOPIC);
+        int created = released.open(topic("c.d"));
+        partition.disconnect(released, true);
+        partition.assertRebuilt();
+        DestinationName everything = topic(TopicPattern.PREFIX + ">");
+        subscriber.open(everything);
+
+        gather(everything);
+
+        assertThat(mayHaveSubscribed()).isTrue();
+        assertThat(hasMoved(topic) || hasMoved(created)).isFalse();
+    }
+
+    @Test
+    void moreTopicsMoveThanOneTurnHandles() {
+        int last = 0;
+        for (int i = 0; i < 600; i++) {
+            last = publisher.open(topic("b." + i));
+        }
+        DestinationName everything = topic(TopicPattern.PREFIX + ">");
+        subscriber.open(everything);
+
+        gather(everything);
+        forget(publisher);
+
+        assertThat(mayHaveSubscribed()).isTrue();
+        assertThat(hasMoved(topic) && hasMoved(last)).isTrue();
+    }
+}
