@@ -35,9 +35,7 @@ enum Deviation {
     /** Starting a connection ends a blocking redelivery delay, out of order. The driver does not stop then. */
     START_ENDS_DELAY,
     /** Closing a consumer returns what its session holds. The driver closes the connection with it. */
-    CONSUMER_CLOSE_RECOVERS,
-    /** A group loses its order across topics that are older than the pattern. The driver uses each pattern before any send. */
-    TOPICS_PRECEDE_PATTERN;
+    CONSUMER_CLOSE_RECOVERS;
 
     /** The given deviations, without the one that {@code model.strict} names, which shows that a provider needs it. */
     static Set<Deviation> unlessStrict(Deviation... deviations) {

@@ -54,11 +54,6 @@ final class Driver {
         try {
             trace.add("destinations: " + names.prefix());
             provider.prepare(history, names.prefix());
-            if (history.layout() == History.Layout.WILDCARD
-                    && history.groups() > 0
-                    && deviates(Deviation.TOPICS_PRECEDE_PATTERN)) {
-                usePatterns();
-            }
             for (Mode mode : history.producers()) {
                 senders.add(new Sender(this, mode));
             }
@@ -77,15 +72,6 @@ final class Driver {
                 connection.close();
             } catch (JMSException e) {
                 fail(e);
-            }
-        }
-    }
-
-    private void usePatterns() throws JMSException, InterruptedException {
-        try (Connection connection = connect(Mode.AUTO, null)) {
-            jakarta.jms.Session session = connection.createSession(false, jakarta.jms.Session.AUTO_ACKNOWLEDGE);
-            for (History.Source source : history.sources()) {
-                session.createConsumer(names.topic(session, source.name())).close();
             }
         }
     }

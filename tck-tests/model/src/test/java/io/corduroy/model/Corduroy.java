@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -130,19 +129,18 @@ final class Corduroy implements Provider {
     }
 
     @Override
-    public Set<Deviation> deviations() {
-        return Deviation.unlessStrict(Deviation.TOPICS_PRECEDE_PATTERN);
-    }
-
-    @Override
     public void prepare(History history, String prefix) throws JMSException {
         String count = String.valueOf(history.partitioned() ? partitions : 1);
         if (history.layout() == Layout.STREAM) {
             create(AdminVerb.TOPIC_CREATE, Map.of("name", prefix + ".a.x", "stream", "true", "partitions", count));
-        } else if (history.layout() == Layout.WILDCARD && history.groups() == 0) {
-            for (List<String> topic :
-                    history.targets()) { // created before the patterns, so they are hashed over the partitions
-                create(AdminVerb.TOPIC_CREATE, Map.of("name", prefix + "." + topic.get(0)));
+        } else if (history.layout() == Layout.WILDCARD) {
+            // The topics are older than the patterns. Those without groups stay apart, so that a subscription spans
+            // partitions.
+            for (List<String> topic : history.targets()) {
+                String name = prefix + "." + topic.get(0);
+                create(
+                        AdminVerb.TOPIC_CREATE,
+                        history.groups() == 0 ? Map.of("name", name, "layout", "hashed") : Map.of("name", name));
             }
         } else if (history.partitioned()) {
             create(AdminVerb.QUEUE_CREATE, Map.of("name", prefix + ".q", "partitions", count));

@@ -29,6 +29,13 @@ final class WorkloadMutants {
                 : Optional.empty());
     }
 
+    /** Leaves the topics of a new pattern where they are. */
+    static Mutant gathersNothing() {
+        return responding(command -> command instanceof ClientFrame.GatherTopics gather
+                ? Optional.of(new ServerFrame.Done(gather.partition(), gather.requestId()))
+                : Optional.empty());
+    }
+
     /** Confirms some commits without storing them. */
     static Mutant forgetsCommittedOffsets() {
         ByteBuffer success = GroupWriter.encode(GroupResponse.of(GroupError.NONE));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -28,6 +29,8 @@ class WorkloadsTest {
                 "deliveries from bound queues",
                 "deliveries from members of composites",
                 "composites over partitions CONFIRMED",
+                "deliveries from topics that are older than their pattern",
+                "sends to topics that were gathered in use",
                 "forwarded messages");
         List<String> groups = List.of("group assignments", "group commits with NONE", "group offsets fetched");
         List<String> access = List.of(
@@ -46,7 +49,7 @@ class WorkloadsTest {
                 Arguments.of(
                         Feature.GROUPS,
                         SINGLE,
-                        20,
+                        22,
                         with(groups, "group members killed", "group commits with UNKNOWN_MEMBER_ID")),
                 Arguments.of(Feature.GROUPS, CLUSTER, 4, groups),
                 Arguments.of(
@@ -102,13 +105,21 @@ class WorkloadsTest {
     @ParameterizedTest(name = "{1}")
     @MethodSource("mutants")
     void notices(Feature feature, String finding, Supplier<Mutant> mutant) {
-        String violation = seedsWith(feature)
+        assertThat(firstViolation(feature, 1, mutant)).contains(finding);
+    }
+
+    @Test
+    void noticesTopicsThatStayApart() {
+        assertThat(firstViolation(Feature.ROUTING, 4, WorkloadMutants::gathersNothing))
+                .contains("older topics: out of order");
+    }
+
+    private static String firstViolation(Feature feature, int partitions, Supplier<Mutant> mutant) {
+        return seedsWith(feature)
                 .limit(20)
-                .mapToObj(seed -> MutantsTest.violation(new Simulation(seed, 1, false, mutant.get())))
+                .mapToObj(seed -> MutantsTest.violation(new Simulation(seed, partitions, false, mutant.get())))
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElse("");
-
-        assertThat(violation).contains(finding);
     }
 }

@@ -1,4 +1,4 @@
-/** Applications that use virtual topics and composite destinations. */
+/** Applications that use wildcards, virtual topics and composite destinations. */
 @NullMarked
 package io.corduroy.simulation.routing;
 

@@ -15,6 +15,12 @@ public final class Destinations {
 
     /** Creates them in turn, each until it exists. They retain nothing and have no dead letters. */
     public static void create(ScriptedConnection connection, List<DestinationName> names, Runnable next) {
+        create(connection, names, Map.of(), next);
+    }
+
+    /** The same with further settings. */
+    public static void create(
+            ScriptedConnection connection, List<DestinationName> names, Map<String, String> settings, Runnable next) {
         if (names.isEmpty()) {
             next.run();
             return;
@@ -26,12 +32,13 @@ public final class Destinations {
                 "retention-size", "none",
                 "max-deliveries", "unlimited",
                 "redelivery-delay", "0"));
-        Runnable rest = () -> create(connection, names.subList(1, names.size()), next);
+        arguments.putAll(settings);
+        Runnable rest = () -> create(connection, names.subList(1, names.size()), settings, next);
         new AdminOperation(connection.engine, false, connection.then(rows -> rest.run(), failure -> {
                     if (failure.code() == ErrorCode.DESTINATION_CONFLICT) {
                         rest.run();
                     } else {
-                        create(connection, names, next);
+                        create(connection, names, settings, next);
                     }
                 }))
                 .execute(new AdminRequest(

@@ -40,6 +40,7 @@ public final class MessageModel {
         private final String sender;
         private final Unit unit;
         private final Map<DestinationName, Copy> copies = new TreeMap<>();
+        private boolean grouped;
 
         private Message(long number, DestinationName destination, boolean persistent, String sender, Unit unit) {
             this.number = number;
@@ -52,6 +53,11 @@ public final class MessageModel {
         /** The message may arrive in a queue; if {@code owed}, it must, provided that its unit takes effect. */
         public void routeTo(DestinationName queue, boolean owed) {
             copies.put(queue, new Copy(owed));
+        }
+
+        /** The message belongs to its sender's group, which keeps its order across destinations. */
+        public void joinGroup() {
+            grouped = true;
         }
 
         @Override
@@ -132,7 +138,8 @@ public final class MessageModel {
         message.unit.seen = true;
         if (copy.place.isEmpty()) {
             copy.place = sight.place;
-            String key = sight.queue + " " + message.sender + " " + message.destination + " " + message.persistent;
+            String scope = message.grouped ? "group" : message.destination.toString();
+            String key = sight.queue + " " + message.sender + " " + scope + " " + message.persistent;
             long last = lastInOrder.merge(key, message.number, Math::max);
             if (ordered && last != message.number) {
                 violated.accept("out of order: " + message + " after message " + last + " as " + sight);

@@ -64,7 +64,18 @@ public final class Publisher {
                 ended);
     }
 
-    /** The same for a persistent message that no model follows. */
+    /** Sends a message of a group by a route that the caller keeps. */
+    public void sendInGroup(
+            Route route,
+            String groupId,
+            MessageModel.Message message,
+            boolean transacted,
+            Consumer<Optional<Failure>> ended) {
+        MessageFields fields = new MessageFields().groupId(groupId).property("number", message.number);
+        send(route.targetFor(message.destination, groupId), groupId, message.persistent, transacted, fields, ended);
+    }
+
+    /** Sends a persistent message that no model follows. */
     public void sendEmpty(DestinationName destination, Consumer<Optional<Failure>> ended) {
         send(destination, true, false, new MessageFields(), ended);
     }

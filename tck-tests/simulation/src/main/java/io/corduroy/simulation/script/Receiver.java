@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Consumes a queue to the end of the run, and opens another consumer whenever the broker refuses or closes one. */
+/** Consumes a queue, or a durable subscription of a topic, to the end of the run, and opens another consumer whenever the broker refuses or closes one. */
 public final class Receiver implements ScriptedConnection.Listener {
     private static final long REOPEN_US = 100_000;
 
@@ -73,7 +73,9 @@ public final class Receiver implements ScriptedConnection.Listener {
                         id,
                         ScriptedConnection.SESSION,
                         queue,
-                        SubscriptionSpec.OF_QUEUE,
+                        queue.kind().isQueue()
+                                ? SubscriptionSpec.OF_QUEUE
+                                : new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", queue.name(), false),
                         "",
                         ClientFrame.OpenConsumer.Mode.SHARED,
                         chance.pick(List.of(5, Sizes.FIRST_WINDOW, Sizes.PREFETCH)),
