@@ -255,11 +255,7 @@ final class WatchedPartition implements PartitionDoor {
 
         @Override
         public void send(ServerFrame frame) {
-            Opening present = Objects.requireNonNull(opening);
             DispatchChecker watch = watch();
-            if (frame instanceof ServerFrame.Deliver) {
-                cluster.judge.onDeliver(WatchedPartition.this, present);
-            }
             if (frame instanceof ServerFrame.Attached) {
                 attached.add(client);
                 cluster.onClientHere(client, WatchedPartition.this);
@@ -347,8 +343,12 @@ final class WatchedPartition implements PartitionDoor {
             runner.submitMaintenance(log, task);
         }
 
+        /** The lease is checked at the dispatch. A cut may then delay the frame, as the network may. */
         @Override
         public void send(ClientInstanceId client, ServerFrame frame) {
+            if (frame instanceof ServerFrame.Deliver) {
+                cluster.judge.onDeliver(WatchedPartition.this, Objects.requireNonNull(opening));
+            }
             runner.send(client, frame);
         }
 
