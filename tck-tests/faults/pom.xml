@@ -30,6 +30,7 @@
         <copy.mib>64</copy.mib>
         <copy.rate>64MiB</copy.rate>
         <runs>1</runs>
+        <promotions>2</promotions>
         <!-- Fixed, so that a build is repeatable. -Dseed=random takes a new one. -->
         <seed>1</seed>
     </properties>
@@ -88,6 +89,7 @@
                         <copy.mib>${copy.mib}</copy.mib>
                         <copy.rate>${copy.rate}</copy.rate>
                         <runs>${runs}</runs>
+                        <promotions>${promotions}</promotions>
                         <seed>${seed}</seed>
                         <work.dir>${project.build.directory}</work.dir>
                     </systemPropertyVariables>
@@ -105,6 +107,7 @@
                 <trials>150</trials>
                 <interleavings>40</interleavings>
                 <runs>3</runs>
+                <promotions>5</promotions>
                 <leaderKills>2</leaderKills>
             </properties>
         </profile>

@@ -6,16 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Names of queues that live on partitions of one's choice. */
-final class QueuesByPartition {
+public final class QueuesByPartition {
 
     private final int partitions;
 
-    QueuesByPartition(int partitions) {
+    /** For a server that was created with so many partitions. */
+    public QueuesByPartition(int partitions) {
         this.partitions = partitions;
     }
 
     /** A name that begins with a word, and is placed on a partition. */
-    String on(int partition, String word) {
+    public String on(int partition, String word) {
         for (int i = 1; ; i++) {
             String name = word + "-" + i;
             if (MetadataImage.partitionOf(new DestinationName(DestinationName.Kind.QUEUE, name), partitions)
@@ -26,7 +27,7 @@ final class QueuesByPartition {
     }
 
     /** One such name for each partition. */
-    List<String> onEach(String word) {
+    public List<String> onEach(String word) {
         List<String> names = new ArrayList<>();
         for (int partition = 1; partition <= partitions; partition++) {
             names.add(on(partition, word));

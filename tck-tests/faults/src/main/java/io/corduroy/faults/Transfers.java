@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * note what comes out in the end. So a transaction that took effect in part is seen in the history: a message that was lost
  * or doubled on its way, or half of what a producer sent.
  */
-final class Transfers implements AutoCloseable {
+public final class Transfers implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Transfers.class);
     private static final long RECEIVE_MS = 200;
@@ -43,30 +43,32 @@ final class Transfers implements AutoCloseable {
         void on(Session session) throws JMSException;
     }
 
-    Transfers(ConnectionFactory factory, DeliveryHistory history) {
+    /** Starts nothing yet. */
+    public Transfers(ConnectionFactory factory, DeliveryHistory history) {
         this.factory = factory;
         this.history = history;
     }
 
     /** Sends a message to each of the queues in each transaction, and rolls some back. */
-    void startProducer(String name, List<String> queues) {
+    public void startProducer(String name, List<String> queues) {
         Numbers numbers = new Numbers(name, queues);
         producers.add(start(name, producing, Session.SESSION_TRANSACTED, numbers::send));
     }
 
     /** Moves messages from a queue to others, some at a time in one transaction, and rolls some back. */
-    void startForwarder(String name, String from, List<String> to) {
+    public void startForwarder(String name, String from, List<String> to) {
         Random random = new Random(name.hashCode());
         consumers.add(
                 start(name, consuming, Session.SESSION_TRANSACTED, session -> forward(session, from, to, random)));
     }
 
     /** Notes what arrives at a queue. */
-    void startCollector(String name, String queue) {
+    public void startCollector(String name, String queue) {
         consumers.add(start(name, consuming, Session.CLIENT_ACKNOWLEDGE, session -> collect(name, session, queue)));
     }
 
-    void stopProducing() throws InterruptedException {
+    /** Returns when the producers have ended; the consumers go on. */
+    public void stopProducing() throws InterruptedException {
         producing.set(false);
         for (Thread producer : producers) {
             producer.join();

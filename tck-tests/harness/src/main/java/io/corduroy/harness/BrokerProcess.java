@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class BrokerProcess implements AutoCloseable {
 
     private static final String SERVER = "io.corduroy.cli.Main";
+    private static final List<String> SERVER_START = List.of("server", "start");
+    private static final String READY = "ready ";
     private static final long READY_TIMEOUT_MS = 60_000;
     private static final long DRAIN_TIMEOUT_MS = 5_000;
 
@@ -39,6 +41,7 @@ public final class BrokerProcess implements AutoCloseable {
     private @Nullable Process process;
     private @Nullable ProcessWatch watch;
     private @Nullable Path jar;
+    private volatile boolean serving;
     private int starts;
 
     /**
@@ -153,10 +156,36 @@ public final class BrokerProcess implements AutoCloseable {
      */
     public long start() throws IOException {
         long startedNs = System.nanoTime();
-        Process started = launch();
-        Thread reader = awaitReady(started);
-        watch = ProcessWatch.ofServer(started, "the server on " + dataDirectory, () -> tailAfter(reader));
+        start(SERVER_START, READY);
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNs);
+    }
+
+    /**
+     * Starts the process as a mirror, and waits until its logs are open.
+     *
+     * @param source the URL of what it mirrors
+     * @param options further options of {@code mirror start}
+     * @throws IOException if it exits or times out; the message includes the end of its log
+     */
+    public void startMirror(String source, String... options) throws IOException {
+        List<String> words = new ArrayList<>(List.of("mirror", "start", "--from", source));
+        words.addAll(List.of(options));
+        start(words, "mirroring ");
+    }
+
+    private void start(List<String> words, String awaited) throws IOException {
+        Process started = launch(words);
+        Thread reader = awaitLine(started, awaited);
+        watch = ProcessWatch.ofServer(started, "the server on " + dataDirectory, () -> tailAfter(reader));
+    }
+
+    /**
+     * Whether the process accepts clients.
+     *
+     * @return false for a mirror until it has become a server
+     */
+    public boolean isServing() {
+        return serving && isRunning();
     }
 
     /**
@@ -167,9 +196,9 @@ public final class BrokerProcess implements AutoCloseable {
      * @throws InterruptedException if interrupted while waiting
      */
     public void startAndKill(long lifeMs) throws IOException, InterruptedException {
-        Process started = launch();
+        Process started = launch(SERVER_START);
         CompletableFuture<Boolean> ignored = new CompletableFuture<>();
-        readOutput(started, ignored);
+        readOutput(started, READY, ignored);
         if (started.waitFor(lifeMs, TimeUnit.MILLISECONDS)) {
             throw new IOException("the server on " + dataDirectory + " ended by itself with status "
                     + started.exitValue() + "; the end of its log:\n" + tail());
@@ -177,7 +206,7 @@ public final class BrokerProcess implements AutoCloseable {
         kill();
     }
 
-    private Process launch() throws IOException {
+    private Process launch(List<String> words) throws IOException {
         if (process != null && process.isAlive()) {
             throw new IllegalStateException("broker process " + process.pid() + " is running already");
         }
@@ -191,9 +220,10 @@ public final class BrokerProcess implements AutoCloseable {
             command.addAll(mainClass.equals(SERVER) ? ServerClasses.fastest() : ServerClasses.ofThisVm());
         }
         command.add(mainClass);
-        command.addAll(List.of("server", "start", "--data", dataDirectory.toString()));
-        command.addAll(List.of("--listen", address));
+        command.addAll(words);
+        command.addAll(List.of("--data", dataDirectory.toString(), "--listen", address));
         command.addAll(serverOptions);
+        serving = false;
         Process started = new ProcessBuilder(command).redirectErrorStream(true).start();
         process = started;
         starts++;
@@ -273,9 +303,9 @@ public final class BrokerProcess implements AutoCloseable {
     }
 
     /** Returns the thread that copies the output. */
-    private Thread awaitReady(Process started) throws IOException {
+    private Thread awaitLine(Process started, String awaited) throws IOException {
         CompletableFuture<Boolean> ready = new CompletableFuture<>();
-        Thread reader = readOutput(started, ready);
+        Thread reader = readOutput(started, awaited, ready);
         try {
             if (ready.get(READY_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
                 return reader;
@@ -292,15 +322,15 @@ public final class BrokerProcess implements AutoCloseable {
                 "start " + starts + " of the server on " + dataDirectory + " failed; the end of its log:\n" + tail());
     }
 
-    private Thread readOutput(Process started, CompletableFuture<Boolean> ready) {
-        Thread reader = new Thread(() -> copyOutput(started, ready), "broker-output-" + started.pid());
+    private Thread readOutput(Process started, String awaited, CompletableFuture<Boolean> ready) {
+        Thread reader = new Thread(() -> copyOutput(started, awaited, ready), "broker-output-" + started.pid());
         reader.setDaemon(true);
         reader.start();
         return reader;
     }
 
-    /** Copies the server's output to its log file; completes {@code ready} with whether the ready line appeared. */
-    private void copyOutput(Process started, CompletableFuture<Boolean> ready) {
+    /** Copies the server's output to its log file; completes {@code ready} with whether the awaited line appeared. */
+    private void copyOutput(Process started, String awaited, CompletableFuture<Boolean> ready) {
         try (BufferedReader out =
                         new BufferedReader(new InputStreamReader(started.getInputStream(), StandardCharsets.UTF_8));
                 var file = Files.newBufferedWriter(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
@@ -308,7 +338,10 @@ public final class BrokerProcess implements AutoCloseable {
                 file.write(line);
                 file.newLine();
                 file.flush();
-                if (line.startsWith("ready ")) {
+                if (line.startsWith(READY) && started.isAlive()) {
+                    serving = true;
+                }
+                if (line.startsWith(awaited)) {
                     ready.complete(true);
                 }
             }

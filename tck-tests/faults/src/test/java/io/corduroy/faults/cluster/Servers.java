@@ -152,7 +152,7 @@ public final class Servers implements AutoCloseable {
     }
 
     /** Shuts a node down cleanly, with SIGTERM. */
-    void stop(int node) throws IOException, InterruptedException {
+    public void stop(int node) throws IOException, InterruptedException {
         nodes.get(node - 1).terminate(STOP_MS);
     }
 
