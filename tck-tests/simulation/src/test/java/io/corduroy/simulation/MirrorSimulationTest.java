@@ -91,6 +91,11 @@ class MirrorSimulationTest {
         assertThat(run(5, false).world().violations()).isEmpty();
     }
 
+    @Test
+    void aDiskThatFillsUpAfterACopyDoesNotStopTheMirror() {
+        assertThat(run(954, false).world().violations()).isEmpty();
+    }
+
     @Tag("full")
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")

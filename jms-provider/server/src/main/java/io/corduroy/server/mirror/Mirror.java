@@ -189,7 +189,7 @@ public final class Mirror {
         source.send(lastRequestId, request);
     }
 
-    private void begin(Cut cut, long askedMs) throws IOException {
+    private void begin(Cut cut, long askedMs) throws IOException, TransferException {
         try {
             store.requireContinuedBy(cut);
         } catch (IOException e) {
@@ -200,6 +200,7 @@ public final class Mirror {
             // The source must not wait for a long copy or a full disk. If this is lost, the next cut repeats it.
             source.send(++lastRequestId, new MirrorRequest.Unfence(false));
         }
+        store.recordInstallation();
         transfer = new Transfer(store, cut, askedMs, copyBytesPerSecond);
         if (cut.hasPinnedLogs()) {
             copies++;

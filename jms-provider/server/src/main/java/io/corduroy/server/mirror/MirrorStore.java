@@ -183,8 +183,23 @@ public final class MirrorStore implements AutoCloseable {
                     ReceivedCopy.installRecorded(logDirectory(end.partition()));
                 }
             }
+            try {
+                recordInstallation();
+            } catch (TransferException e) {
+                LOG.debug("the installation is recorded later", e); // repeating it is harmless until the next copy
+            }
+        }
+    }
+
+    /** Call it before a copy begins: a start would otherwise take its files for those that the stored cut names. */
+    void recordInstallation() throws IOException, TransferException {
+        if (stored.cut().hasPinnedLogs()) {
+            try {
+                stored.installed().write(directory);
+            } catch (DiskFullException e) {
+                throw new TransferException("the mirror's disk is full", e);
+            }
             stored = stored.installed();
-            stored.write(directory);
         }
     }
 
