@@ -543,4 +543,22 @@ class GlobalBranchesTest {
         assertThat(coordinator.failed(coordinator.prepare(B, 1, 2, 1, 0, 1)).text())
                 .contains("already prepared");
     }
+
+    @Test
+    void itRemembersThatAFurtherTransactionOfABranchFollows() {
+        send(2, "first");
+        coordinator.done(new ClientFrame.PrepareBranch(
+                1, coordinator.nextRequest(), 1, 2, 1, 0, false, branch(1), List.of(1), true));
+        send(4, "last");
+        coordinator.done(coordinator.prepare(branch(1), 1, 4, 1, 0, 1));
+
+        partitions.of(1).assertRebuilt();
+        partitions.of(1).crash();
+
+        assertThat(partitions.of(1).engine.state().preparations().branches().prepared(branch(1)))
+                .map(transaction -> transaction.prepared().isPartial())
+                .containsExactly(true, false);
+        assertThat(outsider().decide(branch(1), true)).isEqualTo(BranchState.COMMITTED);
+        assertThat(left(1)).containsExactly("first", "last");
+    }
 }

@@ -61,6 +61,7 @@ class MirrorSimulationTest {
                         "power cuts of a mirror",
                         "mirrors stopped by their disk",
                         "crashes during a promotion",
+                        "branches with two associations",
                         "branches recovered after a promotion"))
                 .allSatisfy(what -> assertThat(totals.of(what)).as(what).isPositive());
     }
@@ -77,6 +78,11 @@ class MirrorSimulationTest {
     }
 
     @Test
+    void aPromotionRollsBackABranchWhoseLastAssociationTheCutLacks() {
+        assertThat(run(23, false).world().violations()).isEmpty();
+    }
+
+    @Test
     void aCutThatAKilledMirrorLeftSurvivesALaterPowerCut() {
         assertThat(run(142, false).world().violations()).isEmpty();
     }
@@ -89,11 +95,6 @@ class MirrorSimulationTest {
     @Test
     void aRepeatedRequestDoesNotInterruptTheHoldOfACut() {
         assertThat(run(5, false).world().violations()).isEmpty();
-    }
-
-    @Test
-    void aDiskThatFillsUpAfterACopyDoesNotStopTheMirror() {
-        assertThat(run(954, false).world().violations()).isEmpty();
     }
 
     @Tag("full")

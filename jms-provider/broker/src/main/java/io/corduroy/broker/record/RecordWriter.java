@@ -342,6 +342,18 @@ public final class RecordWriter {
         return out.flip();
     }
 
+    /** Like {@link #branchPrepared}, for a transaction that is not the last of its branch. */
+    public ByteBuffer branchPartlyPrepared(long transaction, long timeMs, List<Integer> others, BranchId branch) {
+        if (level.getAsInt() < ClusterLevel.L3) {
+            throw new IllegalStateException(ClusterLevel.required("a partly prepared branch", ClusterLevel.L3));
+        }
+        ByteBuffer record = branchPrepared(transaction, timeMs, others, branch);
+        return ByteBuffer.allocate(record.remaining() + 1)
+                .put(record)
+                .put((byte) 1)
+                .flip();
+    }
+
     /**
      * Ends all transactions prepared under an XA branch.
      *

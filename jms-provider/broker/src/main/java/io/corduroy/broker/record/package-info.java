@@ -44,6 +44,7 @@
  * 28 RETENTION_ADVANCED    destination:v  count:v { lane:v  sequence:v } (retention now starts there; alias LET_GO)
  * 29 MEASURED              destination:v  count:v { lane:v  sequence:v  length:v } (lengths of retained entries)
  * 30 BRANCH_PREPARED       transaction:v  time:v (ms since 1970)  others:v { partition:v }  branch
+ *                          [1 (level 3; another transaction of the branch follows)]
  * 31 BRANCH_DECIDED        state:v (2 committed, 3 rolled back, 4 and 5 the same by an operator)
  *                          transaction:v (that of a one-phase commit, otherwise 0)  branch
  * 32 BRANCH_FORGOTTEN      branch

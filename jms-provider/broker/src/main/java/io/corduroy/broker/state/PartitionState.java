@@ -212,7 +212,7 @@ public final class PartitionState {
             case RecordType.TRANSACTIONS_FORGOTTEN -> preparations.applyForgotten(record);
             case RecordType.TRANSACTION_DENIED -> preparations.applyDenied(record);
             case RecordType.PIECES_DROPPED -> largeMessages(false).dropOpen(Varints.get(record), Varints.get(record));
-            case RecordType.BRANCH_PREPARED -> preparations.applyBranchPrepared(record);
+            case RecordType.BRANCH_PREPARED -> preparations.applyBranchPrepared(record, record::hasRemaining);
             case RecordType.BRANCH_DECIDED -> transactions.applyBranchDecided(record);
             case RecordType.BRANCH_FORGOTTEN -> preparations.branches().applyForgotten(record);
             case RecordType.REPLAY_STARTED -> replays.applyStarted(record);

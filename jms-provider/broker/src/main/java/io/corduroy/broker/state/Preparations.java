@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -56,13 +57,17 @@ public final class Preparations {
         }
     }
 
-    void applyBranchPrepared(ByteBuffer record) {
+    /** @param isPartial called once the common fields of the record or checkpoint item are read */
+    void applyBranchPrepared(ByteBuffer record, BooleanSupplier isPartial) {
         Transaction transaction = open.get(Varints.get(record));
         long timeMs = Varints.get(record);
         List<Integer> others = partitions(record);
         BranchId branch = BranchFields.get(record);
         if (transaction != null) {
-            transaction.prepare(Prepared.ofBranch(branch, others, timeMs));
+            transaction.prepare(
+                    isPartial.getAsBoolean()
+                            ? Prepared.ofPartOfBranch(branch, others, timeMs)
+                            : Prepared.ofBranch(branch, others, timeMs));
             branches.onPrepared(branch, transaction);
         }
     }

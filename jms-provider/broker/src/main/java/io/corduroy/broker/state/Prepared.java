@@ -11,11 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param others on the coordinator, the other participants, which must learn of a commit
  * @param branch on the coordinator, the XA branch if a transaction manager decides
  * @param timeMs when that branch was prepared, in milliseconds since 1970, else 0
+ * @param isPartial whether the client had further transactions of that branch to prepare
  */
 public record Prepared(
-        int decider, List<Integer> others, @Nullable BranchId branch, long timeMs) {
+        int decider, List<Integer> others, @Nullable BranchId branch, long timeMs, boolean isPartial) {
     public Prepared {
         others = List.copyOf(others);
+    }
+
+    /** For any transaction that is not an earlier one of several in a branch. */
+    public Prepared(int decider, List<Integer> others, @Nullable BranchId branch, long timeMs) {
+        this(decider, others, branch, timeMs, false);
     }
 
     /** This partition is the coordinator. */
@@ -31,6 +37,11 @@ public record Prepared(
     /** This partition is the coordinator, and a transaction manager decides. */
     public static Prepared ofBranch(BranchId branch, List<Integer> others, long timeMs) {
         return new Prepared(0, others, branch, timeMs);
+    }
+
+    /** The same, for a transaction that is not the last of its branch. */
+    static Prepared ofPartOfBranch(BranchId branch, List<Integer> others, long timeMs) {
+        return new Prepared(0, others, branch, timeMs, true);
     }
 
     /** Whether this partition is the coordinator. */

@@ -100,7 +100,8 @@ public final class StateReader {
             case ItemType.RETAINED -> retained(in);
             case ItemType.DUPLICATES -> duplicates(in);
             case ItemType.SEND_DUPLICATE_ID -> namedSend(in);
-            case ItemType.BRANCH -> state.preparations.applyBranchPrepared(in);
+            case ItemType.BRANCH -> state.preparations.applyBranchPrepared(in, () -> false);
+            case ItemType.BRANCH_PART -> state.preparations.applyBranchPrepared(in, () -> true);
             case ItemType.BRANCH_OUTCOME -> state.preparations.branches().remember(Branches.outcome(in));
             case ItemType.REGISTRATIONS -> state.dispatchHistory().readRegistrations(in);
             case ItemType.EPOCH_ENDING -> state.dispatchHistory().setEpochEnding(true);

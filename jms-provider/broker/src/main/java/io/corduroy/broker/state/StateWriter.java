@@ -267,7 +267,9 @@ final class StateWriter extends ItemWriter {
         Prepared prepared = transaction.prepared();
         BranchId branch = prepared == null ? null : prepared.branch();
         if (prepared != null && branch != null) {
-            begin(ItemType.BRANCH, Varints.MAX_BYTES * prepared.others().size() + BranchFields.MAX_BYTES);
+            begin(
+                    prepared.isPartial() ? ItemType.BRANCH_PART : ItemType.BRANCH,
+                    Varints.MAX_BYTES * prepared.others().size() + BranchFields.MAX_BYTES);
             Varints.put(out, transaction.id());
             Varints.put(out, prepared.timeMs());
             partitions(prepared.others());

@@ -5,6 +5,7 @@ import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.attachment.WorkQueue;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Branches;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Prepared;
@@ -133,7 +134,7 @@ public final class XABranches {
         } else if (inDoubt.size() + coordinator.storedCommitCount() >= Transactions.MAX_PREPARED) {
             refuse(client, command, ErrorCode.RESOURCE_EXHAUSTED, tooMany());
         } else {
-            prepare(session, draft, command.branch(), others);
+            prepare(session, draft, command, others);
             journal.doneWhenApplied(client.link, command.requestId());
         }
     }
@@ -180,8 +181,12 @@ public final class XABranches {
     }
 
     private void prepare(
-            AttachedClient.SessionSide session, TransactionDraft draft, BranchId branch, List<Integer> others) {
-        journal.append(journal.write.branchPrepared(draft.id, journal.nowMs(), others, branch));
+            AttachedClient.SessionSide session, TransactionDraft draft, PrepareBranch command, List<Integer> others) {
+        BranchId branch = command.branch();
+        journal.append(
+                command.partial() && journal.level() >= ClusterLevel.L3
+                        ? journal.write.branchPartlyPrepared(draft.id, journal.nowMs(), others, branch)
+                        : journal.write.branchPrepared(draft.id, journal.nowMs(), others, branch));
         draft.prepared = true;
         draft.branch = branch;
         draft.others = List.copyOf(others);

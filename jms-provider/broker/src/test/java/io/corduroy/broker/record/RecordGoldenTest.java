@@ -60,6 +60,7 @@ class RecordGoldenTest {
         add("LET_GO", write.letGo(7, new int[] {4, 9}, new long[] {300, 1}));
         BranchId branch = new BranchId(131_077, new byte[] {(byte) 0xaa, (byte) 0xbb}, new byte[] {1, 2, 3});
         add("BRANCH_PREPARED", write.branchPrepared(300, 1_700_000_000_000L, List.of(2, 3), branch));
+        add("BRANCH_PREPARED in part", write.branchPartlyPrepared(300, 1_700_000_000_000L, List.of(2, 3), branch));
         add("BRANCH_DECIDED", write.branchDecided(BranchState.HEURISTICALLY_ROLLED_BACK, 0, branch));
         add("BRANCH_DECIDED in one phase", write.branchDecided(BranchState.COMMITTED, 300, branch));
         add("BRANCH_FORGOTTEN", write.branchForgotten(branch));

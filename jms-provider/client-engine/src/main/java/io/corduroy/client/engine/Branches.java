@@ -27,6 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Branches {
 
+    /** What a request does with one work of a branch. */
+    enum Step {
+        PREPARE_IN_PART,
+        PREPARE,
+        COMMIT
+    }
+
     private final PendingRequests wire;
     private final Registry registry;
     private final ResourceOpener openings;
@@ -61,13 +68,8 @@ final class Branches {
 
     // Completion
 
-    void prepare(
-            int sessionId,
-            int work,
-            BranchId branch,
-            int coordinator,
-            boolean onePhase,
-            Completion<Nothing> completion) {
+    void prepare(int sessionId, int work, BranchId branch, int coordinator, Step step, Completion<Nothing> completion) {
+        boolean onePhase = step == Step.COMMIT;
         SessionState session = registry.session(sessionId);
         Optional<TransactionState> found = session.branchWork(work);
         if (found.isEmpty()) {
@@ -104,7 +106,8 @@ final class Branches {
                             part.acknowledgments,
                             onePhase,
                             branch,
-                            participants)
+                            participants,
+                            step == Step.PREPARE_IN_PART)
                     : id -> new ClientFrame.Prepare(
                             part.partition,
                             id,

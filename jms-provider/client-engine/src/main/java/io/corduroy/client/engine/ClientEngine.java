@@ -380,7 +380,21 @@ public final class ClientEngine extends ConnectionEngine {
             boolean onePhase,
             Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
-            branches.prepare(sessionId, work, branch, coordinator, onePhase, completion);
+            branches.prepare(
+                    sessionId,
+                    work,
+                    branch,
+                    coordinator,
+                    onePhase ? Branches.Step.COMMIT : Branches.Step.PREPARE,
+                    completion);
+        }
+    }
+
+    /** Prepares work that is not the last of its branch. A mirror that is promoted without the rest rolls it back. */
+    public void prepareBranchInPart(
+            int sessionId, int work, BranchId branch, int coordinator, Completion<Nothing> completion) {
+        if (!life.failsAtOnce(completion)) {
+            branches.prepare(sessionId, work, branch, coordinator, Branches.Step.PREPARE_IN_PART, completion);
         }
     }
 

@@ -130,12 +130,13 @@ final class BranchCompletion {
     private void prepare(List<Part> parts) throws XAException {
         int coordinator = coordinatorOf(parts);
         branch.onPrepared(coordinator); // from here on, parts may be prepared
-        for (Part part : parts) {
-            try {
-                part.work().prepare(id, coordinator, false);
-            } catch (JMSException e) {
-                throw undoPrepared(parts, e);
+        try {
+            for (Part part : parts.subList(0, parts.size() - 1)) {
+                part.work().prepareInPart(id, coordinator);
             }
+            parts.get(parts.size() - 1).work().prepare(id, coordinator, false);
+        } catch (JMSException e) {
+            throw undoPrepared(parts, e);
         }
     }
 

@@ -33,6 +33,14 @@ record BranchWork(CorduroyXASession session, int number, Map<Integer, List<LaneR
                         engine.prepareBranch(session.id(), number, branch, coordinator, onePhase, completion));
     }
 
+    /** The same, if further work of the branch follows. */
+    void prepareInPart(BranchId branch, int coordinator) throws JMSException {
+        BranchRequests.<Nothing>call(
+                session.core(),
+                (engine, completion) ->
+                        engine.prepareBranchInPart(session.id(), number, branch, coordinator, completion));
+    }
+
     /** Requests over this work's connection. */
     BranchRequests broker() {
         return new BranchRequests(session.core());

@@ -284,7 +284,8 @@ final class ClientFrameReader {
                 in.longNumber("acknowledgments"),
                 in.bool("onePhase"),
                 in.branch(),
-                in.lastPartitions());
+                in.lastPartitions(),
+                in.remaining() > 0 && in.bool("partial"));
     }
 
     static ClientFrame decideBranch(FieldReader in) throws MalformedFrameException {

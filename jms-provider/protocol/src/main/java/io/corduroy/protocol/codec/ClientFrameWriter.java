@@ -285,6 +285,9 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
                 .bool(command.onePhase())
                 .branch(command.branch())
                 .lastPartitions(command.participants());
+        if (command.partial()) {
+            out.bool(true);
+        }
     }
 
     @Override

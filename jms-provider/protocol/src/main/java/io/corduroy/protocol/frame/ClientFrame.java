@@ -911,6 +911,7 @@ public sealed interface ClientFrame extends Frame {
      * @param transaction an even number, which denotes work in a branch
      * @param onePhase commit at once: the transaction is the whole branch, and this partition its only participant
      * @param participants all participating partitions, including this one, without duplicates
+     * @param partial another transaction of the branch will be prepared after this one; from version 3
      */
     record PrepareBranch(
             int partition,
@@ -921,10 +922,56 @@ public sealed interface ClientFrame extends Frame {
             long acknowledgments,
             boolean onePhase,
             BranchId branch,
-            List<Integer> participants)
+            List<Integer> participants,
+            boolean partial)
             implements Command {
         public PrepareBranch {
             participants = List.copyOf(participants);
+        }
+
+        /** For the only or last transaction of a branch. */
+        public PrepareBranch(
+                int partition,
+                long requestId,
+                int sessionId,
+                long transaction,
+                long sends,
+                long acknowledgments,
+                boolean onePhase,
+                BranchId branch,
+                List<Integer> participants) {
+            this(
+                    partition,
+                    requestId,
+                    sessionId,
+                    transaction,
+                    sends,
+                    acknowledgments,
+                    onePhase,
+                    branch,
+                    participants,
+                    false);
+        }
+
+        @Override
+        public int sinceVersion() {
+            return partial ? ProtocolVersion.V3 : ProtocolVersion.OLDEST;
+        }
+
+        @Override
+        public Frame forVersion(int version) {
+            return version >= sinceVersion()
+                    ? this
+                    : new PrepareBranch(
+                            partition,
+                            requestId,
+                            sessionId,
+                            transaction,
+                            sends,
+                            acknowledgments,
+                            onePhase,
+                            branch,
+                            participants);
         }
 
         @Override

@@ -12,8 +12,9 @@ import java.util.Set;
 
 /**
  * Finds the XA branches that a cut has caught during their prepare. A client prepares all partitions at once, so the
- * coordinator may have the branch while a participant lacks its part. The transaction manager may have decided to commit
- * after the cut, and its recovery would then commit half of the branch.
+ * coordinator may have the branch while a participant lacks its part. It prepares several associations one after the
+ * other, so the last may be missing. The transaction manager may have decided to commit after the cut, and its recovery
+ * would then commit half of the branch.
  */
 final class IncompleteBranches {
 
@@ -37,15 +38,21 @@ final class IncompleteBranches {
     /** Those that a partition coordinates. No participant ends its part before the coordinator has decided. */
     Set<BranchId> of(int coordinator) {
         Set<BranchId> incomplete = new LinkedHashSet<>();
+        Set<BranchId> withoutLast = new LinkedHashSet<>();
+        Set<BranchId> withLast = new HashSet<>();
         states.get(coordinator - 1).transactions().forEach(transaction -> {
             Prepared part = transaction.prepared();
             BranchId branch = part == null ? null : part.branch();
-            if (part != null
-                    && branch != null
-                    && !part.others().stream().allMatch(other -> isPreparedOn(other, transaction.name()))) {
+            if (part == null || branch == null) {
+                return;
+            }
+            (part.isPartial() ? withoutLast : withLast).add(branch);
+            if (!part.others().stream().allMatch(other -> isPreparedOn(other, transaction.name()))) {
                 incomplete.add(branch);
             }
         });
+        withoutLast.removeAll(withLast);
+        incomplete.addAll(withoutLast);
         return incomplete;
     }
 

@@ -126,12 +126,20 @@ final class Worker {
                 connection.engine.enterBranch(SESSION);
             }
             taken.forEach(each -> history.acknowledging(work, history.messageOf(each)));
+            List<LaneRange> ranges = taken.stream().map(Delivery::range).toList();
+            Map<Integer, List<LaneRange>> seen = ranges.isEmpty() ? Map.of() : Map.of(CONSUMER, ranges);
+            boolean resumes = kind == Work.Kind.BRANCH && suspendsBranches() && !seen.isEmpty() && sends > 0;
+            if (resumes) {
+                connection.engine.leaveBranch(SESSION, -work.number, seen);
+                connection.engine.enterBranch(SESSION);
+            }
             for (int i = 0; i < sends; i++) {
                 send(work, chance.pick(outputs), failure -> {});
             }
-            List<LaneRange> ranges = taken.stream().map(Delivery::range).toList();
-            if (kind == Work.Kind.BRANCH) {
-                prepare(work, ranges.isEmpty() ? Map.of() : Map.of(CONSUMER, ranges));
+            if (resumes) {
+                prepareResumed(work, seen);
+            } else if (kind == Work.Kind.BRANCH) {
+                prepare(work, seen);
             } else {
                 commit(work, ranges);
             }
@@ -227,30 +235,80 @@ final class Worker {
             int coordinator = Collections.min(partitions);
             load.stage.totals.add("branches over several partitions", partitions.size() > 1 ? 1 : 0);
             work.requestedUs = world.nowUs();
-            connection.engine.prepareBranch(SESSION, work.number, work.branch(), coordinator, false, then(done -> {
-                work.preparedUs = world.nowUs();
-                connection.after(
-                        chance.between(0L, chance.oneIn(10) ? 100_000L : 2_000L),
-                        () -> decide(work, coordinator, seen));
-            }));
+            prepareLast(work, coordinator, () -> finish(work, work.number, coordinator, seen));
         }));
     }
 
-    private void decide(Work work, int coordinator, Map<Integer, List<LaneRange>> seen) {
+    /** In every fourth run, a branch is suspended between its receives and its sends. */
+    private boolean suspendsBranches() {
+        return Math.floorMod(world.seed(), 4) == 3;
+    }
+
+    /** The first association has the negated number of the work. */
+    private void prepareResumed(Work work, Map<Integer, List<LaneRange>> seen) {
+        connection.engine.leaveBranch(SESSION, work.number, Map.of());
+        connection.engine.branchPartitions(
+                SESSION,
+                -work.number,
+                then(first -> connection.engine.branchPartitions(SESSION, work.number, then(second -> {
+                    if (first.isEmpty() || second.isEmpty()) {
+                        die();
+                        return;
+                    }
+                    int coordinator = Math.min(Collections.min(first), Collections.min(second));
+                    load.stage.totals.count("branches with two associations");
+                    work.requestedUs = world.nowUs();
+                    Runnable finishFirst = () -> finish(work, -work.number, coordinator, seen);
+                    Runnable finishBoth = () -> {
+                        if (work.aborted) {
+                            connection.engine.finishRolledBack(
+                                    SESSION, work.number, Map.of(), then(held -> finishFirst.run()));
+                        } else {
+                            connection.engine.finishCommitted(
+                                    SESSION, work.number, coordinator, then(done -> finishFirst.run()));
+                        }
+                    };
+                    connection.engine.prepareBranchInPart(
+                            SESSION,
+                            -work.number,
+                            work.branch(),
+                            coordinator,
+                            then(done -> prepareLast(work, coordinator, finishBoth)));
+                }))));
+    }
+
+    private void prepareLast(Work work, int coordinator, Runnable whenDecided) {
+        connection.engine.prepareBranch(SESSION, work.number, work.branch(), coordinator, false, then(done -> {
+            work.preparedUs = world.nowUs();
+            connection.after(
+                    chance.between(0L, chance.oneIn(10) ? 100_000L : 2_000L),
+                    () -> decide(work, coordinator, whenDecided));
+        }));
+    }
+
+    private void decide(Work work, int coordinator, Runnable whenDecided) {
         work.decidedUs = world.nowUs();
         work.aborted = chance.oneIn(12);
         connection.engine.decideBranch(coordinator, work.branch(), !work.aborted, then(state -> {
             work.endedUs = world.nowUs();
             if (state != BranchState.decided(!work.aborted, false)) {
                 world.violated(work + " was prepared and is " + state + " after its decision");
-            } else if (work.aborted) {
-                connection.engine.finishRolledBack(
-                        SESSION, work.number, seen, then(held -> release(held.getOrDefault(CONSUMER, List.of()))));
-            } else {
-                onConfirmed(work);
-                connection.engine.finishCommitted(SESSION, work.number, coordinator, then(done -> next()));
+                return;
             }
+            if (!work.aborted) {
+                onConfirmed(work);
+            }
+            whenDecided.run();
         }));
+    }
+
+    private void finish(Work work, int association, int coordinator, Map<Integer, List<LaneRange>> seen) {
+        if (work.aborted) {
+            connection.engine.finishRolledBack(
+                    SESSION, association, seen, then(held -> release(held.getOrDefault(CONSUMER, List.of()))));
+        } else {
+            connection.engine.finishCommitted(SESSION, association, coordinator, then(done -> next()));
+        }
     }
 
     private void release(List<LaneRange> ranges) {

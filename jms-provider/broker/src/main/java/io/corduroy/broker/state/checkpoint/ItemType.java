@@ -79,6 +79,7 @@ import io.corduroy.broker.lane.LaneImage;
  * 54 MORE_ACKNOWLEDGMENTS transaction acknowledgments { as in TRANSACTION }
  * 55 MORE_COUNTS    subscription counts { key count }
  * 56 RELEASERS      subscription count { key releaser:8 }; follows the counts, and only from version 3
+ * 57 BRANCH_PART    as BRANCH, if another transaction of the branch follows; only from version 3
  * 84 ZONES          indexedFrom count { key:4, first position delta, low, high - low, last - first }
  * 85 REMOVED_ENTRIES count { deltas:z of address, 30 * destination + lane, sequence }
  * </pre>
@@ -146,6 +147,7 @@ public final class ItemType {
     public static final int MORE_ACKNOWLEDGMENTS = 54;
     public static final int MORE_COUNTS = 55;
     public static final int RELEASERS = 56;
+    public static final int BRANCH_PART = 57;
     public static final int ACCESS_POLICY = 60;
     public static final int CLIENT_OWNER = 61;
     public static final int SUBSCRIPTION_OWNER = 62;
