@@ -91,6 +91,11 @@ public record TlsOptions(
         return ((JdkSslContext) TlsContexts.connecting(this)).context();
     }
 
+    /** Reads the files as a listener would, and throws if it could not use them. */
+    public void checkListening() throws IOException {
+        TlsContexts.listening(this);
+    }
+
     /** The same with an identity. */
     public TlsOptions withIdentity(Material own) {
         return new TlsOptions(Optional.of(own), trusted, clientAuth, verifyHostName);

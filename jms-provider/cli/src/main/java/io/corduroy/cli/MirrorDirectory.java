@@ -69,17 +69,22 @@ final class MirrorDirectory {
                 ExitCode.FAILED, "the mirror has no consistent cut yet: its first copy is not complete"));
     }
 
-    /** Asks the running mirror to become a server, and waits until the directory is one's. */
+    /** Asks the running mirror to become a server, and waits until that listens. */
     void ask(MirrorControl.Request request) throws IOException, InterruptedException {
         control().ask(request);
         long askedNs = System.nanoTime();
         while (true) {
             boolean running = isRunning();
-            if (isPromoted()) {
-                return;
-            }
+            boolean promoted = isPromoted();
             Optional<String> failure = control().failure();
-            if (failure.isPresent()) {
+            if (promoted && control().report().isEmpty()) {
+                return;
+            } else if (promoted && (failure.isPresent() || !running)) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        failure.orElse(
+                                "the directory is now a server's, but the process has ended; see its log, and run \"corduroy server start\""));
+            } else if (failure.isPresent()) {
                 boolean isConflict = failure.get().equals(MirrorControl.SOURCE_RESPONDS);
                 throw new CommandFailure(isConflict ? ExitCode.CONFLICT : ExitCode.FAILED, failure.get());
             } else if (!running) {

@@ -1,7 +1,6 @@
 package io.corduroy.cli;
 
 import io.corduroy.server.MirrorNode;
-import io.corduroy.server.Node;
 import io.corduroy.server.mirror.SourceRefusedException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -54,7 +53,7 @@ final class MirrorStart extends Subcommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         UrlSource source = new UrlSource(from, credentials);
         PrintWriter out = spec.commandLine().getOut();
-        CompletableFuture<Optional<Node>> ended = new CompletableFuture<>();
+        CompletableFuture<Optional<MirrorNode.Takeover>> ended = new CompletableFuture<>();
         Thread closing = null;
         try (MirrorNode mirror = MirrorNode.open(options.sources().read())) {
             closing = closeOnSignal(mirror, ended);
@@ -73,15 +72,17 @@ final class MirrorStart extends Subcommand implements Callable<Integer> {
                 remove(closing);
             }
         }
-        return ended.join().map(node -> ServerRun.serve(node, out)).orElse(ExitCode.OK);
+        return ended.join()
+                .map(server -> ServerRun.serve(server.node(), server.url(), out))
+                .orElse(ExitCode.OK);
     }
 
     /** Halts explicitly, because after a signal the JVM would not exit with status 0. */
-    private static Thread closeOnSignal(MirrorNode mirror, CompletableFuture<Optional<Node>> ended) {
+    private static Thread closeOnSignal(MirrorNode mirror, CompletableFuture<Optional<MirrorNode.Takeover>> ended) {
         Thread closing = new Thread(
                 () -> {
                     mirror.stop();
-                    ended.join().ifPresent(Node::close);
+                    ended.join().ifPresent(server -> server.node().close());
                     Runtime.getRuntime().halt(ExitCode.OK);
                 },
                 "corduroy-shutdown");

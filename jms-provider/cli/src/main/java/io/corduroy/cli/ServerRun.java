@@ -83,12 +83,12 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
                                     : "--data DIR is missing; use --in-memory to run without one")
                             + "\nsee \"corduroy server start --help\"");
         }
-        return serve(start(config), out);
+        Node node = start(config);
+        return serve(node, listen(node), out);
     }
 
-    /** Lets a started node listen, and blocks while it works. */
-    static int serve(Node node, PrintWriter out) {
-        String url = listen(node);
+    /** Announces a listening node, and blocks while it works. */
+    static int serve(Node node, String url, PrintWriter out) {
         AtomicInteger status = new AtomicInteger(ExitCode.OK);
         // Halts explicitly, because after a signal the JVM would not exit with status 0.
         Thread closing = new Thread(

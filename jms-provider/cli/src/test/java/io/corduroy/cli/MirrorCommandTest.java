@@ -23,10 +23,13 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -57,7 +60,7 @@ class MirrorCommandTest {
     /** A mirror of the server at {@link #url}, on a thread of its own. */
     private final class Running implements AutoCloseable {
         final MirrorNode node;
-        final FutureTask<Optional<Node>> result;
+        final FutureTask<Optional<MirrorNode.Takeover>> result;
 
         Running(String... settings) throws IOException {
             node = MirrorNode.open(config("mirror", settings)
@@ -306,6 +309,34 @@ class MirrorCommandTest {
     }
 
     @Test
+    void aServerThatCouldNotStartForbidsASwitchAndFailsAPromotion() throws Exception {
+        Node source = serve("source");
+        assertThat(mirror("start", "--from", url, "--set", "tls.enabled=true", "--set", "tls.key-store=missing.p12"))
+                .matches(run -> run.status() == ExitCode.USAGE && run.err().contains("missing.p12"));
+        try (ServerSocket busy = new ServerSocket(LocalPorts.reserve(), 1, InetAddress.getLoopbackAddress())) {
+            new Running("listen.address=127.0.0.1:" + busy.getLocalPort()).awaitCut();
+
+            assertThat(mirror("switch").err()).contains("was not fenced", "listen.address");
+            send("orders", "a");
+            source.close();
+            assertThat(mirror("promote"))
+                    .matches(run -> run.status() == ExitCode.FAILED && run.err().contains("corduroy server start"));
+        }
+        Node.start(config("mirror")).close();
+    }
+
+    @Test
+    void aMirrorThatNoLongerReportsIsShownAsStalled() throws Exception {
+        try (MirrorNode locked = MirrorNode.open(config("mirror"))) {
+            Path report = Files.writeString(directory.resolve("mirror/mirror-progress"), "mirroring\n0\n");
+            Files.setLastModifiedTime(report, FileTime.fromMillis(System.currentTimeMillis() - 60_000));
+
+            assertThat(mirror("status").out()).contains("stalled").doesNotContain("mirroring");
+            locked.stop();
+        }
+    }
+
+    @Test
     void aSourceThatRespondsForbidsAPromotionAlsoWhileItIsNotMirrored() throws Exception {
         Node source = serve("source");
         Running mirror = new Running().awaitCut();
@@ -319,7 +350,7 @@ class MirrorCommandTest {
 
         assertThat(refused.status()).as(refused.out()).isEqualTo(ExitCode.CONFLICT);
         assertThat(mirror("promote", "--force").out()).contains("is now the server");
-        mirror.result.get().orElseThrow().close();
+        mirror.result.get().orElseThrow().node().close();
     }
 
     @Test
@@ -335,8 +366,9 @@ class MirrorCommandTest {
         Await.until("it has noticed the loss", () -> mirror("status").out().contains("connecting"));
         assertThat(mirror("promote").out()).contains("is now the server");
 
-        try (Node promoted = mirror.result.get().orElseThrow();
-                JMSContext context = new CorduroyConnectionFactory(promoted.listen()).createContext()) {
+        MirrorNode.Takeover promoted = mirror.result.get().orElseThrow();
+        running.push(promoted.node());
+        try (JMSContext context = new CorduroyConnectionFactory(promoted.url()).createContext()) {
             assertThat(context.createConsumer(context.createQueue("orders")).receiveBody(String.class))
                     .isEqualTo("a");
         }
@@ -348,7 +380,7 @@ class MirrorCommandTest {
         Running mirror = new Running().awaitCut();
 
         assertThat(mirror("switch").out()).contains("Switched");
-        mirror.result.get().orElseThrow().close();
+        mirror.result.get().orElseThrow().node().close();
         source.close();
         serve("source");
 

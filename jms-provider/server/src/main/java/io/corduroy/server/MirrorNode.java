@@ -9,6 +9,7 @@ import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.MirrorSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Authenticators;
 import io.corduroy.server.metrics.MirrorMetrics;
 import io.corduroy.server.mirror.LogSettings;
@@ -114,11 +115,19 @@ public final class MirrorNode implements AutoCloseable {
      * Mirrors a source until {@link #stop}, a promotion or a switch.
      *
      * @param whenRunning called once the logs are open and the metrics are served
-     * @return the server, which is not listening yet, if the mirror has become one; it now owns the directory
+     * @return the server, if the mirror has become one; it now owns the directory
      * @throws io.corduroy.server.mirror.HistoriesDifferException if the source is not the one that was mirrored so far
      * @throws io.corduroy.server.mirror.SourceRefusedException if it refuses the first login or request
      */
-    public Optional<Node> run(Source source, Runnable whenRunning) throws IOException, InterruptedException {
+    public Optional<Takeover> run(Source source, Runnable whenRunning) throws IOException, InterruptedException {
+        ServerPreflight.requireUsable(config);
+        Authenticator authenticator = Authenticators.of(config);
+        ServerPreflight.obstacle(config)
+                .ifPresent(why -> LOG.warn("the mirror could not become a server now: {}", why));
+        if (!source.user().isEmpty() && !Authenticators.isEnabled(config)) {
+            LOG.warn(
+                    "the mirror logs in to its source, but has no login settings: as a server, it would treat every client as anonymous");
+        }
         MirrorRunner.Outcome outcome;
         try (Closeables resources = new Closeables()) {
             Loops loops = resources.own("the event loop", Loops.start("corduroy-mirror", 1));
@@ -132,15 +141,38 @@ public final class MirrorNode implements AutoCloseable {
             runner = running;
             serveMetrics(running, resources);
             whenRunning.run();
-            outcome = stopping ? MirrorRunner.Outcome.STOPPED : running.run(this::requireSamePartitions);
+            outcome = stopping
+                    ? MirrorRunner.Outcome.STOPPED
+                    : running.run(this::requireSamePartitions, () -> ServerPreflight.obstacle(config));
         }
         if (outcome == MirrorRunner.Outcome.STOPPED) {
             return Optional.empty();
         }
         promote(outcome == MirrorRunner.Outcome.SWITCHED);
-        var authenticator = Authenticators.of(config);
         handedOver = true;
-        return Optional.of(Node.start(config, authenticator, storage));
+        try {
+            return Optional.of(serve(authenticator));
+        } catch (IOException | ConfigException e) {
+            String why = "the directory is now a server's, but that has failed to start: " + e.getMessage()
+                    + ". Correct this and run \"corduroy server start\"";
+            control.fail(why);
+            throw new IOException(why, e);
+        }
+    }
+
+    /** The server that a mirror has become, which listens at a URL. */
+    public record Takeover(Node node, String url) {}
+
+    private Takeover serve(Authenticator authenticator) throws IOException {
+        Node server = Node.start(config, authenticator, storage);
+        try {
+            String url = server.listen();
+            control.clear(); // ends the wait of the command
+            return new Takeover(server, url);
+        } catch (IOException | RuntimeException e) {
+            server.close();
+            throw e;
+        }
     }
 
     /** Otherwise the server would refuse to start, when the source is already fenced. */
@@ -204,7 +236,6 @@ public final class MirrorNode implements AutoCloseable {
         new NodeIdentity(node, new PartitionCounts(cut.hashModulus(), cut.active(), cut.created()), Kind.STANDALONE)
                 .write(storage);
         storage.delete(StoredCut.FILE);
-        control.clear();
         if (isComplete) {
             LOG.info("switch complete: the source is fenced for good, and its clients can resume here");
         } else {

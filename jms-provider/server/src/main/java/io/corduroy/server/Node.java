@@ -402,6 +402,9 @@ public final class Node implements AutoCloseable {
                         acceptor::acceptTcp);
         resources.onClose("the client listener", opened);
         listening = true;
+        if (config.isStandalone()) {
+            partitions.forEach(partition -> partition.setServing(true)); // remote clients get the whole grace period
+        }
         String scheme = config.get(Settings.TLS_ENABLED) ? "corduroy+ssl" : "corduroy";
         ListenAddress bound = new ListenAddress(address.host(), opened.port());
         String url = scheme + "://" + bound;

@@ -81,14 +81,14 @@ final class NodeListeners {
         InetSocketAddress socket = resolve(KafkaSettings.ADDRESS.key(), address);
         Optional<ListenAddress> configured = config.get(KafkaSettings.ADVERTISED);
         String host = configured.isEmpty() && socket.getAddress().isAnyLocalAddress() ? ownHost() : address.host();
-        TcpListener listener = service().start(context, socket);
+        TcpListener listener = kafkaService().start(context, socket);
         ListenAddress advertised = configured.orElse(new ListenAddress(host, listener.port()));
         kafka = Optional.of(new Running(listener, advertised));
         topology.advertise(KAFKA, advertised.toString());
         LOG.info("kafka listener started: address={} advertised={}", listener.address(), advertised);
     }
 
-    private static ListenerService service() {
+    static ListenerService kafkaService() {
         for (ListenerService service :
                 ServiceLoader.load(ListenerService.class, NodeListeners.class.getClassLoader())) {
             if (service.protocol().equals(KAFKA)) {

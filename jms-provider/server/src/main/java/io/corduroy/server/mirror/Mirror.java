@@ -169,7 +169,7 @@ public final class Mirror {
         } else if (calls.isEmpty()) {
             Optional<MirrorRequest> step = switchover.takeRequest();
             if (step.isPresent()) {
-                LOG.info("switch: asking the source to {}", step.get());
+                LOG.info("switch: {}", describe(step.get()));
                 nextCutMs = nowMs;
                 send(step.get(), null, nowMs);
             } else if (nowMs >= nextCutMs) {
@@ -183,13 +183,20 @@ public final class Mirror {
         }
     }
 
+    private static String describe(MirrorRequest step) {
+        if (step instanceof MirrorRequest.BeginSwitch) {
+            return "fencing the source";
+        }
+        return step instanceof MirrorRequest.DecideSwitch ? "making the fence final" : "lifting the fence";
+    }
+
     private void send(MirrorRequest request, Transfer.@Nullable Piece piece, long nowMs) {
         lastHeardMs = calls.isEmpty() ? nowMs : lastHeardMs;
         calls.put(++lastRequestId, new Call(request, nowMs, piece));
         source.send(lastRequestId, request);
     }
 
-    private void begin(Cut cut, long askedMs) throws IOException, TransferException {
+    private void begin(Cut cut, long askedMs) throws IOException {
         try {
             store.requireContinuedBy(cut);
         } catch (IOException e) {
@@ -200,7 +207,6 @@ public final class Mirror {
             // The source must not wait for a long copy or a full disk. If this is lost, the next cut repeats it.
             source.send(++lastRequestId, new MirrorRequest.Unfence(false));
         }
-        store.recordInstallation();
         transfer = new Transfer(store, cut, askedMs, copyBytesPerSecond);
         if (cut.hasPinnedLogs()) {
             copies++;
@@ -287,7 +293,7 @@ public final class Mirror {
         } else if (!store.stored().exists() || (transfer != null && transfer.cut.hasPinnedLogs())) {
             state = MirrorProgress.State.COPYING;
         } else {
-            state = MirrorProgress.State.MIRRORING;
+            state = problem.isEmpty() ? MirrorProgress.State.MIRRORING : MirrorProgress.State.RETRYING;
         }
         return new MirrorProgress(
                 state, store.stored().timeMs(), transfer == null ? 0 : transfer.remainingBytes(), problem, copies);

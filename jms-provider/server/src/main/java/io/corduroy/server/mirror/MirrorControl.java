@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The files in a mirror's directory through which commands talk to the running process. Access to the directory is the
@@ -15,7 +18,8 @@ import java.util.Optional;
  * <pre>
  * mirror-request    "promote", "promote force", or "switch" and its timeout in milliseconds; the mirror deletes it when it begins
  * mirror-failure    why the last request has failed
- * mirror-progress   three lines: the state, the remaining bytes, and the last problem
+ * mirror-progress   three lines: the state, the remaining bytes, and the last problem; kept until the server listens
+ * mirror-reserve    space that is given up for the other files when the disk is full
  * </pre>
  */
 public record MirrorControl(Path directory) {
@@ -24,9 +28,13 @@ public record MirrorControl(Path directory) {
     public static final String SOURCE_RESPONDS = "the mirror still reaches its source, so both sites would serve"
             + " clients. Use \"corduroy mirror switch\", stop the source, or add --force";
 
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorControl.class);
     private static final String REQUEST = "mirror-request";
     private static final String FAILURE = "mirror-failure";
     private static final String PROGRESS = "mirror-progress";
+    private static final String RESERVE = "mirror-reserve";
+    private static final int RESERVE_BYTES = 256 << 10;
+    private static final long STALLED_MS = 10_000;
     private static final String PROMOTE = "promote";
     private static final String PROMOTE_FORCED = "promote force";
     private static final String SWITCH = "switch ";
@@ -60,6 +68,12 @@ public record MirrorControl(Path directory) {
     }
 
     public Optional<Report> report() throws IOException {
+        long writtenMs = directory.resolve(PROGRESS).toFile().lastModified();
+        long silentMs = System.currentTimeMillis() - writtenMs;
+        if (writtenMs > 0 && silentMs > STALLED_MS) {
+            return Optional.of(
+                    new Report("stalled", "", "the process has not reported for " + silentMs / 1_000 + " s"));
+        }
         return read(PROGRESS)
                 .map(text -> text.split("\n", -1))
                 .filter(lines -> lines.length == 3)
@@ -81,8 +95,14 @@ public record MirrorControl(Path directory) {
         return Optional.empty();
     }
 
-    void fail(String why) throws IOException {
-        write(FAILURE, why);
+    /** Tells the waiting command, if the disk allows, that its request has failed. */
+    public void fail(String why) {
+        LOG.warn("{}", why);
+        try {
+            write(FAILURE, why);
+        } catch (IOException e) {
+            LOG.warn("cannot tell the command about this: {}", e.getMessage());
+        }
     }
 
     void publish(MirrorProgress progress) throws IOException {
@@ -90,11 +110,16 @@ public record MirrorControl(Path directory) {
                 PROGRESS,
                 progress.state().label() + "\n" + progress.remainingBytes() + "\n"
                         + progress.problem().replace('\n', ' '));
+        if (progress.problem().isEmpty() && Files.notExists(directory.resolve(RESERVE))) {
+            byte[] incompressible = new byte[RESERVE_BYTES];
+            ThreadLocalRandom.current().nextBytes(incompressible);
+            Files.write(directory.resolve(RESERVE), incompressible);
+        }
     }
 
     /** Deletes the files. */
     public void clear() throws IOException {
-        for (String name : List.of(REQUEST, FAILURE, PROGRESS)) {
+        for (String name : List.of(REQUEST, FAILURE, RESERVE, PROGRESS)) {
             Files.deleteIfExists(directory.resolve(name));
         }
     }
@@ -108,6 +133,17 @@ public record MirrorControl(Path directory) {
     }
 
     private void write(String name, String text) throws IOException {
+        try {
+            replace(name, text);
+        } catch (IOException e) {
+            if (!Files.deleteIfExists(directory.resolve(RESERVE))) {
+                throw new IOException("cannot write " + directory.resolve(name) + "; is the disk full? " + e, e);
+            }
+            replace(name, text);
+        }
+    }
+
+    private void replace(String name, String text) throws IOException {
         Path temporary = Files.writeString(directory.resolve(name + ".tmp"), text);
         Files.move(temporary, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     }

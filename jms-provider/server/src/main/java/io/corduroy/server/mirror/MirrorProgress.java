@@ -19,6 +19,8 @@ public record MirrorProgress(State state, long cutTimeMs, long remainingBytes, S
         /** It is copying whole logs: at first, when partitions were added, or after it fell too far behind. */
         COPYING,
         MIRRORING,
+        /** It has a link, but no new cut since a failure. */
+        RETRYING,
         SWITCHING;
 
         public String label() {

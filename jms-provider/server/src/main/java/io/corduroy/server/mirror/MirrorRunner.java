@@ -10,6 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,9 +109,12 @@ public final class MirrorRunner implements Mirror.Outbox {
      * Mirrors until that ends.
      *
      * @param afterEvent may end it with an exception
+     * @param obstacle why the server could not start, which forbids a switch
      */
-    public Outcome run(Runnable afterEvent) throws IOException, InterruptedException {
+    public Outcome run(Runnable afterEvent, Supplier<Optional<String>> obstacle)
+            throws IOException, InterruptedException {
         try {
+            publish(); // before any request, whose command waits until the report is gone
             long tickAtMs = 0;
             while (!stopping && !mirror.hasSwitched()) {
                 SourceLink.Event event = events.poll(tickAtMs - nowMs(), TimeUnit.MILLISECONDS);
@@ -120,7 +124,7 @@ public final class MirrorRunner implements Mirror.Outbox {
                 }
                 if (nowMs() >= tickAtMs && !mirror.hasSwitched()) {
                     tickAtMs = nowMs() + tickMs;
-                    if (takeRequest()) {
+                    if (takeRequest(obstacle)) {
                         return Outcome.PROMOTE;
                     }
                     tick();
@@ -161,7 +165,7 @@ public final class MirrorRunner implements Mirror.Outbox {
     }
 
     /** A source that refuses the mirror, or its cuts, may well be serving clients. */
-    private void onSourceResponded() throws IOException {
+    private void onSourceResponded() {
         unansweredAttempts = 0;
         if (promotionIsPending) {
             promotionIsPending = false;
@@ -176,7 +180,7 @@ public final class MirrorRunner implements Mirror.Outbox {
     }
 
     /** Returns whether the mirror is to be promoted. */
-    private boolean takeRequest() throws IOException {
+    private boolean takeRequest(Supplier<Optional<String>> obstacle) throws IOException {
         Optional<MirrorControl.Request> request = control.takeRequest();
         if (request.isPresent() && !store.stored().exists()) {
             control.fail("the mirror has no consistent cut yet: its first copy is not complete");
@@ -189,7 +193,12 @@ public final class MirrorRunner implements Mirror.Outbox {
                 onSourceResponded();
             }
         } else if (request.isPresent()) {
-            mirror.beginSwitch(request.get().switchTimeoutMs(), nowMs());
+            Optional<String> why = obstacle.get();
+            if (why.isPresent()) {
+                control.fail("the mirror could not become a server, so the source was not fenced: " + why.get());
+            } else {
+                mirror.beginSwitch(request.get().switchTimeoutMs(), nowMs());
+            }
         }
         return promotionIsPending && unansweredAttempts >= source.addresses().size();
     }
@@ -200,15 +209,18 @@ public final class MirrorRunner implements Mirror.Outbox {
         }
         mirror.onTick(nowMs());
         Optional<String> failure = mirror.takeSwitchFailure();
-        failure.ifPresent(why -> LOG.warn("{}", why));
+        if (failure.isPresent()) {
+            control.fail(failure.get());
+        }
+        if (nowMs() >= publishAtMs) {
+            publish();
+        }
+    }
+
+    private void publish() {
+        publishAtMs = nowMs() + PUBLISH_MS;
         try {
-            if (failure.isPresent()) {
-                control.fail(failure.get());
-            }
-            if (nowMs() >= publishAtMs) {
-                publishAtMs = nowMs() + PUBLISH_MS;
-                control.publish(mirror.progress());
-            }
+            control.publish(mirror.progress());
         } catch (IOException e) {
             LOG.debug("cannot write the mirror's status", e); // a full disk, which the transfer reports
         }

@@ -126,9 +126,11 @@ public final class MirrorStore implements AutoCloseable {
             }
         }
         if (stored.exists() && (next.hashModulus() != stored.cut().hashModulus() || next.created() < logs.size())) {
-            throw new HistoriesDifferException("it has " + next.created() + " partitions and began with "
-                    + next.hashModulus() + ", expected at least " + logs.size() + " and "
-                    + stored.cut().hashModulus());
+            throw new HistoriesDifferException(
+                    next.created() < logs.size()
+                            ? "it has " + next.created() + " partitions, and the mirror has " + logs.size()
+                            : "it was created with " + next.hashModulus() + " partitions, and the mirrored one with "
+                                    + stored.cut().hashModulus());
         }
         for (MirrorLog log : logs) {
             LogEnd own = stored.cut().logs().get(log.partition - 1);
@@ -183,23 +185,8 @@ public final class MirrorStore implements AutoCloseable {
                     ReceivedCopy.installRecorded(logDirectory(end.partition()));
                 }
             }
-            try {
-                recordInstallation();
-            } catch (TransferException e) {
-                LOG.debug("the installation is recorded later", e); // repeating it is harmless until the next copy
-            }
-        }
-    }
-
-    /** Call it before a copy begins: a start would otherwise take its files for those that the stored cut names. */
-    void recordInstallation() throws IOException, TransferException {
-        if (stored.cut().hasPinnedLogs()) {
-            try {
-                stored.installed().write(directory);
-            } catch (DiskFullException e) {
-                throw new TransferException("the mirror's disk is full", e);
-            }
             stored = stored.installed();
+            stored.write(directory);
         }
     }
 

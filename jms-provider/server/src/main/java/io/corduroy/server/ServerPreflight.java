@@ -1,0 +1,57 @@
+package io.corduroy.server;
+
+import io.corduroy.server.config.ConfigException;
+import io.corduroy.server.config.HttpSettings;
+import io.corduroy.server.config.KafkaSettings;
+import io.corduroy.server.config.ListenAddress;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.Optional;
+
+/** Checks that a server could listen with a configuration, without serving any client. */
+final class ServerPreflight {
+
+    private ServerPreflight() {}
+
+    /** Checks the modules and the TLS files; throws {@link ConfigException} if one is missing or unusable. */
+    static void requireUsable(NodeConfig config) {
+        boolean usesTls =
+                NodeHttp.service(config).isPresent() && NodeHttp.tls(config).isPresent();
+        if (config.get(KafkaSettings.ADDRESS).isPresent()) {
+            NodeListeners.kafkaService();
+        }
+        if (usesTls || config.get(Settings.TLS_ENABLED)) {
+            try {
+                TlsSettings.of(config).checkListening();
+            } catch (IOException e) {
+                throw new ConfigException(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    /** Why the server would fail to start now, also if an address cannot be bound. */
+    static Optional<String> obstacle(NodeConfig config) {
+        try {
+            requireUsable(config);
+        } catch (ConfigException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+        return unbindable(Settings.LISTEN_ADDRESS.key(), config.get(Settings.LISTEN_ADDRESS))
+                .or(() -> config.get(KafkaSettings.ADDRESS)
+                        .flatMap(address -> unbindable(KafkaSettings.ADDRESS.key(), address)))
+                .or(() -> config.get(HttpSettings.ADDRESS)
+                        .flatMap(address -> unbindable(HttpSettings.ADDRESS.key(), address)));
+    }
+
+    private static Optional<String> unbindable(String setting, ListenAddress address) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(address.host(), address.port()));
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("cannot listen on " + setting + " " + address + ": " + e.getMessage());
+        }
+    }
+}
