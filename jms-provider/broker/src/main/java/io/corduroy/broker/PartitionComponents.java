@@ -40,10 +40,10 @@ import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.Logs;
 import io.corduroy.broker.replay.ReplayService;
 import io.corduroy.broker.send.Sends;
-import io.corduroy.broker.state.Liveness;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.storage.FlushScheduler;
 import io.corduroy.broker.storage.FollowerApplier;
+import io.corduroy.broker.storage.LogLiveness;
 import io.corduroy.broker.storage.LogMaintenance;
 import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.broker.timer.DropOldest;
@@ -234,22 +234,5 @@ final class PartitionComponents {
         slices.resize(fitted.memoryBytes());
         administration.resize(fitted.memoryBytes());
         state.laneMemory().setAllowedBytes(fitted.laneMemoryBytes());
-    }
-
-    private record LogLiveness(PartitionLog log) implements Liveness {
-        @Override
-        public void addLive(long batchPosition) {
-            log.addLive(batchPosition);
-        }
-
-        @Override
-        public void removeLive(long batchPosition) {
-            log.removeLive(batchPosition);
-        }
-
-        @Override
-        public boolean removeLive(long lowestPosition, long highestPosition, long count) {
-            return log.removeLive(lowestPosition, highestPosition, count);
-        }
     }
 }

@@ -1,5 +1,7 @@
 package io.corduroy.server;
 
+import io.corduroy.broker.BrokerConfig;
+import io.corduroy.broker.storage.IncompleteBranches;
 import io.corduroy.broker.storage.RestoredLog;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
@@ -11,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,10 +59,15 @@ final class Restoration {
 
     /** Also creates the logs that are missing, so that they refuse their former clients too. */
     static void complete(NodeConfig config, NodeIdentity identity, Storage storage) throws IOException {
+        // After a power loss or the loss of a quorum the logs end at different moments, so a missing part may have
+        // committed.
+        IncompleteBranches incomplete =
+                storage.list().contains(MARKER) ? incompleteBranches(config, identity, storage) : null;
         for (int partition = 1; partition <= identity.counts().created(); partition++) {
             OpenedLog opened = PartitionLog.open(NodeLogs.durable(storage, partition), NodeLogs.durableLog(config));
             try {
-                RestoredLog.append(opened, System.currentTimeMillis());
+                RestoredLog.append(
+                        opened, incomplete == null ? List.of() : incomplete.of(partition), System.currentTimeMillis());
             } finally {
                 opened.log().close();
             }
@@ -71,6 +79,22 @@ final class Restoration {
         storage.delete(MARKER);
         storage.forceDirectory();
         LOG.info("restore recorded; earlier connections will be refused: directory={}", storage.location());
+    }
+
+    private static IncompleteBranches incompleteBranches(NodeConfig config, NodeIdentity identity, Storage storage)
+            throws IOException {
+        BrokerConfig broker =
+                NodeLogs.broker(HeapShares.fit(config, 1, Runtime.getRuntime().maxMemory()));
+        IncompleteBranches branches = new IncompleteBranches();
+        for (int partition = 1; partition <= identity.counts().created(); partition++) {
+            OpenedLog opened = PartitionLog.open(NodeLogs.durable(storage, partition), NodeLogs.durableLog(config));
+            try {
+                branches.add(RestoredLog.read(partition, opened, broker.laneMemoryBytes(), broker.entriesPerChunk()));
+            } finally {
+                opened.log().close();
+            }
+        }
+        return branches;
     }
 
     /** A copy has whatever mode the tool that made it chose. */

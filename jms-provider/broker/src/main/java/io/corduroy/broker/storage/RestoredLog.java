@@ -1,7 +1,10 @@
 package io.corduroy.broker.storage;
 
+import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.RecordWriter;
+import io.corduroy.broker.state.Liveness;
+import io.corduroy.broker.state.PartitionState;
 import io.corduroy.log.Durability;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.LogFullException;
@@ -17,9 +20,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Marks an offline log as restored from a backup or promoted from a mirror, before any client can reach it (decisions/0041). */
 public final class RestoredLog {
+    private static final Logger LOG = LoggerFactory.getLogger(RestoredLog.class);
     private static final int ROOM_BYTES = 64 << 10;
 
     private RestoredLog() {}
@@ -31,7 +37,23 @@ public final class RestoredLog {
      * @param opened not read yet; the caller closes it
      */
     public static void append(OpenedLog opened, long nowMs) throws IOException {
-        append(opened, nowMs, List.of(write -> write.restored(nowMs)));
+        append(opened, List.of(), nowMs);
+    }
+
+    /** The same, and rolls back prepared XA branches that this partition coordinates. */
+    public static void append(OpenedLog opened, Collection<BranchId> toRollBack, long nowMs) throws IOException {
+        append(opened, nowMs, List.of(write -> write.restored(nowMs)), toRollBack);
+    }
+
+    /** Reads a log's state and writes nothing. The caller closes the log. */
+    public static PartitionState read(int partition, OpenedLog opened, long laneMemoryBytes, int entriesPerChunk)
+            throws IOException {
+        PartitionLog log = opened.log();
+        Liveness live = new LogLiveness(log); // a log has no record of the transient one
+        PartitionState state =
+                new PartitionState(live, live, new LaneMemory(laneMemoryBytes, entriesPerChunk, log::read));
+        new StateRecovery(partition, log, state).run(opened);
+        return state;
     }
 
     /**
@@ -39,22 +61,20 @@ public final class RestoredLog {
      *
      * @param isComplete whether it has everything that the source told any client, so that the clients may resume
      */
-    public static void promote(OpenedLog opened, boolean isComplete, long nowMs) throws IOException {
-        promote(opened, isComplete, List.of(), nowMs);
-    }
-
-    /** The same, and rolls back prepared XA branches that this partition coordinates. */
     public static void promote(OpenedLog opened, boolean isComplete, Collection<BranchId> toRollBack, long nowMs)
             throws IOException {
         List<Function<RecordWriter, ByteBuffer>> records = new ArrayList<>(List.of(RecordWriter::promoted));
         if (!isComplete) {
             records.add(write -> write.restored(nowMs));
         }
-        toRollBack.forEach(branch -> records.add(write -> write.branchDecided(BranchState.ROLLED_BACK, 0, branch)));
-        append(opened, nowMs, records);
+        append(opened, nowMs, records, toRollBack);
     }
 
-    private static void append(OpenedLog opened, long nowMs, List<Function<RecordWriter, ByteBuffer>> records)
+    private static void append(
+            OpenedLog opened,
+            long nowMs,
+            List<Function<RecordWriter, ByteBuffer>> records,
+            Collection<BranchId> toRollBack)
             throws IOException {
         PartitionLog log = opened.log();
         opened.restore(entry -> {});
@@ -65,6 +85,10 @@ public final class RestoredLog {
         try {
             log.append(nowMs, write.levelRaised(ClusterLevel.L3), Durability.FORCED);
             records.forEach(record -> log.append(nowMs, record.apply(write), Durability.FORCED));
+            for (BranchId branch : toRollBack) {
+                LOG.warn("rolling back an XA branch that the copy has only in part: branch={}", branch);
+                log.append(nowMs, write.branchDecided(BranchState.ROLLED_BACK, 0, branch), Durability.FORCED);
+            }
         } catch (LogFullException e) {
             throw new IOException("cannot record the restore: " + e.getMessage(), e);
         }

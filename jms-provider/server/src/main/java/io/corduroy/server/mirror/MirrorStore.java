@@ -1,7 +1,7 @@
 package io.corduroy.server.mirror;
 
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.storage.IncompleteBranches;
 import io.corduroy.broker.storage.RestoredLog;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
@@ -18,8 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A mirror's directory: its logs, and the cut that they all reach. Storing a cut is the only commit point. Whatever a
@@ -27,8 +25,6 @@ import org.slf4j.LoggerFactory;
  * {@link IOException} the directory has to be opened again.
  */
 public final class MirrorStore implements AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(MirrorStore.class);
 
     private final Storage directory;
     private final IntFunction<LogSettings> settings;
@@ -213,8 +209,6 @@ public final class MirrorStore implements AutoCloseable {
         for (LogEnd end : stored.cut().logs()) {
             Set<BranchId> incomplete =
                     branches.map(found -> found.of(end.partition())).orElse(Set.of());
-            incomplete.forEach(branch ->
-                    LOG.warn("rolling back an XA branch that was only partly prepared at the cut: branch={}", branch));
             OpenedLog opened = open(end, endAtCut, fitted);
             try {
                 RestoredLog.promote(opened, isComplete, incomplete, nowMs);
@@ -230,11 +224,11 @@ public final class MirrorStore implements AutoCloseable {
         if (logs.isEmpty()) {
             follow(nowMs);
         }
-        List<PartitionState> states = new ArrayList<>();
+        IncompleteBranches branches = new IncompleteBranches();
         for (MirrorLog log : logs) {
-            states.add(log.stateAtCut(nowMs));
+            branches.add(log.stateAtCut(nowMs));
         }
-        return new IncompleteBranches(states);
+        return branches;
     }
 
     /** Closes the logs, but not the directory. */

@@ -1,0 +1,22 @@
+package io.corduroy.broker.storage;
+
+import io.corduroy.broker.state.Liveness;
+import io.corduroy.log.PartitionLog;
+
+/** Counts live records in a log's segments. */
+public record LogLiveness(PartitionLog log) implements Liveness {
+    @Override
+    public void addLive(long batchPosition) {
+        log.addLive(batchPosition);
+    }
+
+    @Override
+    public void removeLive(long batchPosition) {
+        log.removeLive(batchPosition);
+    }
+
+    @Override
+    public boolean removeLive(long lowestPosition, long highestPosition, long count) {
+        return log.removeLive(lowestPosition, highestPosition, count);
+    }
+}
