@@ -109,12 +109,14 @@ final class OutcomeResolver implements PartitionMessage.Handler {
                     message);
             return;
         }
-        LOG.info(
-                "in-doubt transaction resolved by its coordinator: partition={} transaction={} committed={}",
-                partition,
-                message.transaction(),
-                message.committed());
         AttachedClient client = clients.findSettled(message.transaction().instance());
+        if (client == null || !client.connected) { // otherwise the coordinator was merely faster than the client
+            LOG.info(
+                    "in-doubt transaction resolved by its coordinator: partition={} transaction={} committed={}",
+                    partition,
+                    message.transaction(),
+                    message.committed());
+        }
         if (message.committed()) {
             transactions.commit(part, client);
         } else {
