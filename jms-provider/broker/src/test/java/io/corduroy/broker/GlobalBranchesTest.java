@@ -11,6 +11,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.BranchEntry;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** A prepared XA branch waits for its transaction manager, whatever happens to clients and partitions. */
@@ -556,7 +557,8 @@ class GlobalBranchesTest {
         partitions.of(1).crash();
 
         assertThat(partitions.of(1).engine.state().preparations().branches().prepared(branch(1)))
-                .map(transaction -> transaction.prepared().isPartial())
+                .map(transaction ->
+                        Objects.requireNonNull(transaction.prepared()).isPartial())
                 .containsExactly(true, false);
         assertThat(outsider().decide(branch(1), true)).isEqualTo(BranchState.COMMITTED);
         assertThat(left(1)).containsExactly("first", "last");

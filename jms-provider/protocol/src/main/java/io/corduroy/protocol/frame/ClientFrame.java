@@ -927,6 +927,7 @@ public sealed interface ClientFrame extends Frame {
             implements Command {
         public PrepareBranch {
             participants = List.copyOf(participants);
+            partial = partial && !participants.isEmpty(); // it is encoded after them; a request without any is rejected
         }
 
         /** For the only or last transaction of a branch. */
