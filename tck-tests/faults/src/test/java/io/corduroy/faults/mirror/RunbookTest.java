@@ -28,6 +28,7 @@ class RunbookTest {
     RunbookTest() throws IOException {}
 
     @Test
+    @Tag("full")
     void aStandaloneServerMovesToTheOtherSiteAndBack() throws Exception {
         followTheRunbook(1, 3);
     }
