@@ -83,6 +83,11 @@ class MirrorSimulationTest {
     }
 
     @Test
+    void clientsIgnoreTheDeliveriesThatAFrozenLeaderHeldForACut() {
+        assertThat(run(21_425, false).world().violations()).isEmpty();
+    }
+
+    @Test
     void aCutThatAKilledMirrorLeftSurvivesALaterPowerCut() {
         assertThat(run(142, false).world().violations()).isEmpty();
     }

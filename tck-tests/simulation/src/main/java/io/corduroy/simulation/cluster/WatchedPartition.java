@@ -36,9 +36,11 @@ import io.corduroy.simulation.node.StoredBatches;
 import io.corduroy.simulation.script.Stage;
 import io.corduroy.transport.Loop;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,11 @@ final class WatchedPartition implements PartitionDoor {
     private final PartitionRunner runner;
     private final PassFaults passes;
     private final IdentityHashMap<ClientPort, Port> ports = new IdentityHashMap<>();
+
+    /** Frames that the engine has sent and that have not reached a port: a cut holds them. */
+    private final Set<ServerFrame> underWay = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private long framesSent;
     private final TreeSet<ClientInstanceId> attached = new TreeSet<>();
 
     // The latest opening.
@@ -243,6 +250,13 @@ final class WatchedPartition implements PartitionDoor {
         runner.disconnect(client, watched, orderly);
     }
 
+    private void check(ClientInstanceId client, ServerFrame frame) {
+        DispatchChecker watch = watch();
+        if (watch != null && !Stage.isRevocable(client, frame)) {
+            watch.onSend(client, frame);
+        }
+    }
+
     /** A client as the partition sees it. */
     private final class Port implements ClientPort {
         private final ClientInstanceId client;
@@ -255,13 +269,13 @@ final class WatchedPartition implements PartitionDoor {
 
         @Override
         public void send(ServerFrame frame) {
-            DispatchChecker watch = watch();
             if (frame instanceof ServerFrame.Attached) {
                 attached.add(client);
                 cluster.onClientHere(client, WatchedPartition.this);
             }
-            if (watch != null && !Stage.isRevocable(client, frame)) {
-                watch.onSend(client, frame);
+            framesSent++;
+            if (!underWay.remove(frame)) {
+                check(client, frame);
             }
             port.send(frame);
         }
@@ -343,13 +357,18 @@ final class WatchedPartition implements PartitionDoor {
             runner.submitMaintenance(log, task);
         }
 
-        /** The lease is checked at the dispatch. A cut may then delay the frame, as the network may. */
+        /** A frame is checked when the engine sends it. A cut may then delay it, as the network may. */
         @Override
         public void send(ClientInstanceId client, ServerFrame frame) {
             if (frame instanceof ServerFrame.Deliver) {
                 cluster.judge.onDeliver(WatchedPartition.this, Objects.requireNonNull(opening));
             }
+            long before = framesSent;
             runner.send(client, frame);
+            if (framesSent == before && ports.values().stream().anyMatch(port -> port.client.equals(client))) {
+                underWay.add(frame);
+                check(client, frame);
+            }
         }
 
         @Override
