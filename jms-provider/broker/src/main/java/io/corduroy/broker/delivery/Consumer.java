@@ -378,6 +378,9 @@ public final class Consumer implements Holder {
             scannedTo = new long[LaneRange.LANES];
         }
         scannedTo[lane] = sequence + 1;
+        if (delivery != null) {
+            delivery.consumers().onScanned(lane, sequence + 1);
+        }
     }
 
     /** Records a matching message that this consumer cannot take yet. */

@@ -16,6 +16,9 @@ public final class Consumers {
     private final List<Consumer> all = new ArrayList<>(1);
     private int turn;
 
+    /** Per lane, no consumer's scan is beyond this sequence; empty before the first scan. */
+    private long[] furthestScan = {};
+
     Consumers() {}
 
     List<Consumer> all() {
@@ -78,6 +81,21 @@ public final class Consumers {
             end = Math.max(end, each.isClosed() ? 0 : each.order.reservedEnd(lane));
         }
         return end;
+    }
+
+    void onScanned(int lane, long endSequence) {
+        if (furthestScan.length == 0) {
+            furthestScan = new long[LaneRange.LANES];
+        }
+        furthestScan[lane] = Math.max(furthestScan[lane], endSequence);
+    }
+
+    /** Rewinds the scans to a returned message. Of many that return in order, only the first visits the consumers. */
+    void onReturned(int lane, long sequence) {
+        if (furthestScan.length > 0 && sequence < furthestScan[lane]) {
+            furthestScan[lane] = sequence;
+            all.forEach(each -> each.onReturned(lane, sequence));
+        }
     }
 
     void addIfForgotten(Consumer consumer) {

@@ -254,13 +254,14 @@ final class DispatchStep {
             return Step.BLOCKED;
         }
         reserverUndecided = false;
-        Consumer reserver = timers.reservedFor(consumer, lane, sequence, group != Groups.NONE, other -> {
-            Verdict verdict = test(other.selector(), consumer, lane, sequence, origin);
-            reserverUndecided = verdict == Verdict.UNDECIDED;
-            return verdict != Verdict.NO_MATCH;
-        });
-        if (reserver != null) {
+        Consumer reserver = null;
+        if (timers.isLateFor(consumer, lane, sequence, group != Groups.NONE)) {
             otherSelectors += delivery.consumers().all().size() / RESERVATIONS_PER_SELECTOR;
+            reserver = timers.reservedFor(consumer, lane, sequence, group != Groups.NONE, other -> {
+                Verdict verdict = test(other.selector(), consumer, lane, sequence, origin);
+                reserverUndecided = verdict == Verdict.UNDECIDED;
+                return verdict != Verdict.NO_MATCH;
+            });
         }
         if (reserverUndecided) {
             return Step.LOOKED;

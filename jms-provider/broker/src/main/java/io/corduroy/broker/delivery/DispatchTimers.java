@@ -36,13 +36,15 @@ final class DispatchTimers {
         this.suspects = suspects;
     }
 
-    /** Returns the consumer that a message is reserved for if it would be out of order for this one; otherwise null. */
+    /** Whether a message would be out of order for a consumer, which then leaves it to one that has reserved it. */
+    boolean isLateFor(Consumer consumer, int lane, long sequence, boolean grouped) {
+        boolean late = consumer.order.isLate(lane, sequence) && !consumer.order.reserves(lane, sequence);
+        return (late || mayBeLateInVersion1(consumer, lane, sequence, grouped)) && consumer.mode() != Mode.EXCLUSIVE;
+    }
+
+    /** Searches all consumers for the one that a {@linkplain #isLateFor late} message is reserved for; null if there is none. */
     @Nullable
     Consumer reservedFor(Consumer consumer, int lane, long sequence, boolean grouped, Predicate<Consumer> selects) {
-        boolean late = consumer.order.isLate(lane, sequence) && !consumer.order.reserves(lane, sequence);
-        if (!(late || mayBeLateInVersion1(consumer, lane, sequence, grouped)) || consumer.mode() == Mode.EXCLUSIVE) {
-            return null;
-        }
         Consumer other = consumers.firstCurrent(each -> each.order.reserves(lane, sequence)
                 && !mayBeLateInVersion1(each, lane, sequence, grouped)
                 && selects.test(each));

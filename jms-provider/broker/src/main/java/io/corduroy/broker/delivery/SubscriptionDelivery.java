@@ -427,9 +427,7 @@ public final class SubscriptionDelivery
     public void onReturned(int lane, long sequence) {
         steps.index.onReturned(lane, sequence);
         settle(lane, sequence);
-        for (Consumer each : consumers.all()) {
-            each.onReturned(lane, sequence);
-        }
+        consumers.onReturned(lane, sequence);
         onAvailable(lane);
     }
 
