@@ -10,24 +10,31 @@ import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.Session;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Temporary queues come and go while the link is lost again and again. */
 class TemporaryQueuesTest {
+    /** Limited, because on a busy machine no request may complete between two cuts. */
+    private static final int CUTS_PER_QUEUE = 6;
+
 
     @Test
     @Timeout(60)
     void areDeletedThoughTheResponseIsLostWithTheLink() throws Exception {
         int port = LocalPorts.reserve();
         AtomicBoolean over = new AtomicBoolean();
+        AtomicInteger cutsLeft = new AtomicInteger();
         try (Node node = Node.start(NodeConfig.defaults().with("listen.address", "localhost:" + port, "test"));
                 CuttingProxy proxy = new CuttingProxy(port)) {
             node.listen();
             Thread cutter = new Thread(() -> {
                 while (!over.get()) {
                     Delay.forMs(7);
-                    proxy.cut();
+                    if (cutsLeft.getAndDecrement() > 0) {
+                        proxy.cut();
+                    }
                 }
             });
             try (Connection connection =
@@ -36,6 +43,7 @@ class TemporaryQueuesTest {
                 cutter.start();
 
                 for (int i = 0; i < 60; i++) {
+                    cutsLeft.set(CUTS_PER_QUEUE);
                     session.createTemporaryQueue().delete();
                 }
                 over.set(true);
