@@ -6,6 +6,7 @@ import io.corduroy.protocol.DestinationSetting;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -99,13 +100,20 @@ final class AdminCommands {
 
     private AdminCommands() {}
 
-    static void addTo(CommandLine root) {
+    /** Adds the commands whose first word is wanted. */
+    static void addTo(CommandLine root, Predicate<String> wanted) {
         for (AdminVerb verb : AdminVerb.values()) {
             String[] words = verb.key().split("\\.", 2);
-            group(root, words[0]).addSubcommand(words[1], new CommandLine(command(verb)));
+            if (wanted.test(words[0])) {
+                group(root, words[0]).addSubcommand(words[1], new CommandLine(command(verb)));
+            }
         }
-        addStreamCommands(group(root, "stream"));
-        root.addSubcommand("backup", new CommandLine(command(AdminVerb.NODE_BACKUP))); // operators look for it here
+        if (wanted.test("stream")) {
+            addStreamCommands(group(root, "stream"));
+        }
+        if (wanted.test("backup")) { // operators look for it here
+            root.addSubcommand("backup", new CommandLine(command(AdminVerb.NODE_BACKUP)));
+        }
     }
 
     private static CommandLine group(CommandLine root, String name) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -20,18 +21,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "corduroy",
         description = "Corduroy, a Jakarta Messaging broker: server, administration and tools.",
-        subcommands = {
-            ServerCommand.class,
-            ClusterCommand.class,
-            MirrorCommand.class,
-            UserCommand.class,
-            MessageCommand.class,
-            DefinitionsCommand.class,
-            Migrate.class,
-            LogCommand.class,
-            Completion.class,
-            Help.class
-        },
         mixinStandardHelpOptions = true,
         versionProvider = Main.Version.class,
         synopsisSubcommandLabel = "COMMAND",
@@ -61,6 +50,21 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "CORDUROY_URL sets the default for --url. CORDUROY_LOG=debug enables debug logging."
         })
 public final class Main implements Runnable {
+    private static final List<Class<?>> COMMANDS = List.of(
+            ServerCommand.class,
+            ClusterCommand.class,
+            MirrorCommand.class,
+            UserCommand.class,
+            MessageCommand.class,
+            DefinitionsCommand.class,
+            Migrate.class,
+            LogCommand.class,
+            Completion.class,
+            Help.class);
+
+    /** These describe the other commands. */
+    private static final List<String> NEED_ALL = List.of("help", "completion");
+
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli
@@ -81,7 +85,7 @@ public final class Main implements Runnable {
             String[] arguments = Arguments.decoded(typed);
             return ServerRun.ofPlain(List.of(arguments))
                     .map(server -> server.run(Terminal.out()))
-                    .orElseGet(() -> commandLine()
+                    .orElseGet(() -> commandLine(arguments)
                             .setOut(Terminal.out())
                             .setErr(Terminal.err())
                             .execute(arguments));
@@ -95,14 +99,20 @@ public final class Main implements Runnable {
         }
     }
 
-    static CommandLine commandLine() {
+    /** A parser for the arguments. Building all commands is slow, so it has only the one that they name, if any. */
+    static CommandLine commandLine(String... typedArguments) {
         CommandLine commandLine = new CommandLine(new Main()) {
             @Override
             public ParseResult parseArgs(String... arguments) {
                 return super.parseArgs(Arguments.withLiteralValues(this, arguments));
             }
         };
-        AdminCommands.addTo(commandLine);
+        if (typedArguments.length > 0 && !NEED_ALL.contains(typedArguments[0])) {
+            addCommands(commandLine, typedArguments[0]::equals);
+        }
+        if (commandLine.getSubcommands().isEmpty()) {
+            addCommands(commandLine, name -> true);
+        }
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setUsageHelpAutoWidth(true);
         commandLine.setExecutionExceptionHandler(
@@ -110,6 +120,15 @@ public final class Main implements Runnable {
         commandLine.setParameterExceptionHandler((wrong, typed) -> reportUsageError(wrong, List.of(typed)));
         commandLine.setExecutionStrategy(Main::runAndCheckOutput);
         return commandLine;
+    }
+
+    private static void addCommands(CommandLine root, Predicate<String> wanted) {
+        for (Class<?> command : COMMANDS) {
+            if (wanted.test(command.getAnnotation(Command.class).name())) {
+                root.addSubcommand(command);
+            }
+        }
+        AdminCommands.addTo(root, wanted);
     }
 
     /** A command whose output was lost has not succeeded. */

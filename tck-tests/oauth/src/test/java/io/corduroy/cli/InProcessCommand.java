@@ -7,7 +7,7 @@ import java.io.StringWriter;
 public record InProcessCommand(int status, String output) {
     public static InProcessCommand run(String... arguments) {
         StringWriter output = new StringWriter();
-        int status = Main.commandLine()
+        int status = Main.commandLine(arguments)
                 .setOut(new PrintWriter(output))
                 .setErr(new PrintWriter(output))
                 .execute(arguments);

@@ -53,7 +53,7 @@ abstract class TransferFixture {
     static String run(int status, Object... arguments) {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
-        int actual = Main.commandLine()
+        int actual = Main.commandLine(arguments[0].toString())
                 .setOut(out)
                 .setErr(out)
                 .execute(Stream.concat(Stream.of(arguments).map(Object::toString), Stream.of("--url", url))
