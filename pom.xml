@@ -103,8 +103,8 @@
         <test.scale>1</test.scale>
         <!-- What tests print goes to target/surefire-reports/CLASS-output.txt. -->
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-        <!-- Tests with this tag run with -Pfull only. -->
-        <excludedGroups>full</excludedGroups>
+        <!-- Tests tagged "slow" run with -Pslow, as in CI, and with -Pfull. Those tagged "full" run with -Pfull only. -->
+        <excludedGroups>slow,full</excludedGroups>
         <!-- True for tests and benchmarks: no source and Javadoc jars, and test libraries are allowed. -->
         <unshipped>false</unshipped>
         <test.libraries.allowed>${unshipped}</test.libraries.allowed>
@@ -651,6 +651,18 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- mvn -Pslow verify: also the tests tagged "slow". Naming tests with -Dtest activates it too. -->
+            <id>slow</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <excludedGroups>full</excludedGroups>
+            </properties>
+        </profile>
         <profile>
             <!-- mvn -Pfull verify: more repetitions, WildFly, all examples, and the tests tagged "full". -->
             <id>full</id>

@@ -96,6 +96,7 @@
             <properties>
                 <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
                 <java.options>-XX:TieredStopAtLevel=4</java.options>
+                <excludedGroups>full</excludedGroups>
                 <queues>10000</queues>
                 <forgotten>1000</forgotten>
                 <traffic.mib>20480</traffic.mib>

@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.corduroy.replication.MutantsTest.Mutant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.TestFactory;
  * each step takes three to six times the time and memory of all earlier ones. The search is deterministic and prints a
  * violation step by step, which a debugger can follow from {@link EventSequence#tell}.
  */
+@Tag("slow")
 class ReplicationModelTest {
     private static final int MORE_STEPS = Integer.getInteger("moreSteps", 0);
     /** So far a search goes for what a missing rule allows. */

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does to the data directories of servers that are stopped, and what becomes of their cluster. The servers are nodes of this process. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class ClusterAtRestTest {
     private static final int COUNT = 3;
     private static final long TIMEOUT_MS = 60_000;

@@ -41,12 +41,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A mirror and its source in this process: falling behind, growth, other histories and operators' mistakes. */
 @Timeout(300)
+@Tag("slow")
 class MirrorCommandTest {
 
     @TempDir

@@ -11,12 +11,14 @@ import jakarta.jms.Message;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The second release, which was built for streams without gaps, reads a compacted stream. */
 @Timeout(900)
+@Tag("slow")
 final class ReleasedReaderTest {
     private static final int MESSAGES = 1_000;
     private static final long TIMEOUT_MS = 60_000;

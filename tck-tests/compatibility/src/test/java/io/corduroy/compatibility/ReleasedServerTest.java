@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +90,7 @@ final class ReleasedServerTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void acceptsReleasedSettingsAndUsers(Release release) throws Exception {
         Build released = release.build();
         Path config = Files.writeString(

@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Released clients and released data, where this build gathers topics on one partition. */
 @Timeout(900)
+@Tag("slow")
 final class ReleasedTopicsTest {
 
     private static final int TOPICS = 6;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each application runs with the library versions of its own parent POM, once embedded and once over TCP. */
+@Tag("slow")
 class ExamplesTest {
 
     private static final String JAR = "target/application.jar";

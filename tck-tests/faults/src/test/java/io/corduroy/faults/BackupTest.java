@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -71,6 +72,7 @@ class BackupTest {
 
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    @Tag("slow")
     void hasThePartitionsOfAllServersOfACluster() throws Exception {
         try (Servers servers = Servers.onLoopback(
                 directory(), PARTITIONS, List.of(HEAP), "node.partitions=" + PARTITIONS, "delivery.grace-period=1s")) {

@@ -18,10 +18,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** One of three servers loses its disk, comes back with an empty one, and soon everything depends on it. */
+@Tag("slow")
 class ReplacedDiskTest {
     private static final long TIMEOUT_MS = 60_000;
     private static final int PARTITIONS = 3;

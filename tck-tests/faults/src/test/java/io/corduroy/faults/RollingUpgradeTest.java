@@ -41,6 +41,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,7 @@ import org.slf4j.LoggerFactory;
  * Three nodes are replaced by those of the next release, one after the other, with the commands that an operator types and while applications work. This build plays both releases: one
  * speaks and reads a version more, and neither would read what the other must not write yet.
  */
+@Tag("slow")
 class RollingUpgradeTest {
     private static final Release OLD = release(1);
     private static final Release NEW = release(2);

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the manual's {@code console} blocks in a shell, with a free port in place of the default one. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class WalkthroughTest {
     private Path folder;
     private final Path logs;

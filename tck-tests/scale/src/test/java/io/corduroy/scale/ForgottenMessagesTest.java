@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  * Unconsumed messages do not pin disk space while much more is sent and consumed on other queues. Half of them are sent
  * before that traffic, and the others during its first half, a few to each segment.
  */
+@Tag("slow")
 class ForgottenMessagesTest {
     private static final int FORGOTTEN = size("forgotten", 60);
     private static final long TRAFFIC_BYTES = (long) size("traffic.mib", 192) << 20;

@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
  * Many queues are filled in turn, so that each one's messages are scattered over the whole log and none is cached. The
  * test then drains one queue after another.
  */
+@Tag("slow")
 class InterleavedDrainTest {
     private static final int QUEUES = size("drain.queues", 40);
     private static final int MIB = size("drain.mib", 24);

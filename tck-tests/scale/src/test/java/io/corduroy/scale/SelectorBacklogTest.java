@@ -17,10 +17,12 @@ import jakarta.jms.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A backlog that matches no consumer's selector is scanned once, whichever consumers and messages arrive later. */
+@Tag("slow")
 class SelectorBacklogTest {
     private static final int BACKLOG = size("selected.backlog", 60_000);
     private static final int LARGE = size("selected.large", 24);

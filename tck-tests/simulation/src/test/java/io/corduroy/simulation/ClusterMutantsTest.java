@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.corduroy.simulation.cluster.ClusterMutant;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The checkers catch a cluster whose nodes break a rule. {@code -Dmutants=true} prints the seed and the violation. */
 @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
+@Tag("slow")
 class ClusterMutantsTest {
 
     private static final int SEEDS = 100;

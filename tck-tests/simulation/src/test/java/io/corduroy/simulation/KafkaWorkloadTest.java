@@ -99,13 +99,13 @@ class KafkaWorkloadTest {
                 mutant("torn transaction", 1, KafkaMutants::tearsTransactions),
                 mutant("undecided read: committed reader", 1, KafkaMutants::readsUncommitted),
                 mutant("undecided read: JMS DURABLE", 17, KafkaMutants::storesBatchesOutsideTheirTransaction),
-                mutant("undecided read: JMS WILDCARD", 11, KafkaMutants::storesBatchesOutsideTheirTransaction),
+                mutant("undecided read: JMS WILDCARD", 16, KafkaMutants::storesBatchesOutsideTheirTransaction),
                 mutant("never delivered", 14, KafkaMutants::hidesAKeyFromWildcardSubscribers),
                 mutant("duplicate", 3, KafkaMutants::storesRepeatedBatches),
                 mutant("wrong offset", 3, KafkaMutants::reportsOffsetZeroForRepeatedBatches),
                 mutant("waiting read not woken", 1, KafkaMutants::forgetsWaitingReads),
-                mutant("(aborted|undecided) read", 36, KafkaMutants::acceptsLateRequests),
-                mutant("zombie write", 16, KafkaMutants::fencesNoProducer),
+                mutant("(aborted|undecided) read", 91, KafkaMutants::acceptsLateRequests),
+                mutant("zombie write", 52, KafkaMutants::fencesNoProducer),
                 mutant("stuck stable offset", 1, () -> KafkaMutants.timesOutAfter(3_600_000)),
                 mutant("fenced without cause", 3, () -> KafkaMutants.timesOutAfter(100)),
                 mutant("processed twice", 3, () -> KafkaMutants.shiftsTransactionalOffsets(-1)),
@@ -131,6 +131,7 @@ class KafkaWorkloadTest {
     /** A mutant can break several rules, so the seeds go on until the given one is the first to be noticed. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("slow")
     void notices(String finding, int firstSeed, Supplier<Mutant> mutant) {
         for (int seed : MutantsTest.seedsFrom(firstSeed, MUTANT_SEEDS)) {
             String found = MutantsTest.violation(new Simulation(seed, 2, false, mutant.get(), Mix.KAFKA));

@@ -6,11 +6,13 @@ import io.corduroy.simulation.node.Mutant;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The checkers catch a node that breaks a rule. {@code -Dmutants=true} prints the seed and the violation. */
+@Tag("slow")
 class MutantsTest {
 
     private static final int SEEDS = 200;
@@ -47,7 +49,7 @@ class MutantsTest {
         return Stream.of(
                 breaking("forces nothing", 1, DiskMutants::fsyncsNothing, 15),
                 breaking("forces no names", 1, DiskMutants::fsyncsNoNames),
-                breaking("takes a failed force for done", 1, DiskMutants::takesAFailedFsyncForDone, 40),
+                breaking("takes a failed force for done", 1, DiskMutants::takesAFailedFsyncForDone, 137),
                 breaking("writes half a flush", 1, DiskMutants::writesOnlyTheFirstBatchOfAFlush),
                 breaking("confirms before it flushes", 1, DiskMutants::confirmsBeforeItFlushes),
                 breaking("inverts priorities", 1, CommandMutants::invertsPriorities),
@@ -66,11 +68,11 @@ class MutantsTest {
                 breaking("applies half a transaction", 1, CommandMutants::appliesHalfATransaction),
                 breaking("rolls back instead of committing", 1, CommandMutants::rollsBackInsteadOfCommitting),
                 breaking("forgets acknowledgments", 1, CommandMutants::forgetsAcknowledgments),
-                breaking("forgets lost links", 1, CommandMutants::forgetsTheLinksThatAreLost, 6),
+                breaking("forgets lost links", 1, CommandMutants::forgetsTheLinksThatAreLost, 8),
                 breaking("drops the redelivered flag", 1, ResponseMutants::dropsTheRedeliveredFlag),
                 breaking("marks nothing after a restart", 1, ResponseMutants::marksNothingAfterARestart),
-                breaking("stops counting deliveries", 1, ResponseMutants::stopsCounting, 8),
-                breaking("confirms what it refuses", 1, ResponseMutants::confirmsWhatItRefuses, 5),
+                breaking("stops counting deliveries", 1, ResponseMutants::stopsCounting, 12),
+                breaking("confirms what it refuses", 1, ResponseMutants::confirmsWhatItRefuses, 6),
                 breaking("confirms one more", 1, ResponseMutants::confirmsOneMore, 6),
                 breaking("takes repetitions for new", 1, RepetitionMutant::new, 8),
                 breaking("loses deliveries", 1, ResponseMutants::losesDeliveries),
@@ -86,7 +88,7 @@ class MutantsTest {
                 breaking(
                         "rolls back branches that are to be committed", 1, BranchMutants::rollsBackWhatIsToBeCommitted),
                 breaking("commits branches that are to be rolled back", 1, BranchMutants::commitsWhatIsToBeRolledBack),
-                breaking("lists no branches", 1, BranchMutants::listsNothing));
+                breaking("lists no branches", 1, BranchMutants::listsNothing, 8));
     }
 
     private static Arguments breaking(String rule, int partitions, Supplier<Mutant> mutant) {

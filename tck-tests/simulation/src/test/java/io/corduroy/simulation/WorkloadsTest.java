@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,11 +105,13 @@ class WorkloadsTest {
 
     @ParameterizedTest(name = "{1}")
     @MethodSource("mutants")
+    @Tag("slow")
     void notices(Feature feature, String finding, Supplier<Mutant> mutant) {
         assertThat(firstViolation(feature, 1, mutant)).contains(finding);
     }
 
     @Test
+    @Tag("slow")
     void noticesTopicsThatStayApart() {
         assertThat(firstViolation(Feature.ROUTING, 4, WorkloadMutants::gathersNothing))
                 .contains("older topics: out of order");

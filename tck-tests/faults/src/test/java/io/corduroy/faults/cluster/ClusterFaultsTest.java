@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>The long run: {@code mvn -pl tck-tests/faults -am verify -Druns=100 -Dtest=ClusterFaultsTest
  * -Dsurefire.failIfNoSpecifiedTests=false}. It leaves a picture in {@code target/faults.html}.
  */
+@Tag("slow")
 class ClusterFaultsTest {
     private static final int NODES = Integer.getInteger("nodes", 3);
     private static final int PARTITIONS = Integer.getInteger("partitions", 3);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>{@code -Dpromotions=N} is the number for each kind of source.
  */
 @Timeout(value = 90, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class PromotionsTest {
     private static final int PROMOTIONS = Integer.getInteger("promotions", 2);
     private static final int PARTITIONS = 3;

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -32,6 +33,7 @@ class CostliestInputTest {
     }
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> theServerAndTheBystanderSurvive() {
         return Catalogue.selectedInputs().stream().map(input -> dynamicTest(input.name(), () -> TRIALS.run(input)));
     }
