@@ -316,7 +316,7 @@ public final class LayoutFence {
         boolean mayBeGrouped = !placement.isHome(queue.name()) || queue.hasHadGroups();
         return state.hasDuplicateIds(queue, true) || (mayBeGrouped && state.hasDuplicateIds(queue, false))
                 ? Optional.of(
-                        "duplicate IDs that a new partition count would lose; to give them up, set duplicate-ids to none first")
+                        "duplicate IDs that the change would lose; to give them up, set duplicate-ids to none first")
                 : Optional.empty();
     }
 }

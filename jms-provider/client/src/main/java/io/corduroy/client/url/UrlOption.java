@@ -38,7 +38,7 @@ public record UrlOption(String name, String defaultValue, String description) {
             new UrlOption(
                     "heartbeatMs",
                     "10000",
-                    "Longest interval of the client's heartbeats on an idle connection, in milliseconds. The server's interval is used if it is shorter."),
+                    "Longest interval of the client's heartbeats on an idle connection, in milliseconds: 100 to 3600000. The server's interval is used if it is shorter."),
             new UrlOption("closeTimeoutMs", "10000", "How long close waits for the broker, in milliseconds."),
             new UrlOption(
                     "prefetch",
