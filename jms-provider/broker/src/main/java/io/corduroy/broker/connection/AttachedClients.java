@@ -366,11 +366,11 @@ public final class AttachedClients {
     public void onCloseSession(AttachedClient client, CloseSession command) {
         int id = command.sessionId();
         AttachedClient.LinkSide link = client.link;
-        close(
-                client,
-                client.session(id),
-                client.consumers.select(consumer -> consumer.session() == id),
-                client.stale.select(consumer -> consumer.session() == id));
+        List<Consumer> stale = client.stale.select(consumer -> consumer.session() == id);
+        if (client.refusedClaims == 0) { // as in onResumed: a resuming client sends its claims first
+            stale.forEach(consumer -> sessions().discard(client, consumer));
+        }
+        close(client, client.session(id), client.consumers.select(consumer -> consumer.session() == id), stale);
         client.work.then(() -> journal.doneWhenApplied(link, command.requestId()));
     }
 
