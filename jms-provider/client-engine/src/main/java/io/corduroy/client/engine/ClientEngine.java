@@ -73,6 +73,11 @@ public final class ClientEngine extends ConnectionEngine {
         credits.onStopped();
     }
 
+    /** Like {@link #stop()}. Completes when the broker dispatches nothing more to those consumers, and never fails. */
+    public void stop(Completion<Nothing> completion) {
+        credits.awaitSuspension(credits.onStopped(), completion);
+    }
+
     // Sessions and destinations. One thread may close a session while another uses it.
 
     private boolean failsWithout(int sessionId, Completion<?> completion) {

@@ -1,5 +1,8 @@
 package io.corduroy.client.engine;
 
+import java.util.TreeMap;
+import java.util.Map;
+import java.util.ArrayList;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.List;
@@ -72,17 +75,39 @@ final class Credits {
         stopped = false;
     }
 
-    /** Suspends competing consumers, so that the broker recalls their credit and prefetched messages. */
-    void onStopped() {
+    /** Suspends competing consumers, so that the broker recalls their credit and prefetch, and returns them. */
+    List<ConsumerState> onStopped() {
+        List<ConsumerState> suspended = new ArrayList<>();
         if (stopped || !registry.isFlowing()) {
-            return;
+            return suspended;
         }
         stopped = true;
         for (ConsumerState consumer : registry.consumers()) {
             if (isSuspended(consumer) && consumer.takesDeliveries() && wire.isLive(consumer.partition())) {
                 wire.uplink.send(new ClientFrame.Suspend(consumer.partition(), consumer.wireId()));
+                suspended.add(consumer);
             }
         }
+        return suspended;
+    }
+
+    /**
+     * Completes when the broker has processed the suspensions, or its link is lost. Suspend has no response, but a partition
+     * runs a client's commands in order, so one drain per partition confirms them all.
+     */
+    void awaitSuspension(List<ConsumerState> suspended, Completion<Nothing> completion) {
+        Map<Integer, Integer> wireIds = new TreeMap<>();
+        suspended.forEach(consumer -> wireIds.put(consumer.partition(), consumer.wireId()));
+        if (wireIds.isEmpty()) {
+            completion.onDone(Nothing.NOTHING);
+            return;
+        }
+        Countdown all = new Countdown(wireIds.size(), completion);
+        wireIds.forEach((partition, wireId) -> wire.submit(Request.of(
+                partition,
+                Request.Repetition.NEVER,
+                id -> new ClientFrame.Drain(partition, id, wireId),
+                Completion.of(all::onDone, lost -> all.onDone(Nothing.NOTHING)))));
     }
 
     /** Whether a consumer may grant credit. */

@@ -12,6 +12,7 @@ import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.CloseLatch;
 import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.message.ObjectAllowList;
 import io.corduroy.client.routing.ConsumerTarget;
 import io.corduroy.client.routing.NameResolver;
@@ -258,14 +259,18 @@ public class CorduroyConnection extends ConnectionOverloads implements AdminConn
             throw inListener("stop"); // a completion listener may (7.3.6 names close, commit and rollback only)
         }
         List<CorduroySession> all;
+        PendingResponse<Nothing> suspended = new PendingResponse<>();
         synchronized (stateLock) {
             started = false;
-            core.post(ClientEngine::stop);
+            core.post(engine -> engine.stop(suspended));
             all = List.copyOf(sessions.values());
             connectionConsumers.all().forEach(CorduroyConnectionConsumer::stop);
         }
         CloseDeadline deadline = new CloseDeadline(options.closeTimeoutMs(), core.status());
         all.forEach(session -> session.stop(deadline));
+        if (!failed) { // otherwise a message that is sent after this call could still be reserved for a stopped consumer
+            suspended.awaitQuietly(deadline.remainingMs());
+        }
     }
 
     void requireNotInListener(String what) throws IllegalStateException {
