@@ -65,7 +65,6 @@ public final class Main implements Runnable {
     /** These describe the other commands. */
     private static final List<String> NEED_ALL = List.of("help", "completion");
 
-
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;

@@ -1,12 +1,12 @@
 package io.corduroy.client.engine;
 
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.ArrayList;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Grants credit to consumers and reports their progress to the broker. */
 final class Credits {

@@ -19,7 +19,6 @@ class TemporaryQueuesTest {
     /** Limited, because on a busy machine no request may complete between two cuts. */
     private static final int CUTS_PER_QUEUE = 6;
 
-
     @Test
     @Timeout(60)
     void areDeletedThoughTheResponseIsLostWithTheLink() throws Exception {

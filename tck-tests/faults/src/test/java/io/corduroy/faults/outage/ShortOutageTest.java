@@ -54,7 +54,8 @@ class ShortOutageTest extends OutageFixture {
     @Test
     void whatIsSentAfterAStopGoesToTheCompetitors() throws Exception {
         Connection stopped = connect(PATIENT);
-        assertThat(stopped.createSession().createConsumer(queue).receiveNoWait()).isNull();
+        assertThat(stopped.createSession().createConsumer(queue).receiveNoWait())
+                .isNull();
         MessageConsumer running = directSession.createConsumer(queue);
 
         proxy.begin(Outage.SILENT);
