@@ -21,20 +21,17 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Corduroy servers in child processes. Clients have default settings, but their close waits out a restart. */
 final class Corduroy implements Provider {
-    /** Only a long run repays the optimizing compiler. */
-    private static final List<String> JVM = List.of(
-            "-XX:TieredStopAtLevel=" + (Integer.getInteger("model.histories", 0) < 5000 ? 1 : 4),
-            "-XX:+UseSerialGC",
-            "-Xmx768m");
-
     private final List<BrokerProcess> nodes = new ArrayList<>();
     private final Map<String, CorduroyXAConnectionFactory> factories = new ConcurrentHashMap<>();
     private final String url;
     private final int partitions;
     private final AdminConnection admin;
 
-    Corduroy(Path directory, int nodeCount, int partitions) throws IOException, JMSException, InterruptedException {
+    /** Only servers that are {@code longLived} repay the optimizing compiler. */
+    Corduroy(Path directory, int nodeCount, int partitions, boolean longLived)
+            throws IOException, JMSException, InterruptedException {
         this.partitions = partitions;
+        List<String> jvm = List.of("-XX:TieredStopAtLevel=" + (longLived ? 4 : 1), "-XX:+UseSerialGC", "-Xmx768m");
         StringJoiner peers = new StringJoiner(",");
         for (int id = 1; id <= nodeCount; id++) {
             peers.add(id + "=127.0.0.1:" + LocalPorts.reserve(2));
@@ -51,7 +48,7 @@ final class Corduroy implements Provider {
                 settings.add("cluster.nodes=" + peers);
             }
             List<String> options = settings.stream().map("--set="::concat).toList();
-            nodes.add(new BrokerProcess(directory.resolve("node" + id), JVM, options));
+            nodes.add(new BrokerProcess(directory.resolve("node" + id), jvm, options));
             addresses.add(nodes.get(id - 1).url().substring("corduroy://".length()));
         }
         url = addresses.toString();

@@ -47,7 +47,7 @@ class CorduroyModelTest {
         Findings findings = findings(test);
         List<History> all = Findings.histories(number * SEEDS_APART, HISTORIES * 2 / 5, Corduroy::runs);
         for (List<History> histories : split(all, PER_SERVER)) {
-            try (Corduroy corduroy = new Corduroy(folder(histories), 1, partitions)) {
+            try (Corduroy corduroy = new Corduroy(folder(histories), 1, partitions, histories.size() == PER_SERVER)) {
                 new Runner(corduroy, findings).run(histories, Findings.CONCURRENCY);
                 findings.shrinkIfAsked(corduroy);
             }
@@ -61,7 +61,7 @@ class CorduroyModelTest {
         List<History> all = Findings.histories(number * SEEDS_APART, Math.max(1, HISTORIES / 10), Corduroy::runs);
         int round = 0;
         for (List<History> histories : split(all, PER_SERVER / 2)) {
-            try (Corduroy corduroy = new Corduroy(folder(histories), nodes, 4)) {
+            try (Corduroy corduroy = new Corduroy(folder(histories), nodes, 4, false)) {
                 for (List<History> wave : split(histories, PER_FAULT)) {
                     corduroy.startMissing();
                     boolean crash = round++ % 3 != 2;
