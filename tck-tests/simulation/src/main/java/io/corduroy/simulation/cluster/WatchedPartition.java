@@ -270,6 +270,7 @@ final class WatchedPartition implements PartitionDoor {
         @Override
         public void send(ServerFrame frame) {
             if (frame instanceof ServerFrame.Attached) {
+                watch(); // the first frame of an epoch clears the set
                 attached.add(client);
                 cluster.onClientHere(client, WatchedPartition.this);
             }
