@@ -213,6 +213,7 @@ public final class PartitionEngine {
         parts.deliveries.receipts.settleAll();
         parts.redelivery.countAll();
         parts.slices.stop();
+        parts.clients.all().forEach(parts.awaited::unregisterIdle);
     }
 
     // Clients

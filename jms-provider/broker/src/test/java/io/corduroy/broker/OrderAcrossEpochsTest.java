@@ -222,6 +222,46 @@ class OrderAcrossEpochsTest {
                 .containsExactly("0", "1", "2");
     }
 
+    /** Its goodbye may be lost with the leader. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPlannedEndDoesNotAwaitAClientThatHasClosedItsConsumers(boolean transfer) {
+        sender.send(producer, queue, numbers(0, 6));
+        TestClient leaving = consuming(3);
+        TestClient staying = consuming(3);
+        List<Deliver> held = staying.takeDeliveries();
+        leaving.closeConsumer(1, List.of());
+        leaving.closeSession(1);
+
+        if (transfer) {
+            partition.engine.prepareTransfer();
+            partition.settle();
+            partition.crash();
+        } else {
+            restartCleanly();
+        }
+        reopen(staying, held);
+        staying.resumed();
+
+        assertThat(consuming(10).deliveries())
+                .extracting(Deliver::deliveryCount)
+                .containsExactly(1, 1, 1);
+        partition.assertRebuilt();
+    }
+
+    @Test
+    void aClientThatConsumesAgainDuringATransferIsAwaited() {
+        sender.send(producer, queue, numbers(0, 3));
+        TestClient client = consuming(1);
+        client.closeConsumer(1, List.of());
+
+        partition.engine.prepareTransfer();
+        client.consume(2, queue, 1);
+        partition.crash();
+
+        assertThat(consuming(10).deliveries()).isEmpty();
+    }
+
     @Test
     void aLeadershipTransferFlagsNothing() {
         sender.send(producer, queue, numbers(0, 300));

@@ -51,6 +51,9 @@ public final class AttachedClient {
     /** Consumers that it has opened with claims which were not accepted, for example because it lost a right. */
     public int refusedClaims;
 
+    /** Records that end its registration with a subscription, appended and not yet applied. */
+    public int unappliedUnregistrations;
+
     public boolean attached;
     public boolean attaching;
     public boolean detaching;

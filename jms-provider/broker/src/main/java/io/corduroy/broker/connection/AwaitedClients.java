@@ -1,5 +1,7 @@
 package io.corduroy.broker.connection;
 
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.journal.Journal;
@@ -11,8 +13,10 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Carries dispatch from one epoch to the next. A subscription waits until the clients that consumed from it have
@@ -159,6 +163,38 @@ public final class AwaitedClients {
         waiting.exactMarks.forEach(
                 mark -> journal.append(journal.write.redeliveryMarkLowered(id, mark.lane, mark.sequence)));
         journal.whenApplied(delivery::onWithheldFreed);
+    }
+
+    /**
+     * Before a planned end, frees the subscriptions on which a client has no consumer from waiting for it. It may be closing,
+     * and would then never tell the next leader.
+     */
+    public void unregisterIdle(AttachedClient client) {
+        Client durable = client.client;
+        if (durable == null
+                || journal.level() < ClusterLevel.L3
+                || !mayRecord()
+                || contains(durable)
+                || (client.reattached && client.resuming)
+                || !state.dispatchHistory().isTracked(durable)) {
+            return;
+        }
+        Set<Long> used = new HashSet<>();
+        for (NumberMap<Consumer> consumers : List.of(client.consumers, client.stale)) {
+            consumers.forEach(consumer -> {
+                SubscriptionDelivery delivery = consumer.delivery();
+                if (delivery != null) {
+                    used.add((long) delivery.subscription().id());
+                }
+            });
+        }
+        for (long id : state.dispatchHistory().subscriptionsOf(durable)) {
+            if (!used.contains(id)) {
+                client.unappliedUnregistrations++;
+                journal.append(journal.write.consumerUnregistered((int) id, durable.number()));
+                journal.whenApplied(() -> client.unappliedUnregistrations--);
+            }
+        }
     }
 
     /** Records that the epoch is about to end as planned, unless the next leader would take seen messages for unseen. */

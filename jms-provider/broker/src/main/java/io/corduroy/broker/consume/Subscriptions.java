@@ -334,7 +334,9 @@ public final class Subscriptions {
 
     /** The next leader waits only for the clients that the log names as consumers of a subscription. */
     private void register(AttachedClient client, Consumer consumer, Subscription subscription) {
-        if (subscription.isDurable() && !state.dispatchHistory().mayHold(client.client(), subscription)) {
+        if (subscription.isDurable()
+                && (client.unappliedUnregistrations > 0
+                        || !state.dispatchHistory().mayHold(client.client(), subscription))) {
             consumer.setRegistered(false);
             journal.append(
                     journal.write.consumerRegistered(

@@ -81,6 +81,8 @@ public final class RecordType {
     public static final int TOPIC_FIXED = 101;
     /** Gives a movable topic the gathered layout, unless it has been put to use meanwhile. */
     public static final int TOPIC_GATHERED = 102;
+    /** Undoes {@link #CONSUMER_REGISTERED}. */
+    public static final int CONSUMER_UNREGISTERED = 103;
 
     public static final int OPERATION_DECIDED = 106;
     public static final int OPERATION_ENDED = 107;

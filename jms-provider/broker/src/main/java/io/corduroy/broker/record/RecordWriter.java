@@ -230,6 +230,11 @@ public final class RecordWriter {
         return numbers(RecordType.CONSUMER_REGISTERED, subscription, client);
     }
 
+    /** A client holds no messages of a subscription any more. */
+    public ByteBuffer consumerUnregistered(int subscription, long client) {
+        return numbers(RecordType.CONSUMER_UNREGISTERED, subscription, client);
+    }
+
     /** Dispatch has stopped, and nothing is in flight from a sequence on. */
     public ByteBuffer dispatchMarkLowered(int subscription, int lane, long sequence) {
         return numbers(RecordType.DISPATCH_MARK_LOWERED, subscription, lane, sequence);

@@ -74,6 +74,7 @@
  * 100 MOVABLE_TOPIC_CREATED as DESTINATION_CREATED (level 3, as are the next two; see MovableTopics)
  * 101 TOPIC_FIXED          destination:v
  * 102 TOPIC_GATHERED       destination:v
+ * 103 CONSUMER_UNREGISTERED subscription:v  client:v (level 3)
  * 106 OPERATION_DECIDED    id:s  lock:s  plan:s (level 3, as are the next three; see DecidedOperation)
  * 107 OPERATION_ENDED      id:s (an empty ID changes nothing)
  * 108 STEP_PREPARED        operation:s  step:v  home:v  kind:v name:s [share:v]  destination:v  verb:s  settings (its arguments)

@@ -96,6 +96,14 @@ public final class DispatchHistory {
         }
     }
 
+    void applyUnregistered(ByteBuffer record) {
+        long subscription = Varints.get(record);
+        Registrations known = byClient.get(Varints.get(record));
+        if (known != null) {
+            known.subscriptions.put(subscription, 0);
+        }
+    }
+
     void applyMark(ByteBuffer record, ObjLongConsumer<LaneProgress> change) {
         Subscription subscription = state.subscriptions().get(Varints.get(record));
         int lane = RecordFields.lane(record);

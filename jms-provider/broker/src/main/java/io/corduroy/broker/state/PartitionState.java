@@ -192,6 +192,7 @@ public final class PartitionState {
             case RecordType.SUBSCRIPTION_DELETED -> destinations.applySubscriptionDeleted(Varints.get(record));
             case RecordType.DISPATCH_MARK -> consumption.applyDispatchMark(record);
             case RecordType.CONSUMER_REGISTERED -> dispatchHistory.applyRegistered(record);
+            case RecordType.CONSUMER_UNREGISTERED -> dispatchHistory.applyUnregistered(record);
             case RecordType.DISPATCH_MARK_LOWERED -> dispatchHistory.applyMark(record, LaneProgress::lowerDispatchMark);
             case RecordType.REDELIVERY_MARK_LOWERED ->
                 dispatchHistory.applyMark(record, LaneProgress::lowerRedeliveredBelow);

@@ -96,6 +96,7 @@ class RecordGoldenTest {
         add("MOVABLE_TOPIC_CREATED", write.movableTopicCreated(NEWS, Map.of()));
         add("TOPIC_FIXED", write.topicFixed(300));
         add("TOPIC_GATHERED", write.topicGathered(300));
+        add("CONSUMER_UNREGISTERED", write.consumerUnregistered(5, 300));
 
         assertThat(written).containsExactlyEntriesOf(golden());
     }
