@@ -105,6 +105,8 @@
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
         <!-- Tests tagged "slow" run with -Pslow, as in CI, and with -Pfull. Those tagged "full" run with -Pfull only. -->
         <excludedGroups>slow,full</excludedGroups>
+        <!-- The phase of test executions that are slow as a whole. -->
+        <slow.test.phase>none</slow.test.phase>
         <!-- True for tests and benchmarks: no source and Javadoc jars, and test libraries are allowed. -->
         <unshipped>false</unshipped>
         <test.libraries.allowed>${unshipped}</test.libraries.allowed>
@@ -661,6 +663,7 @@
             </activation>
             <properties>
                 <excludedGroups>full</excludedGroups>
+                <slow.test.phase>test</slow.test.phase>
             </properties>
         </profile>
         <profile>
@@ -668,6 +671,7 @@
             <id>full</id>
             <properties>
                 <excludedGroups/>
+                <slow.test.phase>test</slow.test.phase>
                 <test.scale>2</test.scale>
                 <test.jvm.args/>
             </properties>

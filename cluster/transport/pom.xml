@@ -72,6 +72,7 @@
                 <executions>
                     <execution>
                         <id>netty-4.1</id>
+                        <phase>${slow.test.phase}</phase>
                         <goals>
                             <goal>test</goal>
                         </goals>

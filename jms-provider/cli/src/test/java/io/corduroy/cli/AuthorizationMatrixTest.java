@@ -157,6 +157,7 @@ class AuthorizationMatrixTest {
     /** A permitted verb may still fail, for example because this is no cluster. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "HTTP_WITH_TOKEN")
+    @Tag("slow")
     void administration(EntryPoint entry) throws Exception {
         for (Row row : rows()) {
             check(row.request().toString(), row.sufficient(), user -> {

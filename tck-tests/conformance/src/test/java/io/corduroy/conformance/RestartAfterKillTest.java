@@ -1,8 +1,10 @@
 package io.corduroy.conformance;
 
 import io.corduroy.conformance.RestartableServer.Ending;
+import org.junit.jupiter.api.Tag;
 
 /** The same with a server that is killed. */
+@Tag("slow")
 class RestartAfterKillTest extends RestartTest {
 
     @Override

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
  * Transactions move tokens between partitions, on one server or several, during backups. Every backup must have each
  * token exactly once.
  */
+@Tag("slow")
 class BackupTest {
     private static final int PARTITIONS = 3;
     private static final int TOKENS = 300;
@@ -72,7 +73,6 @@ class BackupTest {
 
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
-    @Tag("slow")
     void hasThePartitionsOfAllServersOfACluster() throws Exception {
         try (Servers servers = Servers.onLoopback(
                 directory(), PARTITIONS, List.of(HEAP), "node.partitions=" + PARTITIONS, "delivery.grace-period=1s")) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The seeds of {@link Mix#KAFKA} exercise transactions and compaction, and the model notices a faulty node. */
 @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
 @DisabledIfSystemProperty(named = "seeds", matches = SimulationTest.ANY_NUMBER)
+@Tag("slow")
 class KafkaWorkloadTest {
 
     private static final int MUTANT_SEEDS = 200;
@@ -131,7 +132,6 @@ class KafkaWorkloadTest {
     /** A mutant can break several rules, so the seeds go on until the given one is the first to be noticed. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
-    @Tag("slow")
     void notices(String finding, int firstSeed, Supplier<Mutant> mutant) {
         for (int seed : MutantsTest.seedsFrom(firstSeed, MUTANT_SEEDS)) {
             String found = MutantsTest.violation(new Simulation(seed, 2, false, mutant.get(), Mix.KAFKA));

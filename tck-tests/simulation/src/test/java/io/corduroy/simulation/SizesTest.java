@@ -26,6 +26,7 @@ class SizesTest {
     }
 
     @Test
+    @Tag("slow")
     void burstsExceedTheSmallThresholds() {
         Totals totals = totalsOf(Sizes.PREFETCH, 15 * SimulationTest.SCALE);
 

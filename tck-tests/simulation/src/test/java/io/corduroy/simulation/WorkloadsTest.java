@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The seeds that have a {@link Feature} exercise it, on one node and in a cluster, and its model notices a faulty node. */
 @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
 @DisabledIfSystemProperty(named = "seeds", matches = SimulationTest.ANY_NUMBER)
+@Tag("slow")
 class WorkloadsTest {
 
     private static final Shape SINGLE = new Shape(1, 3);
@@ -105,13 +106,11 @@ class WorkloadsTest {
 
     @ParameterizedTest(name = "{1}")
     @MethodSource("mutants")
-    @Tag("slow")
     void notices(Feature feature, String finding, Supplier<Mutant> mutant) {
         assertThat(firstViolation(feature, 1, mutant)).contains(finding);
     }
 
     @Test
-    @Tag("slow")
     void noticesTopicsThatStayApart() {
         assertThat(firstViolation(Feature.ROUTING, 4, WorkloadMutants::gathersNothing))
                 .contains("older topics: out of order");
