@@ -6,6 +6,7 @@ import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.client.engine.Route;
 import io.corduroy.client.engine.SendCompletion;
 import io.corduroy.client.engine.SendRequest;
+import io.corduroy.client.send.SessionRoutes;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.simulation.history.BranchRecord;
 import io.corduroy.simulation.history.Outcome;
@@ -30,7 +31,7 @@ final class Sender {
 
     private final SimulatedSession session;
     private final SessionPlan plan;
-    private final TreeMap<DestinationName, Route> routes = new TreeMap<>();
+    private final SessionRoutes routes = new SessionRoutes();
     private final TreeMap<Integer, Long> lastSequences = new TreeMap<>();
     private int unconfirmed;
     private int sent;
@@ -67,7 +68,7 @@ final class Sender {
     }
 
     void forgetRoutes(int partition) {
-        routes.entrySet().removeIf(each -> each.getValue().mayLeave(each.getKey(), partition));
+        routes.invalidateTopicsOn(partition);
     }
 
     /** Sends a message to a random destination, or first resolves its route. */
@@ -200,7 +201,7 @@ final class Sender {
                 true,
                 Completion.of(
                         route -> {
-                            routes.put(destination, route);
+                            routes.put(destination, routes.continuing(destination, route));
                             session.proceed();
                         },
                         failure -> session.proceed()));
