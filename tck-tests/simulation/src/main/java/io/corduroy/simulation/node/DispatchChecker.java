@@ -444,6 +444,9 @@ public final class DispatchChecker {
                         client,
                         deliver.consumerId(),
                         earlier -> node.mayHaveExpired(earlier, partition));
+        if (known.closed) { // its close has arrived, and waits behind other work
+            ledger.reassignments().onClosed(client, deliver.consumerId());
+        }
         SubscriptionMessage message = new SubscriptionMessage(known.subscription, deliver.lane(), deliver.sequence());
         if (moved && !client.isInternal()) {
             ledger.dispatchedAsDeadLetter(TestMessage.numberOf(deliver.message()), partition + " " + message);
