@@ -268,4 +268,29 @@ class RollbackBesideCompetitorTest {
         assertThat(competitor.takeTexts()).isEqualTo(rolledBack);
         assertThat(failing.takeTexts()).isEmpty();
     }
+
+    /** A closed competitor's message has to be late for one consumer. It stays with that one, and is not late for a second. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReturnedMessageStaysReservedWhenItsConsumerSettlesWhatItGotBefore(boolean acknowledges) {
+        start(1);
+        failing.closeConsumer(1, List.of());
+        competitor.credit(1, 1);
+        List<Deliver> late = competitor.takeDeliveries();
+        assertThat(late).extracting(TestClient::textOf).containsExactly("0");
+        TestClient third = TestClient.attached(partition);
+        third.consume(1, queue, PLENTY);
+        assertThat(third.takeTexts()).containsExactly("2");
+
+        competitor.release(1, false, late);
+        if (acknowledges) {
+            competitor.acknowledge(1, later);
+        } else {
+            competitor.release(1, true, later);
+        }
+        assertThat(third.takeTexts()).doesNotContain("0");
+
+        competitor.credit(1, 1);
+        assertThat(competitor.takeTexts()).containsExactly("0");
+    }
 }

@@ -8,17 +8,20 @@ import java.util.List;
  * What one consumer holds, has settled and has reserved, so that it sees each lane in send order (Jakarta Messaging 3.1, 6.2.9).
  *
  * <p>A message is <i>late</i> for a consumer that holds or has settled a later one. A consumer skips a late message that is
- * reserved for another one. A reservation ends when its consumer closes, or gets or settles a later message, or when another
- * holder releases the message.
+ * reserved for another one. A reservation ends when its consumer closes or gets a later message, or when another holder
+ * releases the message. That of a message which was perhaps lost also ends when its consumer claims or settles a later one.
  *
- * <p>A reservation that ends because its consumer claims or settles a later message has <i>lapsed</i>. The consumer may have been
+ * <p>A reservation that ends in that last way has <i>lapsed</i>. The consumer may have been
  * sent the message late, after a competitor's rollback. A lapsed reservation therefore still keeps the message from the session that
  * rolled it back, which may have gone on since.
  */
 final class ConsumerOrder {
     /** Dispatched to it and not settled; maintained by {@link Holdings}. */
     final LaneRangeSet held = new LaneRangeSet();
-    /** Returned unseen, or perhaps lost with a link or a leader. */
+    /** Reserved because it returned them unseen. Settling a later message, which it got before them, does not end that. */
+    private LaneRangeSet returned = new LaneRangeSet();
+
+    /** Reserved because they were perhaps lost with a link or a leader. */
     private LaneRangeSet reserved = new LaneRangeSet();
     /** Emptied up to each message that it is sent, because dispatch has then offered it the earlier ones. */
     private LaneRangeSet lapsed = new LaneRangeSet();
@@ -51,7 +54,7 @@ final class ConsumerOrder {
     }
 
     boolean reserves(int lane, long sequence) {
-        return reserved.contains(lane, sequence);
+        return returned.contains(lane, sequence) || reserved.contains(lane, sequence);
     }
 
     /** Whether it has a reservation of a message, lapsed or not. */
@@ -66,19 +69,28 @@ final class ConsumerOrder {
 
     /** Its reservations, in order. */
     List<LaneRange> reserved() {
-        return reserved.toList();
+        LaneRangeSet all = reserved.copy();
+        all.addAll(returned.toList());
+        return all.toList();
     }
 
     /** Nothing from this sequence on is reserved. */
     long reservedEnd(int lane) {
-        return Math.max(reserved.end(lane), lapsed.end(lane));
+        return Math.max(returned.end(lane), Math.max(reserved.end(lane), lapsed.end(lane)));
     }
 
     void reserve(List<LaneRange> ranges) {
         reserved.addAll(ranges);
     }
 
+    void onReturnedUnseen(List<LaneRange> ranges) {
+        returned.addAll(ranges);
+    }
+
     void endReservations(List<LaneRange> ranges) {
+        if (!returned.isEmpty()) {
+            returned.removeAll(ranges);
+        }
         if (!reserved.isEmpty()) {
             reserved.removeAll(ranges);
         }
@@ -94,7 +106,8 @@ final class ConsumerOrder {
 
     /** Records a delivery. Returns whether that ends an earlier reservation, lapsed or not. */
     boolean onDispatched(int lane, long sequence) {
-        boolean ended = removeUpTo(reserved, lane, sequence);
+        boolean ended = removeUpTo(returned, lane, sequence);
+        ended |= removeUpTo(reserved, lane, sequence);
         return removeUpTo(lapsed, lane, sequence) || ended;
     }
 
@@ -156,6 +169,7 @@ final class ConsumerOrder {
         seen.cover(before.seen);
         passed.cover(before.passed);
         reserved = before.held.copy(); // it has just been opened, and has no reservations of its own
-        reserve(before.reserved());
+        reserve(before.reserved.toList());
+        returned = before.returned.copy();
     }
 }

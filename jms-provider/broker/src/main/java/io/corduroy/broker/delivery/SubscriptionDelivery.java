@@ -286,7 +286,7 @@ public final class SubscriptionDelivery
 
     /** A consumer returns messages that its application has not seen; they stay reserved for it. */
     public void onGivenBack(Consumer consumer, List<LaneRange> unseen) {
-        consumer.order.reserve(unseen);
+        consumer.order.onReturnedUnseen(unseen);
     }
 
     /**
