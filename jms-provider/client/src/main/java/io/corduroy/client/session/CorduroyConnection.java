@@ -268,8 +268,8 @@ public class CorduroyConnection extends ConnectionOverloads implements AdminConn
         }
         CloseDeadline deadline = new CloseDeadline(options.closeTimeoutMs(), core.status());
         all.forEach(session -> session.stop(deadline));
-        if (!failed) { // otherwise a message that is sent after this call could still be reserved for a stopped
-            // consumer
+        // Until the broker knows, it could reserve a message that is sent after this call for a stopped consumer.
+        if (!failed) {
             suspended.awaitQuietly(deadline.remainingMs());
         }
     }
