@@ -2,6 +2,7 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** First deliveries keep send order across restarts. The sender never reconnects, and is never waited for. */
@@ -260,6 +262,50 @@ class OrderAcrossEpochsTest {
         partition.crash();
 
         assertThat(consuming(10).deliveries()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "1, false", "3, false"})
+    void aPreparedBranchDoesNotFlagTheMessagesBeforeItsOwn(int restarts, boolean commit) {
+        sender.send(producer, queue, numbers(0, 3));
+        TestClient client = consuming(3);
+        List<Deliver> deliveries = client.takeDeliveries();
+        BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {2});
+        client.done(client.acknowledgment(1, 2, deliveries.subList(1, 2)));
+        client.done(client.prepare(branch, 1, 2, 0, 1, partition.number));
+        client.closeConsumer(1, List.of());
+        partition.disconnect(client, true);
+
+        for (int i = 0; i < restarts; i++) {
+            restartCleanly();
+        }
+        TestClient.attached(partition).decide(branch, commit);
+
+        assertThat(consuming(10).deliveries())
+                .extracting(Deliver::deliveryCount)
+                .isEqualTo(commit ? List.of(1, 1) : List.of(1, 2, 1));
+        partition.assertRebuilt();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void anOpenTransactionDoesNotFlagTheMessagesBeforeItsOwn(int restarts) {
+        sender.send(producer, queue, numbers(0, 3));
+        TestClient client = consuming(3);
+        client.done(client.acknowledgment(1, 1, client.takeDeliveries().subList(1, 2)));
+        client.closeConsumer(1, List.of());
+
+        for (int i = 0; i < restarts; i++) {
+            restartCleanly();
+            client.attach();
+            client.resumed();
+        }
+        client.done(client.rollback(1));
+
+        assertThat(consuming(10).deliveries())
+                .extracting(Deliver::deliveryCount)
+                .containsExactly(1, 2, 1);
+        partition.assertRebuilt();
     }
 
     @Test

@@ -10,11 +10,15 @@ import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Prepared;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.Transaction;
 import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -47,6 +51,8 @@ public final class AwaitedClients {
         final Subscription subscription;
         /** The redelivery marks to record if every client resumes. */
         final List<Mark> exactMarks = new ArrayList<>(0);
+        /** By transaction, the messages that it holds, which need a delivery count once the marks stop covering them. */
+        final Map<Long, List<LaneRange>> undecided = new LinkedHashMap<>();
 
         int cohorts;
 
@@ -76,7 +82,11 @@ public final class AwaitedClients {
             byClient.put(number, cohort);
         }
         if (state.dispatchHistory().isEpochEnding()) {
-            state.subscriptions().forEach(this::noteExactMarks);
+            boolean mayCount = journal.level() >= ClusterLevel.L3;
+            state.subscriptions().forEach(subscription -> noteExactMarks(subscription, !mayCount));
+            if (mayCount) {
+                state.transactions().forEach(this::noteUndecided);
+            }
         }
         bySubscription.forEach(this::finishIfComplete);
     }
@@ -99,20 +109,45 @@ public final class AwaitedClients {
         return waiting;
     }
 
-    private void noteExactMarks(Subscription subscription) {
-        List<Mark> marks = exactMarks(subscription);
+    private void noteExactMarks(Subscription subscription, boolean coversAssigned) {
+        List<Mark> marks = exactMarks(subscription, coversAssigned);
         if (!marks.isEmpty()) {
             waiting(subscription).exactMarks.addAll(marks);
         }
     }
 
-    /** For each lane whose dispatch mark is too high: the end of what is in flight, reserved, or in doubt since an earlier crash. */
-    private List<Mark> exactMarks(Subscription subscription) {
+    private void noteUndecided(Transaction open) {
+        Prepared prepared = open.prepared();
+        if (prepared != null && prepared.branch() != null) {
+            return; // the rollback of a prepared XA branch counts its deliveries
+        }
+        open.forEachAcknowledged((subscription, range) -> {
+            Waiting waiting = bySubscription.get(subscription);
+            if (waiting == null) {
+                return;
+            }
+            for (Mark mark : waiting.exactMarks) {
+                long first = Math.max(mark.sequence, range.firstSequence());
+                if (mark.lane == range.lane() && first <= range.lastSequence()) {
+                    waiting.undecided
+                            .computeIfAbsent(open.id(), id -> new ArrayList<>())
+                            .add(new LaneRange(mark.lane, first, range.lastSequence()));
+                }
+            }
+        });
+    }
+
+    /**
+     * For each lane whose dispatch mark is too high: the end of what is in doubt since an earlier crash.
+     *
+     * @param coversAssigned whether the marks also have to cover what is in flight or reserved
+     */
+    private List<Mark> exactMarks(Subscription subscription, boolean coversAssigned) {
         List<Mark> marks = new ArrayList<>(0);
         for (int lane = 0; lane < LaneRange.FIRST_VOLATILE && subscription.isDurable(); lane++) {
             LaneProgress progress = subscription.lane(lane);
             if (progress != null && progress.pendingCount() > 0) {
-                long assignedEnd = subscription.watcher() instanceof SubscriptionDelivery delivery
+                long assignedEnd = coversAssigned && subscription.watcher() instanceof SubscriptionDelivery delivery
                         ? delivery.assignedEnd(lane)
                         : 0;
                 long end = Math.max(Math.max(progress.redeliveredBelow(), progress.flaggedBelow()), assignedEnd);
@@ -142,6 +177,7 @@ public final class AwaitedClients {
             Waiting waiting = Objects.requireNonNull(bySubscription.get(id));
             if (!cohort.allResumed) {
                 waiting.exactMarks.clear();
+                waiting.undecided.clear();
                 waiting.hasDropped = true;
             }
             waiting.cohorts--;
@@ -160,6 +196,8 @@ public final class AwaitedClients {
             delivery.onWithheldFreed();
             return;
         }
+        waiting.undecided.forEach((transaction, ranges) ->
+                journal.append(ranges, part -> journal.write.deliveryCounted(id, transaction, part)));
         waiting.exactMarks.forEach(
                 mark -> journal.append(journal.write.redeliveryMarkLowered(id, mark.lane, mark.sequence)));
         journal.whenApplied(delivery::onWithheldFreed);
@@ -214,7 +252,7 @@ public final class AwaitedClients {
         onEpochEnding();
         if (mayRecord()) {
             state.subscriptions().forEach(subscription -> {
-                for (Mark mark : exactMarks(subscription)) {
+                for (Mark mark : exactMarks(subscription, true)) {
                     journal.append(journal.write.dispatchMarkLowered(subscription.id(), mark.lane, mark.sequence));
                 }
             });

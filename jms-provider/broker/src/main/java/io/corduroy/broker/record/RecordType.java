@@ -83,6 +83,8 @@ public final class RecordType {
     public static final int TOPIC_GATHERED = 102;
     /** Undoes {@link #CONSUMER_REGISTERED}. */
     public static final int CONSUMER_UNREGISTERED = 103;
+    /** Counts the delivery of messages that an undecided transaction holds, in place of the redelivery mark. */
+    public static final int DELIVERY_COUNTED = 104;
 
     public static final int OPERATION_DECIDED = 106;
     public static final int OPERATION_ENDED = 107;

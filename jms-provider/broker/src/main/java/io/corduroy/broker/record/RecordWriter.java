@@ -274,6 +274,11 @@ public final class RecordWriter {
                 .flip();
     }
 
+    /** Counts the delivery of messages that a transaction has acknowledged, in case it rolls back. */
+    public ByteBuffer deliveryCounted(int subscription, long transaction, List<LaneRange> ranges) {
+        return ranges(RecordType.DELIVERY_COUNTED, subscription, transaction, ranges);
+    }
+
     /** Ends the redelivery delay of messages that are due at or before the given time. */
     public ByteBuffer rested(int subscription, long timeMs, List<LaneRange> ranges) {
         return ranges(RecordType.RESTED, subscription, timeMs, ranges);

@@ -75,6 +75,7 @@
  * 101 TOPIC_FIXED          destination:v
  * 102 TOPIC_GATHERED       destination:v
  * 103 CONSUMER_UNREGISTERED subscription:v  client:v (level 3)
+ * 104 DELIVERY_COUNTED     subscription:v  transaction:v  ranges (level 3; once per message and transaction)
  * 106 OPERATION_DECIDED    id:s  lock:s  plan:s (level 3, as are the next three; see DecidedOperation)
  * 107 OPERATION_ENDED      id:s (an empty ID changes nothing)
  * 108 STEP_PREPARED        operation:s  step:v  home:v  kind:v name:s [share:v]  destination:v  verb:s  settings (its arguments)

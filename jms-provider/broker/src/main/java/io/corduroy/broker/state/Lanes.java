@@ -488,6 +488,18 @@ final class Lanes {
         }
     }
 
+    /** Counts a delivery to a transaction. It is noted as the releaser, so that further restarts add nothing. */
+    void countOnce(Subscription subscription, LaneRange range, long transaction) {
+        LaneProgress progress = progress(subscription, range.lane());
+        for (long s = progress.nextPending(range.firstSequence());
+                s >= 0 && s <= range.lastSequence();
+                s = progress.nextPending(s + 1)) {
+            if (subscription.releaser(range.lane(), s) != transaction) {
+                subscription.countRelease(range.lane(), s, transaction);
+            }
+        }
+    }
+
     /** Makes messages available again whose redelivery delay ends at or before a time. */
     void endRedeliveryDelay(Subscription subscription, LaneRange range, long timeMs) {
         LaneProgress progress = progress(subscription, range.lane());

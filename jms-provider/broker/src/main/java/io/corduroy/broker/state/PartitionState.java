@@ -202,6 +202,7 @@ public final class PartitionState {
             case RecordType.SUBSCRIPTION_OWNER -> access.applySubscriptionOwner(record);
             case RecordType.ACKNOWLEDGED -> consumption.applyAcknowledged(record);
             case RecordType.RELEASED -> consumption.applyReleased(record);
+            case RecordType.DELIVERY_COUNTED -> consumption.applyDeliveryCounted(record);
             case RecordType.RESTED -> consumption.applyRedeliveryDue(record);
             case RecordType.DUE -> release(false, Varints.get(record), Varints.getInt(record));
             case RecordType.MOVED -> consumption.applyMoved(record);

@@ -68,6 +68,15 @@ final class SettlementApplier {
         }
     }
 
+    void applyDeliveryCounted(ByteBuffer record) {
+        Subscription subscription = destinations.subscription(Varints.get(record));
+        long transaction = Varints.get(record);
+        List<LaneRange> ranges = RecordFields.ranges(record);
+        if (subscription != null) {
+            ranges.forEach(range -> lanes.countOnce(subscription, range, transaction));
+        }
+    }
+
     void applyRedeliveryDue(ByteBuffer record) {
         Subscription subscription = destinations.subscription(Varints.get(record));
         long timeMs = Varints.get(record);

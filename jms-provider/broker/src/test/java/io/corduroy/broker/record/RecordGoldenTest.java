@@ -97,6 +97,7 @@ class RecordGoldenTest {
         add("TOPIC_FIXED", write.topicFixed(300));
         add("TOPIC_GATHERED", write.topicGathered(300));
         add("CONSUMER_UNREGISTERED", write.consumerUnregistered(5, 300));
+        add("DELIVERY_COUNTED", write.deliveryCounted(5, 300, ranges));
 
         assertThat(written).containsExactlyEntriesOf(golden());
     }
