@@ -99,6 +99,8 @@
 
         <!-- Small tests end before the optimizing compiler or a concurrent collector pays off. -Pfull uses the JVM's defaults. -->
         <test.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.args>
+        <!-- For modules with seeded runs, which are long enough for both only in the profiles that enlarge them. -->
+        <seeded.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</seeded.jvm.args>
         <!-- Multiplies the repetitions of tests that have no size option of their own. -->
         <test.scale>1</test.scale>
         <!-- What tests print goes to target/surefire-reports/CLASS-output.txt. -->
@@ -664,6 +666,7 @@
             <properties>
                 <excludedGroups>full</excludedGroups>
                 <slow.test.phase>test</slow.test.phase>
+                <seeded.jvm.args>-XX:+UseParallelGC</seeded.jvm.args>
             </properties>
         </profile>
         <profile>
@@ -674,6 +677,7 @@
                 <slow.test.phase>test</slow.test.phase>
                 <test.scale>2</test.scale>
                 <test.jvm.args/>
+                <seeded.jvm.args>-XX:+UseParallelGC</seeded.jvm.args>
             </properties>
         </profile>
         <profile>
@@ -690,6 +694,7 @@
             <!-- mvn -Psimulate -Dseed=N -pl tck-tests/simulation -am verify: of the modules before it only builds. -->
             <id>simulate</id>
             <properties>
+                <seeded.jvm.args>-XX:+UseParallelGC</seeded.jvm.args>
                 <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
                 <skipTests>true</skipTests>
             </properties>

@@ -13,7 +13,7 @@
 
     <properties>
         <seeds>100</seeds>
-        <test.jvm.args>-XX:+UseParallelGC -Dseeds=${seeds}</test.jvm.args>
+        <test.jvm.args>${seeded.jvm.args} -Dseeds=${seeds}</test.jvm.args>
         <module.name>io.corduroy.replication</module.name>
     </properties>
 

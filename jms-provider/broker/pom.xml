@@ -13,8 +13,7 @@
 
     <properties>
         <module.name>io.corduroy.broker</module.name>
-        <!-- Its property tests run long enough for the optimizing compiler. -->
-        <test.jvm.args>-XX:+UseParallelGC</test.jvm.args>
+        <test.jvm.args>${seeded.jvm.args}</test.jvm.args>
     </properties>
 
     <dependencies>

@@ -13,7 +13,7 @@
 
     <properties>
         <cluster.seeds>12</cluster.seeds>
-        <test.jvm.args>-XX:+UseParallelGC</test.jvm.args>
+        <test.jvm.args>${seeded.jvm.args}</test.jvm.args>
         <!-- As given by -D; empty means the default of the test that reads it. -->
         <seed/>
         <seeds/>
