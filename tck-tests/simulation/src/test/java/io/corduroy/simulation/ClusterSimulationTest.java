@@ -101,6 +101,13 @@ class ClusterSimulationTest {
 
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
+    void aNewLeaderOfALogPartitionThatCannotReadItsUncommittedBatchStepsDown() {
+        assertThat(cluster(18_005_885, NODES, 4, false).run().world().violations())
+                .isEmpty();
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
     void theSameSeedGoesTheSameWay() {
         for (long seed = 1; seed <= 3L * SimulationTest.SCALE; seed++) {
             Run once = cluster(seed, NODES, 1, false).run();

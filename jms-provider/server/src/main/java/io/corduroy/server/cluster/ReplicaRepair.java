@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * from        to          when
  * OPENING     RUNNING     the log is open
  * OPENING     UNREADABLE  the log or the vote file is too damaged to open
- * RUNNING     OPENING     the owner reopens the log
+ * RUNNING     OPENING     the owner reopens the log, or a leader cannot read a batch that it has not applied
  * RUNNING     WITHDRAWN   damage cannot be repaired in place, and the other replicas look healthy
  * UNREADABLE  OPENING     the damaged batch is restored
  * WITHDRAWN   OPENING     the others show no quorum in time: the replica resumes with its log and its vote
@@ -93,6 +93,9 @@ final class ReplicaRepair {
     /** A file to verify when the log is open. */
     private @Nullable String suspect;
 
+    /** Whether this replica leads and has failed to read a batch that the scrub does not reach. */
+    private boolean hasUnreadableTail;
+
     private QuorumWitness witness;
     /** Whether a verification is in progress. */
     private boolean busy;
@@ -154,6 +157,10 @@ final class ReplicaRepair {
     /** A read has failed. That is only a hint, since it may have raced with a truncation. */
     void onReadFailed(Damage hint) {
         suspect = hint.file();
+        hasUnreadableTail |= running != null
+                && running.replica().isLeading()
+                && LogRepair.isSegment(hint.file())
+                && hint.position() >= running.log().appliedPosition();
     }
 
     /** A message from another replica, while this one is closed. */
@@ -164,6 +171,7 @@ final class ReplicaRepair {
     private void enter(State next) {
         state = next;
         running = null;
+        hasUnreadableTail = false;
         witness = new QuorumWitness(config);
         if (next == State.RUNNING && damage != null) {
             suspect = damage.file();
@@ -182,6 +190,13 @@ final class ReplicaRepair {
             monitor.publish(status(stopped, nowNs));
         }
         if (busy || state == State.OPENING) {
+            return;
+        }
+        if (hasUnreadableTail) {
+            // It cannot commit that batch, and its heartbeats keep the others from electing. Opening finds the damage.
+            LOG.warn("read failed, reopening as a follower: partition={} file={}", partition, suspect);
+            owner.withdraw();
+            reopen(false);
             return;
         }
         if (damage != null && nowNs - requestNs >= 0) {

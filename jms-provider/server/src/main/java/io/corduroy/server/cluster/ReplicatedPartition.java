@@ -425,7 +425,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     @Override
     public void withdraw() {
-        detach("the replica on this node is being rebuilt");
+        detach("the replica on this node is being repaired");
     }
 
     @Override

@@ -5,18 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.BrokerConfig;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.world.World;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** No leader contacts a removed node, so one that cannot open its metadata has to announce itself. */
-class RemovedWhileDamagedTest {
+/** Damage that only a particular order of events exposes. */
+class DamagedReplicaTest {
     private final World world = new World(1, false);
 
     private void runSeconds(long seconds) {
@@ -27,8 +30,7 @@ class RemovedWhileDamagedTest {
         return log.withMaxBatchBytes(4 << 10, 8 << 10).withSegmentBytes(64 << 10, 64 << 10);
     }
 
-    @Test
-    void itJoinsAsANewNodeAndIsRepaired() {
+    private SimulatedCluster startCluster() {
         NodeSettings settings = new NodeSettings(
                 1,
                 BrokerConfig.builder().maxMessageBytes(4 << 10).build(),
@@ -46,6 +48,13 @@ class RemovedWhileDamagedTest {
                 ClusterMutant.NONE);
         cluster.start();
         runSeconds(3);
+        return cluster;
+    }
+
+    /** No leader contacts a removed node, so one that cannot open its metadata has to announce itself. */
+    @Test
+    void aRemovedNodeJoinsAsANewNodeAndIsRepaired() {
+        SimulatedCluster cluster = startCluster();
         Machine replacement = cluster.install(List.of(2, 3));
         Machine damaged = cluster.machines().get(0);
         damaged.switchOff();
@@ -60,6 +69,37 @@ class RemovedWhileDamagedTest {
 
         assertThat(cluster.metadata().nodes()).containsKey(1);
         assertThat(new BitRot(damaged, 0).isRepaired()).isTrue();
+        assertThat(cluster.isInAgreement()).as(cluster.describe()).isTrue();
+        assertThat(world.violations()).isEmpty();
+    }
+
+    @Test
+    void aNewLeaderThatCannotReadItsUncommittedBatchStepsDown() {
+        SimulatedCluster cluster = startCluster();
+        List<Machine> others = new ArrayList<>(cluster.machines());
+        ClusterHealth health =
+                Objects.requireNonNull(others.get(0).process()).health().orElseThrow();
+        Machine leader = others.remove(health.partitions().get(0).leader().orElseThrow() - 1);
+        String segment = leader.disk().files().stream()
+                .filter(path -> path.matches("/partition-0/0{20}-.*\\.log"))
+                .findFirst()
+                .orElseThrow();
+        byte[] committed = leader.disk().bytes(segment);
+        others.forEach(Machine::switchOff);
+        Objects.requireNonNull(leader.process()).administer(AdminVerb.CLUSTER_DRAIN, Map.of("node", "2"));
+        runSeconds(1);
+        leader.switchOff();
+        leader.switchOn();
+        runSeconds(1);
+        int uncommitted = Arrays.mismatch(committed, leader.disk().bytes(segment));
+        leader.disk().flipBit(segment, 8L * uncommitted);
+
+        others.get(0).switchOn(); // only the longer log can win this election
+        runSeconds(10);
+        others.get(1).switchOn();
+        runSeconds(60);
+
+        assertThat(new BitRot(leader, 0).isRepaired()).isTrue();
         assertThat(cluster.isInAgreement()).as(cluster.describe()).isTrue();
         assertThat(world.violations()).isEmpty();
     }
