@@ -241,7 +241,9 @@ final class Backlog {
             boolean free = group.held == 0 || owner.session == consumer.session || mayHaveLostAllHeld(group);
             boolean ended = !group.pinned || owner.closing || model.restarted;
             require(group.unjudged || (free && ended), "group", consumer, copy, "while " + owner + " has the group");
-            if (model.restarted) { // it brings its older messages along
+            boolean waitedForDelay =
+                    copy.returnedBy == owner.session && model.history.redelivery() == Redelivery.BLOCKING;
+            if (model.restarted || waitedForDelay) { // it brings its older messages along
                 group.movedAt = Math.max(group.movedAt, model.tick());
             }
         }

@@ -18,21 +18,25 @@ import org.junit.jupiter.api.Test;
 class ModelTest {
     private static final Source QUEUE = new Source(0, Kind.QUEUE, "q", List.of("q"), Selector.NONE);
 
-    private final Model model = new Model(
-            new History(
-                    0,
-                    Layout.QUEUE,
-                    false,
-                    Redelivery.IMMEDIATE,
-                    0,
-                    List.of(),
-                    List.of(),
-                    List.of(QUEUE),
-                    List.of(),
-                    List.of(),
-                    List.of()),
-            1,
-            Set.of());
+    private Model model = modelWith(Redelivery.IMMEDIATE);
+
+    private static Model modelWith(Redelivery redelivery) {
+        return new Model(
+                new History(
+                        0,
+                        Layout.QUEUE,
+                        false,
+                        redelivery,
+                        0,
+                        List.of(),
+                        List.of(),
+                        List.of(QUEUE),
+                        List.of(),
+                        List.of(),
+                        List.of()),
+                1,
+                Set.of());
+    }
 
     @Test
     void anOnlyConsumerGetsARolledBackMessageFirst() {
@@ -102,6 +106,27 @@ class ModelTest {
         assertRejected("group", second, 2, 1);
         model.acknowledge(first.session);
         deliver(second, 2, 1);
+    }
+
+    @Test
+    void anEndedGroupBringsAlongOnlyWhatWasSentBeforeItsRedeliveryDelayEnded() {
+        model = modelWith(Redelivery.BLOCKING);
+        Consumer first = open();
+        Consumer second = open();
+        send(0, 4, "g", true, 0);
+        deliver(first, 0, 1);
+        model.rollBack(first.session, -History.REDELIVERY_DELAY_MS);
+        send(1, 4, "g", false, 0);
+        send(2);
+        deliver(second, 2, 1);
+
+        deliver(second, 0, 2);
+        send(3, 4, "g", false, 0);
+        send(4);
+        deliver(second, 1, 1);
+        deliver(second, 4, 1);
+
+        assertRejected("order", second, 3, 1);
     }
 
     @Test
