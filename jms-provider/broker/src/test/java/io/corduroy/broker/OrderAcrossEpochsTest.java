@@ -344,6 +344,37 @@ class OrderAcrossEpochsTest {
     }
 
     @Test
+    void aConsumerGetsWhatItRolledBackBeforeACrashInOrderBesideAnIdleCompetitor() {
+        sender.send(producer, queue, numbers(0, 4));
+        TestClient rolling = consuming(3);
+        List<Deliver> seen = rolling.takeDeliveries();
+        TestClient idle = consuming(0);
+        rolling.release(1, true, seen);
+
+        partition.crash();
+        reopen(idle, List.of());
+        idle.resumed();
+        rolling.attach();
+        rolling.done(new OpenConsumer(
+                partition.number,
+                rolling.nextRequest(),
+                1,
+                1,
+                queue,
+                SubscriptionSpec.OF_QUEUE,
+                "",
+                0,
+                OpenConsumer.Mode.SHARED,
+                List.of(),
+                Map.of("consumer.rolled-back", "4:0-2")));
+        rolling.release(1, true, seen.subList(2, 3));
+        rolling.resumed();
+        rolling.credit(1, 10);
+
+        assertThat(rolling.takeTexts()).containsExactly(numbers(0, 4));
+    }
+
+    @Test
     void aReservationEndsOnlyWhenItsConsumerCloses() {
         sender.send(producer, queue, numbers(0, 2));
         TestClient behind = consuming(1);

@@ -117,6 +117,13 @@ class SimulationTest {
 
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = ANY_NUMBER)
+    void aRollbackBeforeACrashKeepsItsOrderBesideAnIdleCompetitor() {
+        assertThat(new Shape(1, 4).prepare(18_107_359, false).run().world().violations())
+                .isEmpty();
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "seed", matches = ANY_NUMBER)
     void theSameSeedGoesTheSameWay() {
         for (long seed = 1; seed <= 5L * SCALE; seed++) {
             Simulation once = new Simulation(seed, false).run();

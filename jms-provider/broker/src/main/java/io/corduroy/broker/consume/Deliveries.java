@@ -496,7 +496,11 @@ public final class Deliveries {
             return;
         }
         ConsumerOptions options = new ConsumerOptions(command.redelivery());
-        delivery.onClaiming(consumer, command.held(), !options.hasNoCreditYet() && clients.isAwaited(client));
+        boolean ofPreviousEpoch = !options.hasNoCreditYet() && clients.isAwaited(client);
+        delivery.onClaiming(consumer, command.held(), ofPreviousEpoch);
+        if (ofPreviousEpoch) {
+            delivery.onRolledBackBefore(consumer, options.rolledBack());
+        }
         boolean[] accepted = {!command.held().isEmpty()};
         RangeSlices.ofRequest(client.work, command.held(), pendingOf(delivery), claims -> {
             Ranges.forEachPending(delivery.subscription(), claims, (progress, lane, s) -> {

@@ -18,7 +18,7 @@ import java.util.List;
 final class ConsumerOrder {
     /** Dispatched to it and not settled; maintained by {@link Holdings}. */
     final LaneRangeSet held = new LaneRangeSet();
-    /** Reserved because it returned them unseen. Settling a later message, which it got before them, does not end that. */
+    /** Reserved because it returned them unseen, or to the previous leader. Settling a later message, which it got before them, does not end that. */
     private LaneRangeSet returned = new LaneRangeSet();
 
     /** Reserved because they were perhaps lost with a link or a leader. */

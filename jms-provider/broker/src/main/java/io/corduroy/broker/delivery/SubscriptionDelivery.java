@@ -131,6 +131,20 @@ public final class SubscriptionDelivery
         }
     }
 
+    /**
+     * A consumer of the previous epoch has received nothing after these messages of its rollbacks. Otherwise they would
+     * count as late for it, and wait for a competitor that may never have had them.
+     */
+    public void onRolledBackBefore(Consumer consumer, List<LaneRange> ranges) {
+        for (LaneRange range : ranges) {
+            LaneProgress progress = subscription.lane(range.lane());
+            long last = progress == null ? -1 : Math.min(range.lastSequence(), progress.redeliveredBelow() - 1);
+            if (range.firstSequence() <= last) {
+                consumer.order.onReturnedUnseen(List.of(new LaneRange(range.lane(), range.firstSequence(), last)));
+            }
+        }
+    }
+
     /** Whether the memory allows a resuming consumer to hold one more message. */
     public boolean hasRoomForClaim(Consumer consumer) {
         return dispatcher.budget.allowsClaim(consumer.heldCount());

@@ -67,6 +67,9 @@ final class ConsumerState {
     /** By lane, the highest sequence that the application has acknowledged or rolled back, or has seen and cannot claim. */
     private final NavigableMap<Integer, Long> lastSeen = new TreeMap<>();
 
+    /** The durable messages that the application has rolled back, until it settles a later one. */
+    private final LaneRangeSet rolledBack = new LaneRangeSet();
+
     private int wireId;
     private long granted;
     private boolean hasGranted;
@@ -346,6 +349,9 @@ final class ConsumerState {
         release.removeAll(notHeld(present)); // other consumers have them
         if (seen) {
             noteSeen(present);
+            present.stream()
+                    .filter(range -> competes() && !isTransient(range.lane()))
+                    .forEach(rolledBack::add);
         }
         stopHolding(present);
         releases.add(new Returned(release, seen));
@@ -386,6 +392,7 @@ final class ConsumerState {
     void onDestinationReplaced() {
         ofDeletedDestination.addAll(held.toList());
         lastSeen.clear();
+        rolledBack.clear();
         held.removeAll(held.toList());
         releases.forEach(release -> release.ranges.removeAll(release.ranges.toList()));
         unclaimed.clear();
@@ -455,6 +462,9 @@ final class ConsumerState {
                     && (!isTransient(range.lane()) || held.containsAll(range))) {
                 lastSeen.merge(range.lane(), range.lastSequence(), Math::max);
             }
+            if (!rolledBack.isEmpty()) {
+                rolledBack.remove(range.lane(), 0, range.lastSequence());
+            }
         }
     }
 
@@ -474,6 +484,14 @@ final class ConsumerState {
                 .filter(last -> claimed.contains(last.getKey(), last.getValue()))
                 .map(last -> new LaneRange(last.getKey(), last.getValue(), last.getValue()))
                 .toList();
+    }
+
+    /** What the application has rolled back and would still get in order, although {@link #lastSeen} is later. */
+    List<LaneRange> rolledBack() {
+        LaneRangeSet ahead = new LaneRangeSet();
+        ahead.addAll(rolledBack.toList());
+        claims().forEach(claim -> ahead.remove(claim.lane(), 0, claim.lastSequence()));
+        return ahead.toList();
     }
 
     boolean hasClaims() {

@@ -339,6 +339,10 @@ final class Resumption {
         if (!seenClaims.isEmpty() && wire.uplink.version(consumer.partition()) >= ProtocolVersion.V3) {
             options = options.withSeenClaims(seenClaims);
         }
+        List<LaneRange> rolledBack = consumer.rolledBack();
+        if (!rolledBack.isEmpty() && wire.uplink.version(consumer.partition()) >= ProtocolVersion.V3) {
+            options = options.withRolledBack(rolledBack);
+        }
         return options.map();
     }
 

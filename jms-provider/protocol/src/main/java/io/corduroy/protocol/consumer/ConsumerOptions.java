@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ public record ConsumerOptions(Map<String, String> map) {
 
     private static final String START_OFFSETS = "stream.offsets";
     private static final String SEEN_CLAIMS = "consumer.seen-claims";
+    private static final String ROLLED_BACK = "consumer.rolled-back";
     private static final String REOPENS = "consumer.reopens";
     private static final String EXTENDS = "wildcard.extends";
     private static final String NEWEST_FIRST = "browse.newest-first";
@@ -33,13 +35,16 @@ public record ConsumerOptions(Map<String, String> map) {
     private static final Pattern ONE_PER_LANE =
             Pattern.compile(LANE_AND_SEQUENCE + "(," + LANE_AND_SEQUENCE + "){0," + (LaneRange.LANES - 1) + "}");
 
+    private static final int MOST_ROLLED_BACK = 256;
+    private static final Pattern RANGE = Pattern.compile("([012]?[0-9]):([0-9]{1,18})-([0-9]{1,18})");
+
     /** The overrides of the destination's redelivery settings, and any key that a subscription does not take. */
     public Map<String, String> redeliverySettings() {
         Map<String, String> rest = new LinkedHashMap<>(map);
         if (rest.remove(StreamStart.OPTION) != null) {
             rest.remove(START_OFFSETS);
         }
-        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, REOPENS, EXTENDS)
+        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, ROLLED_BACK, REOPENS, EXTENDS)
                 .forEach(rest::remove);
         return rest;
     }
@@ -111,6 +116,36 @@ public record ConsumerOptions(Map<String, String> map) {
     }
 
     /**
+     * Since version 3: messages that the application has rolled back, and after which it has received no later one. It
+     * would still get them in order, whatever it has seen before.
+     */
+    public List<LaneRange> rolledBack() {
+        return rolledBackTexts().map(text -> range(text).orElseThrow()).toList();
+    }
+
+    /** Must precede {@link #rolledBack} for options from a client. */
+    public void checkRolledBack() throws InvalidArgumentException {
+        if (rolledBackTexts().anyMatch(text -> range(text).isEmpty())) {
+            throw new InvalidArgumentException(
+                    ROLLED_BACK + " must list at most " + MOST_ROLLED_BACK + " ranges as lane:first-last");
+        }
+    }
+
+    private Stream<String> rolledBackTexts() {
+        return text(ROLLED_BACK).stream().flatMap(text -> Stream.of(text.split(",", MOST_ROLLED_BACK)));
+    }
+
+    /** Of too many ranges, the first ones are taken. */
+    public ConsumerOptions withRolledBack(List<LaneRange> ranges) {
+        return with(
+                ROLLED_BACK,
+                ranges.stream()
+                        .limit(MOST_ROLLED_BACK)
+                        .map(each -> each.lane() + ":" + each.firstSequence() + "-" + each.lastSequence())
+                        .collect(Collectors.joining(",")));
+    }
+
+    /**
      * Since version 3: the consumer was open on an earlier link, so it fails instead of replacing a durable
      * subscription. Claimed messages imply it.
      */
@@ -176,5 +211,17 @@ public record ConsumerOptions(Map<String, String> map) {
         int colon = laneAndSequence.indexOf(':');
         long sequence = Long.parseLong(laneAndSequence.substring(colon + 1));
         return new LaneRange(Integer.parseInt(laneAndSequence.substring(0, colon)), sequence, sequence);
+    }
+
+    private static Optional<LaneRange> range(String text) {
+        Matcher parts = RANGE.matcher(text);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        long first = Long.parseLong(parts.group(2));
+        long last = Long.parseLong(parts.group(3));
+        return first > last
+                ? Optional.empty()
+                : Optional.of(new LaneRange(Integer.parseInt(parts.group(1)), first, last));
     }
 }
