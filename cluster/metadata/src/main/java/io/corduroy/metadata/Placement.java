@@ -83,7 +83,8 @@ public final class Placement {
 
     /**
      * The target membership of partition 0. A voter keeps its vote, even offline, unless it is leaving, there are too
-     * many, or another node is in a less crowded zone. A new voter must be online.
+     * many, or another node is in a less crowded zone. A new voter must be online. Below three voters, a leaving node
+     * keeps its vote as long as replicas are assigned to it.
      *
      * @param now the current membership
      */
@@ -98,18 +99,29 @@ public final class Placement {
                     return node == null || !node.leaving();
                 })
                 .toList();
-        List<Integer> candidates = Stream.concat(
+        List<Integer> waiting = now.voters().stream()
+                .filter(node -> !staying.contains(node) && hasReplicas(node, image))
+                .limit(Math.max(0, COPIES - staying.size()))
+                .toList();
+        List<Integer> candidates = Stream.of(
                         staying.stream()
                                 .filter(now::isVoter)
                                 .sorted(Comparator.comparing(node -> !image.isPresent(node))),
-                        staying.stream().filter(node -> !now.isVoter(node) && image.isPresent(node)))
+                        staying.stream().filter(node -> !now.isVoter(node) && image.isPresent(node)),
+                        waiting.stream())
+                .flatMap(nodes -> nodes)
                 .toList();
-        List<Integer> voters = chooseVoters(candidates, seats(staying.size()), image.zones());
+        List<Integer> voters = chooseVoters(candidates, seats(staying.size() + waiting.size()), image.zones());
         if (voters.isEmpty()) {
             return now;
         }
         voters.forEach(all::remove);
         return new Membership(voters, List.copyOf(all));
+    }
+
+    private static boolean hasReplicas(int node, ClusterImage image) {
+        return image.partitions().values().stream()
+                .anyMatch(partition -> partition.replicas().contains(node));
     }
 
     /** Fills the seats, or only three of them if that is the only way to survive the loss of a zone. */

@@ -6,6 +6,7 @@ import io.corduroy.metadata.Fact.Leaving;
 import io.corduroy.metadata.Fact.NodeCame;
 import io.corduroy.metadata.Fact.NodeLeft;
 import io.corduroy.metadata.Fact.NodeWent;
+import io.corduroy.metadata.Fact.Placed;
 import io.corduroy.replication.Membership;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -74,5 +75,16 @@ class PlacementTest {
         assertThat(Placement.ofZero(now, leaving)).isEqualTo(new Membership(List.of(1, 3, 4), List.of(2)));
         assertThat(Placement.ofZero(now, leaving.with(List.of(new NodeLeft(2)), 0)))
                 .isEqualTo(Membership.of(1, 3, 4));
+    }
+
+    /** Two nodes may be told to leave at once, or the one that was to take over may leave afterwards. */
+    @Test
+    void aLeavingNodeThatKeepsReplicasIsNotDroppedToLeaveTwoVoters() {
+        Membership now = Membership.of(1, 2, 3);
+        ClusterImage stuck = nodes(3).with(List.of(new Placed(1, List.of(1, 2, 3)), new Leaving(1, true)), 0);
+        ClusterImage forced = stuck.with(List.of(new Placed(1, List.of(2, 3))), 0);
+
+        assertThat(Placement.ofZero(now, stuck)).isEqualTo(now);
+        assertThat(Placement.ofZero(now, forced)).isEqualTo(new Membership(List.of(2, 3), List.of(1)));
     }
 }
