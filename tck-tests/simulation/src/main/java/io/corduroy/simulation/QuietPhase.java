@@ -40,8 +40,7 @@ final class QuietPhase {
 
     /** Runs until the applications have been idle for the quiet period. Not reaching it is a violation. */
     void untilNothingMoves() {
-        long longestUs = LONGEST_US + PER_MESSAGE_US * totals.of("sends CONFIRMED");
-        long end = world.nowUs() + longestUs;
+        long beganUs = world.nowUs();
         long quietSince = world.nowUs();
         long deliveries = -1;
         while (world.violations().isEmpty() && world.nowUs() - quietSince < quietUs) {
@@ -49,7 +48,9 @@ final class QuietPhase {
             boolean moved = totals.of("deliveries") != deliveries || !population.isIdle();
             deliveries = totals.of("deliveries");
             quietSince = moved ? world.nowUs() : Math.max(quietSince, lastCauseUs.getAsLong());
-            if (world.nowUs() > end) {
+            // Sends that were under way are confirmed during this phase.
+            long longestUs = LONGEST_US + PER_MESSAGE_US * totals.of("sends CONFIRMED");
+            if (world.nowUs() > beganUs + longestUs) {
                 world.violated("does not come to rest within " + longestUs / SECOND_US + " s of calm: "
                         + population.whoIsBusy());
             }
