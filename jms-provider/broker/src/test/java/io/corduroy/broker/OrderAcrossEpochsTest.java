@@ -366,7 +366,7 @@ class OrderAcrossEpochsTest {
                 0,
                 OpenConsumer.Mode.SHARED,
                 List.of(),
-                Map.of("consumer.rolled-back", "4:0-2")));
+                Map.of("consumer.released", "4:0-2")));
         rolling.release(1, true, seen.subList(2, 3));
         rolling.resumed();
         rolling.credit(1, 10);

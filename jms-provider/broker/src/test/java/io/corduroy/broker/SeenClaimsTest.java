@@ -50,17 +50,17 @@ class SeenClaimsTest {
     }
 
     @Test
-    void rolledBackRangesAreCheckedAndLimited() {
+    void releasedRangesAreCheckedAndLimited() {
         client.send(client.producer(1), queue, "a");
         String largest = ("29:0-" + "9".repeat(18) + ",").repeat(255) + "4:0-0";
 
         for (String text : List.of("", "4:1", "4:2-1", "30:0-1", "4:0-1,", largest + ",4:0-0")) {
-            ServerFrame.Failed failed = client.failed(open("consumer.rolled-back", text));
+            ServerFrame.Failed failed = client.failed(open("consumer.released", text));
 
             assertThat(failed.code()).as(text).isEqualTo(ErrorCode.INVALID_ARGUMENT);
-            assertThat(failed.text()).contains("consumer.rolled-back");
+            assertThat(failed.text()).contains("consumer.released");
         }
-        client.done(open("consumer.rolled-back", largest));
+        client.done(open("consumer.released", largest));
 
         assertThat(client.takeTexts()).containsExactly("a");
     }

@@ -49,7 +49,8 @@ final class QuietPhase {
             deliveries = totals.of("deliveries");
             quietSince = moved ? world.nowUs() : Math.max(quietSince, lastCauseUs.getAsLong());
             // Sends that were under way are confirmed during this phase.
-            long longestUs = LONGEST_US + PER_MESSAGE_US * totals.of("sends CONFIRMED");
+            long messages = totals.of("sends CONFIRMED") + totals.of("kafka: records processed");
+            long longestUs = LONGEST_US + PER_MESSAGE_US * messages;
             if (world.nowUs() > beganUs + longestUs) {
                 world.violated("does not come to rest within " + longestUs / SECOND_US + " s of calm: "
                         + population.whoIsBusy());

@@ -108,6 +108,13 @@ class ClusterSimulationTest {
 
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
+    void aRollbackKeepsItsOrderAcrossAFailoverAfterAnotherBranchHasSettledALaterMessage() {
+        assertThat(cluster(18_406_750, NODES, 2, false).run().world().violations())
+                .isEmpty();
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
     void theSameSeedGoesTheSameWay() {
         for (long seed = 1; seed <= 3L * SimulationTest.SCALE; seed++) {
             Run once = cluster(seed, NODES, 1, false).run();

@@ -499,7 +499,7 @@ public final class Deliveries {
         boolean ofPreviousEpoch = !options.hasNoCreditYet() && clients.isAwaited(client);
         delivery.onClaiming(consumer, command.held(), ofPreviousEpoch);
         if (ofPreviousEpoch) {
-            delivery.onRolledBackBefore(consumer, options.rolledBack());
+            delivery.onReleasedBefore(consumer, options.released());
         }
         boolean[] accepted = {!command.held().isEmpty()};
         RangeSlices.ofRequest(client.work, command.held(), pendingOf(delivery), claims -> {

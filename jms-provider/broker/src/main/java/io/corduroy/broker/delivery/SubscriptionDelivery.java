@@ -132,10 +132,10 @@ public final class SubscriptionDelivery
     }
 
     /**
-     * A consumer of the previous epoch has received nothing after these messages of its rollbacks. Otherwise they would
+     * A consumer of the previous epoch has received nothing later since it released these messages. Otherwise they would
      * count as late for it, and wait for a competitor that may never have had them.
      */
-    public void onRolledBackBefore(Consumer consumer, List<LaneRange> ranges) {
+    public void onReleasedBefore(Consumer consumer, List<LaneRange> ranges) {
         for (LaneRange range : ranges) {
             LaneProgress progress = subscription.lane(range.lane());
             long last = progress == null ? -1 : Math.min(range.lastSequence(), progress.redeliveredBelow() - 1);

@@ -67,8 +67,8 @@ final class ConsumerState {
     /** By lane, the highest sequence that the application has acknowledged or rolled back, or has seen and cannot claim. */
     private final NavigableMap<Integer, Long> lastSeen = new TreeMap<>();
 
-    /** The durable messages that the application has rolled back, until it settles a later one. */
-    private final LaneRangeSet rolledBack = new LaneRangeSet();
+    /** The durable messages that it has rolled back or returned unseen, until they or later ones arrive. */
+    private final LaneRangeSet released = new LaneRangeSet();
 
     private int wireId;
     private long granted;
@@ -213,6 +213,9 @@ final class ConsumerState {
     void onDelivered(Delivery delivery) {
         long sequence = ShareSequence.inLane(delivery.sequence());
         held.add(delivery.lane(), sequence);
+        if (!released.isEmpty()) {
+            released.remove(delivery.lane(), 0, sequence);
+        }
         if (!reclaimed.isEmpty()) {
             reclaimed.remove(new LaneRange(delivery.lane(), sequence, sequence));
         }
@@ -349,10 +352,10 @@ final class ConsumerState {
         release.removeAll(notHeld(present)); // other consumers have them
         if (seen) {
             noteSeen(present);
-            present.stream()
-                    .filter(range -> competes() && !isTransient(range.lane()))
-                    .forEach(rolledBack::add);
         }
+        present.stream()
+                .filter(range -> competes() && !isTransient(range.lane()))
+                .forEach(released::add);
         stopHolding(present);
         releases.add(new Returned(release, seen));
         return release;
@@ -392,7 +395,7 @@ final class ConsumerState {
     void onDestinationReplaced() {
         ofDeletedDestination.addAll(held.toList());
         lastSeen.clear();
-        rolledBack.clear();
+        released.clear();
         held.removeAll(held.toList());
         releases.forEach(release -> release.ranges.removeAll(release.ranges.toList()));
         unclaimed.clear();
@@ -462,9 +465,6 @@ final class ConsumerState {
                     && (!isTransient(range.lane()) || held.containsAll(range))) {
                 lastSeen.merge(range.lane(), range.lastSequence(), Math::max);
             }
-            if (!rolledBack.isEmpty()) {
-                rolledBack.remove(range.lane(), 0, range.lastSequence());
-            }
         }
     }
 
@@ -486,12 +486,9 @@ final class ConsumerState {
                 .toList();
     }
 
-    /** What the application has rolled back and would still get in order, although {@link #lastSeen} is later. */
-    List<LaneRange> rolledBack() {
-        LaneRangeSet ahead = new LaneRangeSet();
-        ahead.addAll(rolledBack.toList());
-        claims().forEach(claim -> ahead.remove(claim.lane(), 0, claim.lastSequence()));
-        return ahead.toList();
+    /** What it has released and would still get in order, although {@link #lastSeen} is later. */
+    List<LaneRange> released() {
+        return released.toList();
     }
 
     boolean hasClaims() {

@@ -339,9 +339,9 @@ final class Resumption {
         if (!seenClaims.isEmpty() && wire.uplink.version(consumer.partition()) >= ProtocolVersion.V3) {
             options = options.withSeenClaims(seenClaims);
         }
-        List<LaneRange> rolledBack = consumer.rolledBack();
-        if (!rolledBack.isEmpty() && wire.uplink.version(consumer.partition()) >= ProtocolVersion.V3) {
-            options = options.withRolledBack(rolledBack);
+        List<LaneRange> released = consumer.released();
+        if (!released.isEmpty() && wire.uplink.version(consumer.partition()) >= ProtocolVersion.V3) {
+            options = options.withReleased(released);
         }
         return options.map();
     }

@@ -79,22 +79,17 @@ class ConsumerStateTest {
     }
 
     @Test
-    void reportsWhatItHasRolledBackUntilItGetsALaterMessage() {
+    void reportsWhatItHasReleasedUntilALaterMessageArrives() {
+        deliver(4);
         consumer.endRelease(consumer.beginRelease(true, List.of(new LaneRange(4, 0, 3))));
-        assertThat(consumer.rolledBack()).containsExactly(new LaneRange(4, 0, 3));
+        consumer.onAcknowledgmentDone(List.of(new LaneRange(4, 4, 4)));
+        assertThat(consumer.released()).containsExactly(new LaneRange(4, 0, 3));
 
         deliver(1);
-        assertThat(consumer.rolledBack()).containsExactly(new LaneRange(4, 2, 3));
+        assertThat(consumer.released()).containsExactly(new LaneRange(4, 2, 3));
+
         consumer.endRelease(consumer.beginRelease(false, List.of(SECOND)));
-        assertThat(consumer.rolledBack()).containsExactly(new LaneRange(4, 0, 3));
-
-        deliver(1);
-        consumer.endRelease(consumer.beginRelease(true, List.of(SECOND)));
-        assertThat(consumer.rolledBack()).containsExactly(new LaneRange(4, 1, 3));
-
-        deliver(2);
-        consumer.onAcknowledgmentDone(List.of(new LaneRange(4, 2, 2)));
-        assertThat(consumer.rolledBack()).containsExactly(new LaneRange(4, 3, 3));
+        assertThat(consumer.released()).containsExactly(new LaneRange(4, 1, 3));
     }
 
     @Test

@@ -24,7 +24,7 @@ public record ConsumerOptions(Map<String, String> map) {
 
     private static final String START_OFFSETS = "stream.offsets";
     private static final String SEEN_CLAIMS = "consumer.seen-claims";
-    private static final String ROLLED_BACK = "consumer.rolled-back";
+    private static final String RELEASED = "consumer.released";
     private static final String REOPENS = "consumer.reopens";
     private static final String EXTENDS = "wildcard.extends";
     private static final String NEWEST_FIRST = "browse.newest-first";
@@ -35,7 +35,7 @@ public record ConsumerOptions(Map<String, String> map) {
     private static final Pattern ONE_PER_LANE =
             Pattern.compile(LANE_AND_SEQUENCE + "(," + LANE_AND_SEQUENCE + "){0," + (LaneRange.LANES - 1) + "}");
 
-    private static final int MOST_ROLLED_BACK = 256;
+    private static final int MOST_RELEASED = 256;
     private static final Pattern RANGE = Pattern.compile("([012]?[0-9]):([0-9]{1,18})-([0-9]{1,18})");
 
     /** The overrides of the destination's redelivery settings, and any key that a subscription does not take. */
@@ -44,7 +44,7 @@ public record ConsumerOptions(Map<String, String> map) {
         if (rest.remove(StreamStart.OPTION) != null) {
             rest.remove(START_OFFSETS);
         }
-        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, ROLLED_BACK, REOPENS, EXTENDS)
+        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, RELEASED, REOPENS, EXTENDS)
                 .forEach(rest::remove);
         return rest;
     }
@@ -116,31 +116,31 @@ public record ConsumerOptions(Map<String, String> map) {
     }
 
     /**
-     * Since version 3: messages that the application has rolled back, and after which it has received no later one. It
+     * Since version 3: messages that the consumer has released, seen or not, and since when no later one has arrived. It
      * would still get them in order, whatever it has seen before.
      */
-    public List<LaneRange> rolledBack() {
-        return rolledBackTexts().map(text -> range(text).orElseThrow()).toList();
+    public List<LaneRange> released() {
+        return releasedTexts().map(text -> range(text).orElseThrow()).toList();
     }
 
-    /** Must precede {@link #rolledBack} for options from a client. */
-    public void checkRolledBack() throws InvalidArgumentException {
-        if (rolledBackTexts().anyMatch(text -> range(text).isEmpty())) {
+    /** Must precede {@link #released} for options from a client. */
+    public void checkReleased() throws InvalidArgumentException {
+        if (releasedTexts().anyMatch(text -> range(text).isEmpty())) {
             throw new InvalidArgumentException(
-                    ROLLED_BACK + " must list at most " + MOST_ROLLED_BACK + " ranges as lane:first-last");
+                    RELEASED + " must list at most " + MOST_RELEASED + " ranges as lane:first-last");
         }
     }
 
-    private Stream<String> rolledBackTexts() {
-        return text(ROLLED_BACK).stream().flatMap(text -> Stream.of(text.split(",", MOST_ROLLED_BACK)));
+    private Stream<String> releasedTexts() {
+        return text(RELEASED).stream().flatMap(text -> Stream.of(text.split(",", MOST_RELEASED)));
     }
 
     /** Of too many ranges, the first ones are taken. */
-    public ConsumerOptions withRolledBack(List<LaneRange> ranges) {
+    public ConsumerOptions withReleased(List<LaneRange> ranges) {
         return with(
-                ROLLED_BACK,
+                RELEASED,
                 ranges.stream()
-                        .limit(MOST_ROLLED_BACK)
+                        .limit(MOST_RELEASED)
                         .map(each -> each.lane() + ":" + each.firstSequence() + "-" + each.lastSequence())
                         .collect(Collectors.joining(",")));
     }
