@@ -19,6 +19,9 @@ public final class Consumption {
     Object lastSeenBy;
     /** When that consumer released it; 0 if it has not. */
     long returnedTick;
+
+    /** The value of {@link #timesSeen} at its last release. */
+    int returnedDelivery;
     /** The session or transaction whose acknowledgment was confirmed; empty if none. */
     String acknowledgedBy = "";
 
@@ -52,9 +55,10 @@ public final class Consumption {
         return isAcknowledged() || attempts.stream().anyMatch(AcknowledgmentAttempt::mayHaveWorked);
     }
 
-    /** Whether the last receiver rolled back, so that an earlier receiver's pending acknowledgment may still apply. */
+    /** Whether the last receiver rolled back or recovered, so that an earlier receiver's pending acknowledgment may still apply. */
     boolean wasReleased() {
-        return attempts.stream().anyMatch(attempt -> attempt.outcome == Outcome.VOID && !attempt.cameBack);
+        return (timesSeen > 0 && returnedDelivery == timesSeen)
+                || attempts.stream().anyMatch(attempt -> attempt.outcome == Outcome.VOID && !attempt.cameBack);
     }
 
     @Override

@@ -302,6 +302,7 @@ public final class Ledger {
     public void returned(Consumption consumption, int timesSeen) {
         if (consumption.timesSeen == timesSeen) {
             consumption.returnedTick = now();
+            consumption.returnedDelivery = timesSeen;
         }
     }
 

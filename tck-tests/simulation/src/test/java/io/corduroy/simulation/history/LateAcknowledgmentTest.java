@@ -7,6 +7,8 @@ import io.corduroy.simulation.world.World;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An acknowledgment that threw explains a missing message only if it can have taken effect after the last delivery. */
 class LateAcknowledgmentTest {
@@ -45,6 +47,21 @@ class LateAcknowledgmentTest {
         ledger.ended(late, Outcome.UNKNOWN, "first");
 
         assertThat(violations()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void oneIsConfirmedOnlyIfTheLastReceiverHasRecovered(boolean recovers) {
+        AcknowledgmentAttempt late = receive(Optional.empty());
+        Ledger.Observation sight = new Ledger.Observation("competitor", 1, 2, true, false, 0);
+        Consumption again = ledger.seen(ledger.queue(QUEUE), sight).orElseThrow();
+        if (recovers) {
+            ledger.returned(again, again.timesSeen());
+        }
+
+        ledger.ended(late, Outcome.CONFIRMED, "first");
+
+        assertThat(world.violations()).hasSize(recovers ? 0 : 1);
     }
 
     @Test
