@@ -115,6 +115,13 @@ class ClusterSimulationTest {
 
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
+    void unsubscribingAsksAPartitionThatWasAddedDuringAnOutage() {
+        assertThat(cluster(18_607_360, NODES, 3, false).run().world().violations())
+                .isEmpty();
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
     void theSameSeedGoesTheSameWay() {
         for (long seed = 1; seed <= 3L * SimulationTest.SCALE; seed++) {
             Run once = cluster(seed, NODES, 1, false).run();

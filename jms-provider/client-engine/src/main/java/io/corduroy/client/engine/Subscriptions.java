@@ -21,7 +21,14 @@ final class Subscriptions {
 
     void unsubscribe(SubscriptionSpec subscription, Completion<Nothing> completion) {
         List<PartitionInfo> partitions = registry.image().partitions();
-        FirstSuccess responses = new FirstSuccess(partitions.size(), completion);
+        FirstSuccess responses = new FirstSuccess(partitions.size(), Completion.of(completion::onDone, failure -> {
+            if (failure.code() == ErrorCode.SUBSCRIPTION_UNKNOWN
+                    && registry.image().partitions().size() > partitions.size()) {
+                unsubscribe(subscription, completion); // it may be on a partition that was added
+            } else {
+                completion.onFailed(failure);
+            }
+        }));
         for (PartitionInfo info : partitions) {
             unsubscribeOn(info.partition(), subscription, responses);
         }
