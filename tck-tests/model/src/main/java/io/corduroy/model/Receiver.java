@@ -218,6 +218,7 @@ final class Receiver {
         for (Held each : shuffled.subList(kept, shuffled.size())) {
             model.acknowledge(each.consumer(), each.id());
             each.message().acknowledge();
+            driver.trace.touch(); // the watchdog times one call, not thousands
         }
     }
 
