@@ -7,6 +7,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
+import io.corduroy.protocol.frame.ClientFrame.Release;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import java.util.List;
 import java.util.Map;
@@ -343,35 +344,28 @@ class OrderAcrossEpochsTest {
         assertThat(behind.takeTexts()).containsExactly("0");
     }
 
-    @Test
-    void aConsumerGetsWhatItRolledBackBeforeACrashInOrderBesideAnIdleCompetitor() {
-        sender.send(producer, queue, numbers(0, 4));
-        TestClient rolling = consuming(3);
+    @ParameterizedTest
+    @ValueSource(ints = {2, 300, 9_000})
+    void aConsumerGetsWhatItRolledBackBeforeACrashInOrderBesideAnIdleCompetitor(int count) {
+        TestClient rolling = consuming(count);
+        TestClient idle = consuming(count);
+        sender.send(producer, queue, numbers(0, 2 * count + 1));
         List<Deliver> seen = rolling.takeDeliveries();
-        TestClient idle = consuming(0);
+        idle.acknowledge(1, idle.takeDeliveries());
         rolling.release(1, true, seen);
+        assertThat(TestClient.rangesOf(seen)).hasSize(count);
 
         partition.crash();
         reopen(idle, List.of());
         idle.resumed();
-        rolling.attach();
-        rolling.done(new OpenConsumer(
-                partition.number,
-                rolling.nextRequest(),
-                1,
-                1,
-                queue,
-                SubscriptionSpec.OF_QUEUE,
-                "",
-                0,
-                OpenConsumer.Mode.SHARED,
-                List.of(),
-                Map.of("consumer.released", "4:0-2")));
-        rolling.release(1, true, seen.subList(2, 3));
+        reopen(rolling, List.of());
+        rolling.release(1, true, seen.subList(count - 1, count));
+        rolling.done(Release.report(partition.number, rolling.nextRequest(), 1, TestClient.rangesOf(seen)));
         rolling.resumed();
-        rolling.credit(1, 10);
+        rolling.credit(1, count + 1);
 
-        assertThat(rolling.takeTexts()).containsExactly(numbers(0, 4));
+        List<Deliver> again = rolling.takeDeliveries();
+        assertThat(again).hasSize(count + 1).extracting(Deliver::sequence).isSorted();
     }
 
     @Test

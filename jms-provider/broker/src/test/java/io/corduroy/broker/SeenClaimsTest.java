@@ -49,27 +49,7 @@ class SeenClaimsTest {
         assertThat(client.takeTexts()).containsExactly("a");
     }
 
-    @Test
-    void releasedRangesAreCheckedAndLimited() {
-        client.send(client.producer(1), queue, "a");
-        String largest = ("29:0-" + "9".repeat(18) + ",").repeat(255) + "4:0-0";
-
-        for (String text : List.of("", "4:1", "4:2-1", "30:0-1", "4:0-1,", largest + ",4:0-0")) {
-            ServerFrame.Failed failed = client.failed(open("consumer.released", text));
-
-            assertThat(failed.code()).as(text).isEqualTo(ErrorCode.INVALID_ARGUMENT);
-            assertThat(failed.text()).contains("consumer.released");
-        }
-        client.done(open("consumer.released", largest));
-
-        assertThat(client.takeTexts()).containsExactly("a");
-    }
-
     private OpenConsumer open(String seenClaims) {
-        return open("consumer.seen-claims", seenClaims);
-    }
-
-    private OpenConsumer open(String option, String value) {
         return new OpenConsumer(
                 1,
                 client.nextRequest(),
@@ -81,6 +61,6 @@ class SeenClaimsTest {
                 1,
                 OpenConsumer.Mode.SHARED,
                 List.of(),
-                Map.of(option, value));
+                Map.of("consumer.seen-claims", seenClaims));
     }
 }

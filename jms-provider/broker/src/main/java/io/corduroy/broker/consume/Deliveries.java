@@ -310,7 +310,9 @@ public final class Deliveries {
     public void onRelease(AttachedClient client, Release command) {
         Consumer consumer = client.consumers.get(command.consumerId());
         AttachedClient.LinkSide link = client.link;
-        if (consumer != null) {
+        if (consumer != null && command.isReport()) {
+            reserveReported(client, consumer, command.ranges());
+        } else if (consumer != null) {
             // Only the first slice responds to a recall: a later recall gets a response of its own.
             boolean[] endsRecall = {!command.unsolicited() && !isRepeatedByVersion1(client) && consumer.isRecalled()};
             RangeSlices.ofRequest(client.work, command.ranges(), consumer::nextHeld, slice -> {
@@ -325,6 +327,22 @@ public final class Deliveries {
             client.work.pauseDispatch(consumer.delivery());
         }
         client.work.then(() -> journal.doneWhenApplied(link, command.requestId()));
+    }
+
+    /** Only a new leader needs the report. */
+    private void reserveReported(AttachedClient client, Consumer consumer, List<LaneRange> ranges) {
+        SubscriptionDelivery delivery = consumer.delivery();
+        if (delivery != null && clients.isAwaited(client)) {
+            RangeSlices.ofRequest(
+                    client.work,
+                    ranges,
+                    pendingOf(delivery),
+                    slice -> Ranges.forEachPending(delivery.subscription(), slice, (progress, lane, s) -> {
+                        if (s < progress.redeliveredBelow()) {
+                            delivery.onReleasedBefore(consumer, lane, s);
+                        }
+                    }));
+        }
     }
 
     private void releaseSeen(Consumer consumer, List<LaneRange> ranges, boolean unsolicited) {
@@ -496,11 +514,7 @@ public final class Deliveries {
             return;
         }
         ConsumerOptions options = new ConsumerOptions(command.redelivery());
-        boolean ofPreviousEpoch = !options.hasNoCreditYet() && clients.isAwaited(client);
-        delivery.onClaiming(consumer, command.held(), ofPreviousEpoch);
-        if (ofPreviousEpoch) {
-            delivery.onReleasedBefore(consumer, options.released());
-        }
+        delivery.onClaiming(consumer, command.held(), !options.hasNoCreditYet() && clients.isAwaited(client));
         boolean[] accepted = {!command.held().isEmpty()};
         RangeSlices.ofRequest(client.work, command.held(), pendingOf(delivery), claims -> {
             Ranges.forEachPending(delivery.subscription(), claims, (progress, lane, s) -> {

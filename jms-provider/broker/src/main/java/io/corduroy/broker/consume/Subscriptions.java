@@ -311,7 +311,6 @@ public final class Subscriptions {
     private static RedeliveryPolicy parse(ConsumerOptions options) throws Refused {
         try {
             options.checkSeenClaims();
-            options.checkReleased();
             return RedeliveryPolicy.of(options.redeliverySettings());
         } catch (InvalidArgumentException e) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));

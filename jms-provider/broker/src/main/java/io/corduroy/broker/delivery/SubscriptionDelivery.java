@@ -132,17 +132,11 @@ public final class SubscriptionDelivery
     }
 
     /**
-     * A consumer of the previous epoch has received nothing later since it released these messages. Otherwise they would
+     * A consumer of the previous epoch has received nothing later since it released a message. Otherwise that would
      * count as late for it, and wait for a competitor that may never have had them.
      */
-    public void onReleasedBefore(Consumer consumer, List<LaneRange> ranges) {
-        for (LaneRange range : ranges) {
-            LaneProgress progress = subscription.lane(range.lane());
-            long last = progress == null ? -1 : Math.min(range.lastSequence(), progress.redeliveredBelow() - 1);
-            if (range.firstSequence() <= last) {
-                consumer.order.onReturnedUnseen(List.of(new LaneRange(range.lane(), range.firstSequence(), last)));
-            }
-        }
+    public void onReleasedBefore(Consumer consumer, int lane, long sequence) {
+        consumer.order.onReturnedUnseen(List.of(new LaneRange(lane, sequence, sequence)));
     }
 
     /** Whether the memory allows a resuming consumer to hold one more message. */

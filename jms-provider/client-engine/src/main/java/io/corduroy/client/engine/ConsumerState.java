@@ -488,7 +488,9 @@ final class ConsumerState {
 
     /** What it has released and would still get in order, although {@link #lastSeen} is later. */
     List<LaneRange> released() {
-        return released.toList();
+        LaneRangeSet notClaimed = released.copy();
+        notClaimed.removeAll(claims());
+        return notClaimed.toList();
     }
 
     boolean hasClaims() {

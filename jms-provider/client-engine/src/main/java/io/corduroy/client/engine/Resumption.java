@@ -270,6 +270,7 @@ final class Resumption {
                 response -> {},
                 failure -> ends.onLost(consumer, failure.naming(consumer.destination.name))));
         reportLastSeen(consumer);
+        reportReleased(consumer);
         if (consumer.state == ConsumerState.State.CLOSED) {
             wire.sendNow(new Request(
                     consumer.partition(),
@@ -295,6 +296,21 @@ final class Resumption {
                             consumer.partition(), id, consumer.spec.sessionId(), consumer.wireId(), true, last),
                     response -> {},
                     failure -> LOG.debug("cannot report the progress of consumer {}: {}", consumer.id(), failure)));
+        }
+    }
+
+    /** Tells a new leader which of those earlier messages the consumer would still get in order. */
+    private void reportReleased(ConsumerState consumer) {
+        List<LaneRange> released = consumer.released();
+        if (consumer.takesDeliveries()
+                && !released.isEmpty()
+                && wire.uplink.version(consumer.partition()) >= ProtocolVersion.V3) {
+            wire.sendNow(new Request(
+                    consumer.partition(),
+                    Repetition.PER_LINK,
+                    id -> ClientFrame.Release.report(consumer.partition(), id, consumer.wireId(), released),
+                    response -> {},
+                    failure -> LOG.debug("cannot report the releases of consumer {}: {}", consumer.id(), failure)));
         }
     }
 
@@ -338,10 +354,6 @@ final class Resumption {
         List<LaneRange> seenClaims = consumer.seenClaims();
         if (!seenClaims.isEmpty() && wire.uplink.version(consumer.partition()) >= ProtocolVersion.V3) {
             options = options.withSeenClaims(seenClaims);
-        }
-        List<LaneRange> released = consumer.released();
-        if (!released.isEmpty() && wire.uplink.version(consumer.partition()) >= ProtocolVersion.V3) {
-            options = options.withReleased(released);
         }
         return options.map();
     }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,7 +23,6 @@ public record ConsumerOptions(Map<String, String> map) {
 
     private static final String START_OFFSETS = "stream.offsets";
     private static final String SEEN_CLAIMS = "consumer.seen-claims";
-    private static final String RELEASED = "consumer.released";
     private static final String REOPENS = "consumer.reopens";
     private static final String EXTENDS = "wildcard.extends";
     private static final String NEWEST_FIRST = "browse.newest-first";
@@ -35,16 +33,13 @@ public record ConsumerOptions(Map<String, String> map) {
     private static final Pattern ONE_PER_LANE =
             Pattern.compile(LANE_AND_SEQUENCE + "(," + LANE_AND_SEQUENCE + "){0," + (LaneRange.LANES - 1) + "}");
 
-    private static final int MOST_RELEASED = 256;
-    private static final Pattern RANGE = Pattern.compile("([012]?[0-9]):([0-9]{1,18})-([0-9]{1,18})");
-
     /** The overrides of the destination's redelivery settings, and any key that a subscription does not take. */
     public Map<String, String> redeliverySettings() {
         Map<String, String> rest = new LinkedHashMap<>(map);
         if (rest.remove(StreamStart.OPTION) != null) {
             rest.remove(START_OFFSETS);
         }
-        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, RELEASED, REOPENS, EXTENDS)
+        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, REOPENS, EXTENDS)
                 .forEach(rest::remove);
         return rest;
     }
@@ -116,36 +111,6 @@ public record ConsumerOptions(Map<String, String> map) {
     }
 
     /**
-     * Since version 3: messages that the consumer has released, seen or not, and since when no later one has arrived. It
-     * would still get them in order, whatever it has seen before.
-     */
-    public List<LaneRange> released() {
-        return releasedTexts().map(text -> range(text).orElseThrow()).toList();
-    }
-
-    /** Must precede {@link #released} for options from a client. */
-    public void checkReleased() throws InvalidArgumentException {
-        if (releasedTexts().anyMatch(text -> range(text).isEmpty())) {
-            throw new InvalidArgumentException(
-                    RELEASED + " must list at most " + MOST_RELEASED + " ranges as lane:first-last");
-        }
-    }
-
-    private Stream<String> releasedTexts() {
-        return text(RELEASED).stream().flatMap(text -> Stream.of(text.split(",", MOST_RELEASED)));
-    }
-
-    /** Of too many ranges, the first ones are taken. */
-    public ConsumerOptions withReleased(List<LaneRange> ranges) {
-        return with(
-                RELEASED,
-                ranges.stream()
-                        .limit(MOST_RELEASED)
-                        .map(each -> each.lane() + ":" + each.firstSequence() + "-" + each.lastSequence())
-                        .collect(Collectors.joining(",")));
-    }
-
-    /**
      * Since version 3: the consumer was open on an earlier link, so it fails instead of replacing a durable
      * subscription. Claimed messages imply it.
      */
@@ -211,17 +176,5 @@ public record ConsumerOptions(Map<String, String> map) {
         int colon = laneAndSequence.indexOf(':');
         long sequence = Long.parseLong(laneAndSequence.substring(colon + 1));
         return new LaneRange(Integer.parseInt(laneAndSequence.substring(0, colon)), sequence, sequence);
-    }
-
-    private static Optional<LaneRange> range(String text) {
-        Matcher parts = RANGE.matcher(text);
-        if (!parts.matches()) {
-            return Optional.empty();
-        }
-        long first = Long.parseLong(parts.group(2));
-        long last = Long.parseLong(parts.group(3));
-        return first > last
-                ? Optional.empty()
-                : Optional.of(new LaneRange(Integer.parseInt(parts.group(1)), first, last));
     }
 }

@@ -803,10 +803,26 @@ public sealed interface ClientFrame extends Frame {
             List<LaneRange> ranges,
             boolean unsolicited)
             implements Command {
+        /** No session has this ID. */
+        private static final int REPORT = 0;
+
         /** Returns seen deliveries, or responds to a recall. */
         public Release(
                 int partition, long requestId, int sessionId, int consumerId, boolean seen, List<LaneRange> ranges) {
             this(partition, requestId, sessionId, consumerId, seen, ranges, false);
+        }
+
+        /**
+         * Since version 3: a resuming consumer names the messages that it has released before, seen or not, and since when no
+         * later one has arrived. It would still get them in order, whatever it has seen. The session ID is 0.
+         */
+        public static Release report(int partition, long requestId, int consumerId, List<LaneRange> ranges) {
+            return new Release(partition, requestId, REPORT, consumerId, false, ranges, true);
+        }
+
+        /** Whether this is a {@link #report}. */
+        public boolean isReport() {
+            return sessionId == REPORT && unsolicited && !seen;
         }
 
         @Override

@@ -103,6 +103,8 @@ final class ConsumerFrameInputs {
             hold(peer, "released");
             peer.ask(new ClientFrame.Release(1, ID, 1, 1, false, scattered(0, 2, MAX_RANGES), true))
                     .is("Done");
+            peer.ask(ClientFrame.Release.report(1, ID, 1, scattered(0, 2, MAX_RANGES)))
+                    .is("Done");
             peer.ask(new ClientFrame.CloseConsumer(1, ID, 1, scattered(1, 4, MAX_RANGES)))
                     .is("Done");
             return peer.ask(new ClientFrame.Release(
