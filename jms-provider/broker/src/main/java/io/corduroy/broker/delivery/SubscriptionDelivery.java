@@ -132,7 +132,7 @@ public final class SubscriptionDelivery
     }
 
     /**
-     * A consumer of the previous epoch has received nothing later since it released a message. Otherwise that would
+     * A consumer of the previous epoch has seen nothing later since it released a message. Otherwise that would
      * count as late for it, and wait for a competitor that may never have had them.
      */
     public void onReleasedBefore(Consumer consumer, int lane, long sequence) {

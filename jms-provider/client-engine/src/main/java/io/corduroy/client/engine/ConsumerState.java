@@ -67,8 +67,8 @@ final class ConsumerState {
     /** By lane, the highest sequence that the application has acknowledged or rolled back, or has seen and cannot claim. */
     private final NavigableMap<Integer, Long> lastSeen = new TreeMap<>();
 
-    /** The durable messages that it has rolled back or returned unseen, until they or later ones arrive. */
-    private final LaneRangeSet released = new LaneRangeSet();
+    /** Durable messages only. */
+    private final ReleasedMessages released = new ReleasedMessages();
 
     private int wireId;
     private long granted;
@@ -213,9 +213,7 @@ final class ConsumerState {
     void onDelivered(Delivery delivery) {
         long sequence = ShareSequence.inLane(delivery.sequence());
         held.add(delivery.lane(), sequence);
-        if (!released.isEmpty()) {
-            released.remove(delivery.lane(), 0, sequence);
-        }
+        released.onDelivered(delivery.lane(), sequence);
         if (!reclaimed.isEmpty()) {
             reclaimed.remove(new LaneRange(delivery.lane(), sequence, sequence));
         }
@@ -352,10 +350,12 @@ final class ConsumerState {
         release.removeAll(notHeld(present)); // other consumers have them
         if (seen) {
             noteSeen(present);
+        } else {
+            released.onUnseen(present);
         }
         present.stream()
                 .filter(range -> competes() && !isTransient(range.lane()))
-                .forEach(released::add);
+                .forEach(released::onReleased);
         stopHolding(present);
         releases.add(new Returned(release, seen));
         return release;
@@ -459,6 +459,7 @@ final class ConsumerState {
 
     private void noteSeen(List<LaneRange> ranges) {
         for (LaneRange range : ranges) {
+            released.onSeen(range);
             // A transient message that is not held is from an earlier epoch, whose sequences mean nothing now.
             if (!isBrowser()
                     && spec.subscription().kind().isShared()
@@ -488,7 +489,7 @@ final class ConsumerState {
 
     /** What it has released and would still get in order, although {@link #lastSeen} is later. */
     List<LaneRange> released() {
-        LaneRangeSet notClaimed = released.copy();
+        LaneRangeSet notClaimed = released.inOrder();
         notClaimed.removeAll(claims());
         return notClaimed.toList();
     }
@@ -513,6 +514,7 @@ final class ConsumerState {
 
     /** Accounts for messages dropped from the prefetch buffer. */
     void onDropped(List<LaneRange> dropped) {
+        released.onUnseen(dropped);
         stopHolding(dropped);
         window.onDropped(dropped.stream().mapToLong(LaneRange::count).sum());
     }

@@ -79,7 +79,7 @@ class ConsumerStateTest {
     }
 
     @Test
-    void reportsWhatItHasReleasedUntilALaterMessageArrives() {
+    void reportsWhatItHasReleasedUnlessItHoldsALaterArrival() {
         deliver(4);
         consumer.endRelease(consumer.beginRelease(true, List.of(new LaneRange(4, 0, 3))));
         consumer.onAcknowledgmentDone(List.of(new LaneRange(4, 4, 4)));
@@ -89,7 +89,28 @@ class ConsumerStateTest {
         assertThat(consumer.released()).containsExactly(new LaneRange(4, 2, 3));
 
         consumer.endRelease(consumer.beginRelease(false, List.of(SECOND)));
-        assertThat(consumer.released()).containsExactly(new LaneRange(4, 1, 3));
+        assertThat(consumer.released()).containsExactly(new LaneRange(4, 0, 3));
+    }
+
+    @Test
+    void aLaterMessageThatItReturnsUnseenOvertakesNothing() {
+        deliver(1);
+        consumer.endRelease(consumer.beginRelease(true, List.of(new LaneRange(4, 0, 1))));
+        deliver(5);
+
+        consumer.endRelease(consumer.beginRelease(false, List.of(new LaneRange(4, 5, 5))));
+
+        assertThat(consumer.released()).containsExactly(new LaneRange(4, 0, 1), new LaneRange(4, 5, 5));
+    }
+
+    @Test
+    void aLaterMessageThatItAcknowledgesOvertakesForGood() {
+        consumer.endRelease(consumer.beginRelease(true, List.of(new LaneRange(4, 0, 3))));
+        deliver(2);
+
+        consumer.onAcknowledgmentDone(List.of(new LaneRange(4, 2, 2)));
+
+        assertThat(consumer.released()).containsExactly(new LaneRange(4, 3, 3));
     }
 
     @Test

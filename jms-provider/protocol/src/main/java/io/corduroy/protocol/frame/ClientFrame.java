@@ -813,8 +813,8 @@ public sealed interface ClientFrame extends Frame {
         }
 
         /**
-         * Since version 3: a resuming consumer names the messages that it has released before, seen or not, and since when no
-         * later one has arrived. It would still get them in order, whatever it has seen. The session ID is 0.
+         * Since version 3: a resuming consumer names the messages that it has released before, seen or not, and since when it has
+         * seen no later one. It would still get them in order, whatever it has seen. The session ID is 0.
          */
         public static Release report(int partition, long requestId, int consumerId, List<LaneRange> ranges) {
             return new Release(partition, requestId, REPORT, consumerId, false, ranges, true);
