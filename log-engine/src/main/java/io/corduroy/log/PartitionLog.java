@@ -509,6 +509,11 @@ public final class PartitionLog {
         return tail.admission();
     }
 
+    /** Whether {@link Admission#RESERVE_ONLY} is due to a lack of space, and not to another I/O error. */
+    public boolean isOutOfSpace() {
+        return space.isOutOfSpace();
+    }
+
     /** Bytes of short records that can be appended before another segment must be prepared. */
     public long preparedBytes() {
         return tail.remainingBytes() + space.spareBytes();

@@ -116,7 +116,7 @@ final class SegmentMaintenance {
         boolean wasFull = space.isDiskFull();
         result.spares().forEach(space::add);
         if (result.prepareFailed()) {
-            space.onDiskFull();
+            space.onPreallocationFailed(result.diskFull());
         } else if (result.prepared()) {
             space.onRoomFound();
         }

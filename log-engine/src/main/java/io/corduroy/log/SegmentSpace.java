@@ -12,7 +12,11 @@ final class SegmentSpace {
     /** Total size of the spares, cached because every admission check reads it. */
     private long spareBytes;
 
+    /** Whether the last preallocation failed, with any error. */
     private boolean diskFull;
+    /** Whether that error was a lack of space. */
+    private boolean outOfSpace;
+
     private long retryAtMs;
 
     SegmentSpace(LogConfig config, long nextSpareNumber) {
@@ -84,8 +88,17 @@ final class SegmentSpace {
         return diskFull;
     }
 
+    boolean isOutOfSpace() {
+        return diskFull && outOfSpace;
+    }
+
     void onDiskFull() {
+        onPreallocationFailed(true);
+    }
+
+    void onPreallocationFailed(boolean forLackOfSpace) {
         diskFull = true;
+        outOfSpace = forLackOfSpace;
     }
 
     void onRoomFound() {

@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.log.LogConfig;
@@ -390,8 +391,10 @@ class RetentionTest {
         assertThat(partition.depth(queue)).isEqualTo(2);
     }
 
-    @Test
-    void onAFullDiskRetainedMessagesStayUntilHalfOfTheReserveIsUsedUpAndThenTheOldestGo() {
+    /** A queue with 60 retained messages, and deliveries of another whose acknowledgments use up the reserve. */
+    private record SmallDisk(int queue, long producer, int other, List<ServerFrame.Deliver> deliveries) {}
+
+    private SmallDisk retainOnASmallDisk() {
         LogConfig tiny = LogConfig.durable()
                 .withMaxBatchBytes(2 << 10, 6 << 10)
                 .withSegmentBytes(16 << 10, 16 << 10)
@@ -411,18 +414,45 @@ class RetentionTest {
             client.send(producer, small, "" + i);
         }
         client.consume(2, small, 10_000);
-        List<ServerFrame.Deliver> deliveries = client.takeDeliveries();
+        return new SmallDisk(queue, producer, small, client.takeDeliveries());
+    }
+
+    @Test
+    void anIoErrorInPreallocationRejectsSendsButDiscardsNothing() {
+        SmallDisk small = retainOnASmallDisk();
+        partition.disk.setFault((operation, path) -> {
+            if (path.contains("spare-") && path.endsWith(".tmp")) {
+                throw new IOException("Too many open files");
+            }
+        });
+        while (client.all(ServerFrame.SendRejected.class).isEmpty()) {
+            client.send(small.producer(), small.queue(), FILLER);
+        }
+
+        for (int i = 0; partition.log.preparedBytes() > partition.log.config().reserveBytes() / 4; i++) {
+            client.acknowledge(2, small.deliveries().subList(i, i + 1));
+            partition.advance(1_000);
+
+            assertThat(stat("queue.stat", "orders")).containsEntry("retained", "60");
+        }
+        assertThat(partition.log.isOutOfSpace()).isFalse();
+    }
+
+    @Test
+    void onAFullDiskRetainedMessagesStayUntilHalfOfTheReserveIsUsedUpAndThenTheOldestGo() {
+        SmallDisk small = retainOnASmallDisk();
+        int queue = small.queue();
         partition.disk.setCapacityBytes(partition.disk.usedBytes());
         partition.advance(3_000);
         int acknowledged = 0;
         while (client.all(ServerFrame.SendRejected.class).isEmpty()) {
-            client.send(producer, queue, FILLER); // until there is only the reserve
+            client.send(small.producer(), queue, FILLER); // until there is only the reserve
         }
         partition.advance(3_000);
         assertThat(stat("queue.stat", "orders")).containsEntry("retained", "60");
 
         while ("60".equals(stat("queue.stat", "orders").get("retained"))) {
-            client.acknowledge(2, deliveries.subList(acknowledged, acknowledged + 1));
+            client.acknowledge(2, small.deliveries().subList(acknowledged, acknowledged + 1));
             acknowledged++;
             partition.advance(1_000);
         }
@@ -437,10 +467,10 @@ class RetentionTest {
                         .mapToObj(i -> i + FILLER)
                         .toList());
         client.received.clear();
-        client.send(producer, queue, "there is room again");
+        client.send(small.producer(), queue, "there is room again");
         assertThat(client.all(ServerFrame.SendRejected.class)).isEmpty();
-        client.acknowledge(2, deliveries.subList(acknowledged, 600));
-        assertThat(partition.depth(small)).isZero();
+        client.acknowledge(2, small.deliveries().subList(acknowledged, 600));
+        assertThat(partition.depth(small.other())).isZero();
     }
 
     @Test

@@ -86,7 +86,11 @@ final class FileLogFile implements LogFile {
 
     @Override
     public void force() throws IOException {
-        channel.force(false);
+        try {
+            channel.force(false);
+        } catch (IOException e) {
+            throw named(e, path, 0); // some file systems allocate only now
+        }
     }
 
     @Override

@@ -518,6 +518,11 @@ public final class Journal {
                 && log.deadBytesAwaitingCheckpoints() == 0;
     }
 
+    /** Whether the reserve is low for lack of space. Another I/O error is no reason to discard messages. */
+    public boolean needsSpaceFreed() {
+        return isReserveLow() && log.isOutOfSpace();
+    }
+
     /** Whether records are waiting for disk space. Append nothing more until {@link #drainOverflow} has drained them. */
     public boolean isWaitingForSpace() {
         return !overflow.isEmpty();

@@ -46,7 +46,7 @@ public final class Sends {
     private static final String REFUSED_BEFORE = "the first attempt of this send was rejected";
     static final String DISK_FULL =
             "the disk of the broker is full: consume messages, free space, or add a disk (without a data directory, raise"
-                    + " node.memory); consumers are not affected";
+                    + " node.memory); consumers are not affected. If it has space, the server's log names another I/O error";
 
     private final int partition;
     private final PartitionSettings config;

@@ -76,7 +76,7 @@ public final class RetentionSweep {
         nextSweepMs = journal.nowMs() + INTERVAL_MS;
         destinations = state.retention().destinations().sortedKeys();
         swept = 0;
-        reserveIsLow = journal.isReserveLow();
+        reserveIsLow = journal.needsSpaceFreed();
         return true;
     }
 
