@@ -30,4 +30,24 @@ class WriterPacingTest {
         partition.releaseMaintenance();
         assertThat(partition.pausedClients).isEmpty();
     }
+
+    @Test
+    void aClientThatIsDroppedDuringThePauseIsNotPausedWhenItReturns() {
+        TestClient bulk = TestClient.attached(partition);
+        TestClient dropped = TestClient.attached(partition);
+        int queue = bulk.open(TestClient.ORDERS);
+        long producer = bulk.producer(1);
+        partition.holdsMaintenance = true;
+        for (int i = 0; i < 200 && partition.pausedClients.isEmpty(); i++) {
+            partition.nowMs += 50;
+            bulk.send(producer, queue, "x".repeat(20_000));
+        }
+        assertThat(partition.pausedClients).contains(dropped.id);
+
+        partition.disconnect(dropped, false);
+        partition.advance(partition.config.graceMs());
+        partition.releaseMaintenance();
+
+        assertThat(partition.pausedClients).isEmpty();
+    }
 }

@@ -465,6 +465,7 @@ public final class AttachedClients {
         sessions().onGone(client.instance);
         markDeparting(client.instance);
         stopAwaiting(client, false);
+        client.work.pace(false); // the shell keeps a pause by instance, which may connect again
         inOrder.remove(client);
         byInstance.remove(client.instance, client);
     }
