@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.protocol.DestinationName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.LaneRange;
@@ -315,5 +316,21 @@ class RecallTest {
                     assertThat(row).containsEntry("messages", "3");
                     assertThat(row.get("detail")).contains("consumer 1 of connection " + slow.id);
                 });
+    }
+
+    @Test
+    void aConsumerThatIsSuspendedWhileItsSubscriptionIsCreatedLearnsThatItsCreditIsVoid() {
+        int topic = idle.open(new DestinationName(DestinationName.Kind.TOPIC, "news"));
+        SubscriptionSpec shared = new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "readers", false);
+
+        idle.tell(idle.consumer(2, 1, topic, shared, "", 10, List.of()));
+        idle.tell(new ClientFrame.Suspend(1, 2));
+        partition.settle();
+
+        assertThat(idle.all(ServerFrame.Recall.class)).containsExactly(new ServerFrame.Recall(1, 2));
+        idle.release(2, false, List.of());
+        idle.credit(2, 1);
+        idle.send(idle.producer(2), topic, "after the start");
+        assertThat(idle.takeTexts()).containsExactly("after the start");
     }
 }

@@ -267,8 +267,8 @@ public final class Consumer implements Holder {
     /** Its connection is stopped: it loses its credit, also what crossed an earlier recall, and returns its prefetch. */
     public void suspend(int partition) {
         credit = 0;
-        if (delivery != null && !recalls.recalled) {
-            recall(partition, delivery.nowMs());
+        if (browser == null && !recalls.recalled) { // also while its subscription is being created
+            recall(partition, delivery == null ? 0 : delivery.nowMs());
         }
         signal();
     }
