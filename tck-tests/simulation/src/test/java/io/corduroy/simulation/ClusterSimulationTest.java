@@ -108,6 +108,13 @@ class ClusterSimulationTest {
 
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
+    void aNominationBeforeTheClusterHasALevelStartsNoPartition() {
+        assertThat(cluster(18_842_435, NODES, 1, false).run().world().violations())
+                .isEmpty();
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
     void aRollbackKeepsItsOrderAcrossAFailoverAfterAnotherBranchHasSettledALaterMessage() {
         assertThat(cluster(18_406_750, NODES, 2, false).run().world().violations())
                 .isEmpty();

@@ -105,7 +105,9 @@ final class LocalReplicas {
         if (known != null) {
             ClusterImage.Node own = newest.nodes().get(node);
             replica.onLevel(newest.releases().level());
-            replica.onImage(known, own != null && own.incarnation() == incarnation);
+            // A partition that began before the cluster has a level would create its first destinations at level 1.
+            boolean hasFormed = newest.releases().level() > 0;
+            replica.onImage(known, hasFormed && own != null && own.incarnation() == incarnation);
         }
     }
 
