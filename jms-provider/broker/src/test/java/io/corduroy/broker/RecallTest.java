@@ -1,8 +1,8 @@
 package io.corduroy.broker;
 
-import io.corduroy.protocol.DestinationName;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;

@@ -1,6 +1,5 @@
 package io.corduroy.broker;
 
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.log.LogConfig;
@@ -10,6 +9,7 @@ import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
