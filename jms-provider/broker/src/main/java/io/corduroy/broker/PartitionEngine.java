@@ -414,6 +414,7 @@ public final class PartitionEngine {
         logs.of(name.kind()).onFlushed(result);
         if (name == LogName.DURABLE && !following) {
             parts.tables.onFlushed(result.forced());
+            parts.flushes.onFlushed();
             journal.applyCommitted();
             confirm();
         }

@@ -146,4 +146,61 @@ class LingerPolicyTest {
                 awaited.ranges(),
                 true);
     }
+
+    @Test
+    void blockingSendersComeToShareEachFsyncOfASlowDisk() {
+        client.done(new ClientFrame.CloseSession(partition.number, client.nextRequest(), 1));
+        producer = client.producer(2);
+        sendOneByOne(4);
+
+        long confirmed = 0;
+        for (int fsyncs = 0; fsyncs < 40; fsyncs++) {
+            confirmed = finishSlowFsync();
+            sendOneByOne(confirmed);
+        }
+
+        assertThat(confirmed).isEqualTo(4);
+    }
+
+    @Test
+    void sendersThatDoNotComeBackRarelyDelayAnFsync() {
+        client.done(new ClientFrame.CloseSession(partition.number, client.nextRequest(), 1));
+        producer = client.producer(2);
+        sendOneByOne(1);
+
+        int delays = 0;
+        for (int fsyncs = 0; fsyncs < 200; fsyncs++) {
+            sendOneByOne(1);
+            finishSlowFsync();
+            if (partition.waitingTasks() == 0) {
+                delays++;
+                assertThat(partition.wakeAtMs).isLessThanOrEqualTo(partition.nowMs + 2);
+                partition.nowMs += 2;
+                partition.engine.onTimer(partition.nowMs);
+                partition.turn();
+            }
+        }
+
+        assertThat(delays).isBetween(1, 4);
+    }
+
+    private void sendOneByOne(long count) {
+        for (long i = 0; i < count; i++) {
+            client.tell(client.message(producer, queue, "order"));
+            partition.turn();
+        }
+    }
+
+    /** Returns the number of sends that it confirms. */
+    private long finishSlowFsync() {
+        client.received.clear();
+        partition.nowMs += 2;
+        while (partition.waitingTasks() > 0) {
+            partition.runOneTask();
+        }
+        partition.turn();
+        return client.all(ServerFrame.SendConfirmed.class).stream()
+                .mapToLong(each -> each.lastSequence() - each.firstSequence() + 1)
+                .sum();
+    }
 }

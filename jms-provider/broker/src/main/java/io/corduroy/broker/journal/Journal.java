@@ -492,8 +492,14 @@ public final class Journal {
         return linger.dueMs(nowMs);
     }
 
+    /** A flush has ended, and its callers wait for no other replica. */
+    public void onFlushedAlone() {
+        linger.delay.onFlushed(nowMs);
+    }
+
     /** A flush of the durable log has started, up to the given position. */
     public void onFlushTaken(long endPosition) {
+        linger.delay.onFlushStarted(nowMs);
         if (endPosition >= log.endPosition()) {
             linger.end();
         }

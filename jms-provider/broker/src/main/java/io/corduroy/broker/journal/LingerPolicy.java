@@ -10,6 +10,7 @@ public final class LingerPolicy {
 
     private static final long NONE = Long.MAX_VALUE;
 
+    final CommitDelay delay = new CommitDelay();
     private boolean flushRequested;
     private long sinceMs = NONE;
 
@@ -23,10 +24,11 @@ public final class LingerPolicy {
     /** Requests an immediate flush. */
     void requestFlush() {
         flushRequested = true;
+        delay.onFlushRequested();
     }
 
     boolean isOver(long nowMs) {
-        return flushRequested || (sinceMs != NONE && !isWithin(nowMs));
+        return flushRequested ? !delay.isHolding(nowMs) : sinceMs != NONE && !isWithin(nowMs);
     }
 
     /** A time before the start ends the linger too, so that setting the clock back cannot extend it. */
@@ -36,6 +38,9 @@ public final class LingerPolicy {
 
     /** When the linger ends; {@link Long#MAX_VALUE} if it is over or has not begun. */
     long dueMs(long nowMs) {
+        if (flushRequested && delay.isHolding(nowMs)) {
+            return delay.untilMs();
+        }
         return isOver(nowMs) || sinceMs == NONE ? Long.MAX_VALUE : sinceMs + MAX_MS;
     }
 

@@ -75,6 +75,13 @@ public final class FlushScheduler {
         }
     }
 
+    /** The leader's flush of the durable log has ended. */
+    public void onFlushed() {
+        if (!replicated) {
+            journal.onFlushedAlone();
+        }
+    }
+
     /** Whether the periodic fsync is due. */
     private boolean isFsyncDue(PartitionLog log) {
         return log.forcedPosition() < log.writtenPosition() && journal.nowMs() >= nextFsyncMs;

@@ -83,8 +83,9 @@ final class CountedNodes implements AutoCloseable {
         return String.join(",", addresses);
     }
 
+    /** Sets it back a little, so that an fsync in flight does not look slow and start a delay that never ends. */
     void stopClock() {
-        stoppedAtMs = System.currentTimeMillis();
+        stoppedAtMs = System.currentTimeMillis() - 500;
     }
 
     void startClock() {
