@@ -12,7 +12,8 @@ public enum CallPattern {
     TRANSACTED_FORWARD("Each transaction receives a message and sends one to one of four queues."),
     XA_FORWARD("Each XA branch receives a message and sends one, and commits in two phases."),
     CLIENT_ACKNOWLEDGE_EACH("A call of acknowledge for each message of a backlog."),
-    TEMPORARY_QUEUE_PER_REQUEST("A new temporary queue for each reply, as in JmsTemplate.sendAndReceive."),
+    TEMPORARY_QUEUE_PER_REQUEST(
+            "A new temporary queue for each non-persistent reply, as in JmsTemplate.sendAndReceive."),
     SELECTOR_PER_REQUEST("A new consumer for each reply, which selects its correlation ID."),
     WORKERS_WITH_GROUPS("Four transacted workers drain a backlog of 200 message groups."),
     WORKERS_ROLLING_BACK("Four transacted workers drain a backlog, and roll back every tenth message once.");

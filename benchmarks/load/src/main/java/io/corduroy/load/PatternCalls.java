@@ -5,6 +5,7 @@ import static io.corduroy.load.PatternPass.receive;
 
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
@@ -158,7 +159,7 @@ record PatternCalls(Connection connection, PatternPass pass, String queue) {
     }
 
     private void temporaryQueuePerRequest() throws Exception {
-        startResponder();
+        startResponder(DeliveryMode.NON_PERSISTENT); // the peers store nothing in a temporary queue
         Session session = session(Session.AUTO_ACKNOWLEDGE);
         MessageProducer producer = session.createProducer(session.createQueue(queue));
         pass.repeat(number -> {
@@ -172,7 +173,7 @@ record PatternCalls(Connection connection, PatternPass pass, String queue) {
     }
 
     private void selectorPerRequest() throws Exception {
-        startResponder();
+        startResponder(DeliveryMode.PERSISTENT);
         Session session = session(Session.AUTO_ACKNOWLEDGE);
         MessageProducer producer = session.createProducer(session.createQueue(queue));
         Queue replyTo = session.createQueue(queue + "-replies");
@@ -192,9 +193,10 @@ record PatternCalls(Connection connection, PatternPass pass, String queue) {
         return request;
     }
 
-    private void startResponder() throws JMSException {
+    private void startResponder(int deliveryMode) throws JMSException {
         Session session = session(Session.AUTO_ACKNOWLEDGE);
         MessageProducer producer = session.createProducer(null);
+        producer.setDeliveryMode(deliveryMode);
         consumer(session).setMessageListener(request -> {
             try {
                 Message reply = pass.message(session, numberOf(request));
