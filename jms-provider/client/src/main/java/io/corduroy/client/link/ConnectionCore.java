@@ -197,19 +197,30 @@ public final class ConnectionCore implements EngineOutbox {
 
     /** Makes a request and waits uninterruptibly for its outcome. */
     public <T> T ask(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
-        return request(question).await();
+        return requestNow(question).await();
     }
 
     /** For requests that can be abandoned; see {@link PendingResponse#awaitInterruptibly}. */
     public <T> T askInterruptibly(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
-        return request(question).awaitInterruptibly();
+        return requestNow(question).awaitInterruptibly();
     }
 
     /** Makes a request that the calling thread will wait for. It completes even if the engine throws or has ended. */
     public <T> PendingResponse<T> request(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
+        return request(question, this::post);
+    }
+
+    /** Like {@link #request}, by {@link #runOrPost}: what the engine knows already costs no thread switch. */
+    public <T> PendingResponse<T> requestNow(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
+        return request(question, this::runOrPost);
+    }
+
+    private <T> PendingResponse<T> request(
+            BiConsumer<ClientEngine, Completion<T>> question, Consumer<Consumer<ClientEngine>> runner)
+            throws JMSException {
         requireNotOnLoop();
-        PendingResponse<T> reply = new PendingResponse<>();
-        post(requested -> {
+        PendingResponse<T> reply = new PendingResponse<>(afterTurn);
+        runner.accept(requested -> {
             try {
                 question.accept(requested, reply);
             } catch (RuntimeException | Error e) {
@@ -227,7 +238,7 @@ public final class ConnectionCore implements EngineOutbox {
     /** Makes a request and waits uninterruptibly; empty on timeout. */
     public <T> Optional<T> askQuietly(long timeoutMs, BiConsumer<ClientEngine, Completion<T>> question)
             throws JMSException {
-        return request(question).awaitQuietly(timeoutMs);
+        return requestNow(question).awaitQuietly(timeoutMs);
     }
 
     /** An operation that has no effect if it fails. */
@@ -525,6 +536,7 @@ public final class ConnectionCore implements EngineOutbox {
     @Override
     public void close(int number, String reason) {
         runs.flush();
+        writeGathered();
         Link<Frame> ending = link(number);
         links.remove(number);
         if (ending != null) {

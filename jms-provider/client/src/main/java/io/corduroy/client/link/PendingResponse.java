@@ -7,6 +7,7 @@ import io.corduroy.client.engine.SendCompletion;
 import io.corduroy.client.error.JmsExceptions;
 import jakarta.jms.JMSException;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -16,13 +17,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> what the request yields
  */
-public final class PendingResponse<T> implements Completion<T>, SendCompletion {
+public final class PendingResponse<T> implements Completion<T>, SendCompletion, Runnable {
 
     /** How long an interrupted call still waits, so that a responsive broker never leaves its outcome unknown. */
     private static final long INTERRUPT_GRACE_MS = 1_000;
 
     private final Thread waiter = Thread.currentThread();
+    private final Executor waking;
     private volatile @Nullable Object result;
+
+    public PendingResponse() {
+        this(Runnable::run);
+    }
+
+    /** @param waking chooses the moment at which the waiting thread is woken */
+    PendingResponse(Executor waking) {
+        this.waking = waking;
+    }
+
+    /** Wakes the waiting thread. */
+    @Override
+    public void run() {
+        LockSupport.unpark(waiter);
+    }
 
     @Override
     public void onDone(T value) {
@@ -41,7 +58,9 @@ public final class PendingResponse<T> implements Completion<T>, SendCompletion {
 
     private void finish(@Nullable Object value) {
         result = value;
-        LockSupport.unpark(waiter);
+        if (!waiter.equals(Thread.currentThread())) {
+            waking.execute(this);
+        }
     }
 
     public boolean isDone() {

@@ -90,7 +90,7 @@ public class CorduroySession extends SessionOverloads {
         this.transactions = new SessionTransactions(core, id, sends, deliveries, transactionName);
         this.consumers = new SessionConsumers(this, connection, core, deliveries, options, id);
         this.messages = new SessionMessages(this, deliveries, options, allowList, transactionName, mode);
-        core.post(engine -> engine.openSession(id));
+        core.runOrPost(engine -> engine.openSession(id));
     }
 
     // For its parts
@@ -221,7 +221,7 @@ public class CorduroySession extends SessionOverloads {
     /** Blocked sends get half of the time to close, so that the broker can still store them in the other half. */
     void limitBlocking(CloseDeadline deadline) {
         int maxWaitMs = (int) Math.min(Integer.MAX_VALUE, 1 + deadline.remainingMs() / 2);
-        core.post(engine -> engine.limitBlocking(id, maxWaitMs));
+        core.runOrPost(engine -> engine.limitBlocking(id, maxWaitMs));
     }
 
     private void closeFirst(CloseDeadline deadline) throws JMSException {

@@ -217,7 +217,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
             PendingResponse<Nothing> poll = consumer.overduePoll;
             boolean overdue = poll != null && !poll.isDone();
             if (poll == null || !overdue) {
-                poll = core.request((engine, completion) -> engine.drain(consumer.id(), completion));
+                poll = core.requestNow((engine, completion) -> engine.drain(consumer.id(), completion));
             }
             // An unavailable partition must not hold back what the others have delivered.
             boolean responded = deadline.awaitPoll(poll, overdue, () -> hasBuffered(consumer) || !canPoll(consumer));

@@ -416,7 +416,7 @@ public final class SessionSends {
 
     /** Makes a request that {@link #close} can fail. */
     private <T> T lookUp(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
-        PendingResponse<T> response = core.request(question);
+        PendingResponse<T> response = core.requestNow(question);
         lookup = response;
         requireNotClosing();
         return response.awaitInterruptibly();
