@@ -31,6 +31,7 @@ class RunbookTest {
 
     @Test
     @Tag("full")
+    @Tag("ci")
     void aStandaloneServerMovesToTheOtherSiteAndBack() throws Exception {
         followTheRunbook(1, 3);
     }
