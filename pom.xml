@@ -64,7 +64,7 @@
         <junit.version>5.14.5</junit.version>
         <assertj.version>3.27.7</assertj.version>
         <jqwik.version>1.9.3</jqwik.version>
-        <archunit.version>1.5.0</archunit.version>
+        <archunit.version>1.5.1</archunit.version>
         <japicmp.version>0.27.0</japicmp.version>
         <narayana.version>7.3.4.Final</narayana.version>
         <jboss-logging.version>3.6.3.Final</jboss-logging.version>
@@ -492,7 +492,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-shade-plugin</artifactId>
-                    <version>3.6.1</version>
+                    <version>3.6.2</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -523,7 +523,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-surefire-plugin</artifactId>
-                    <version>3.5.5</version>
+                    <version>3.5.6</version>
                     <configuration>
                         <argLine>-XX:+EnableDynamicAgentLoading ${test.jvm.args}</argLine>
                         <trimStackTrace>false</trimStackTrace>

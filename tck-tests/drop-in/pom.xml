@@ -14,7 +14,7 @@
         <!-- These tests end before the optimizing compiler pays off. -->
         <test.jvm.args>-XX:TieredStopAtLevel=1</test.jvm.args>
         <!-- The newest lines that run on Java 17. -->
-        <spring.version>6.2.17</spring.version>
+        <spring.version>6.2.19</spring.version>
         <camel.version>4.18.2</camel.version>
         <pooled-jms.version>3.2.6</pooled-jms.version>
         <!-- What others depend on is theirs: they do not agree on a logger's version. -->
