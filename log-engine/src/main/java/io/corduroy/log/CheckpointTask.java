@@ -136,7 +136,7 @@ public final class CheckpointTask {
             file.force();
             ownBytes = file.size() - writer.copiedBytes();
         } catch (IOException e) {
-            deleteQuietly(temporary, e);
+            MaintenanceTask.deletePartial(storage, temporary, e);
             throw e;
         }
         storage.rename(temporary, name);
@@ -147,14 +147,6 @@ public final class CheckpointTask {
     private void deleteObsolete() throws IOException {
         for (String name : obsolete) {
             storage.delete(name);
-        }
-    }
-
-    private void deleteQuietly(String name, IOException cause) {
-        try {
-            storage.delete(name);
-        } catch (IOException e) {
-            cause.addSuppressed(e); // the next attempt or the next start deletes it
         }
     }
 }

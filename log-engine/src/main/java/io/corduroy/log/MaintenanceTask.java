@@ -162,7 +162,7 @@ public final class MaintenanceTask {
     }
 
     /** Deletes the partial file to free its space. */
-    private static void deletePartial(Storage storage, String temporary, IOException cause) {
+    static void deletePartial(Storage storage, String temporary, IOException cause) {
         try {
             storage.delete(temporary);
         } catch (IOException e) {

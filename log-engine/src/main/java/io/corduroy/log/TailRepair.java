@@ -10,14 +10,8 @@ import java.util.List;
  * Makes the end of a recovered log clean and durable. Every step can be repeated after a crash, because none changes a
  * byte of a retained batch.
  */
-final class TailRepair {
+record TailRepair(Storage storage) {
     private static final int WINDOW_BYTES = 1 << 20;
-
-    private final Storage storage;
-
-    TailRepair(Storage storage) {
-        this.storage = storage;
-    }
 
     /** Deletes the segments durably. */
     void delete(List<Segment> segments) throws IOException {

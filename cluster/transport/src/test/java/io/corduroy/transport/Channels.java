@@ -27,7 +27,12 @@ public final class Channels implements Wire.Road {
             throws IOException {
         transport = new MultiplexedTransport<>(CODEC, options);
         listener = transport.listen(
-                loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), maxHeldBytes, null, acceptor);
+                loops,
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                maxHeldBytes,
+                null,
+                SocketLimit.none(),
+                acceptor);
     }
 
     public int port() {
@@ -41,7 +46,12 @@ public final class Channels implements Wire.Road {
 
     public Link<Note> connect(Loop loop, int port, Optional<?> group, LinkHandler<Note> handler) {
         return transport.connect(
-                loop, InetSocketAddress.createUnresolved("localhost", port), group, WELCOME::equals, handler);
+                loop,
+                InetSocketAddress.createUnresolved("localhost", port),
+                group,
+                WELCOME::equals,
+                frame -> false,
+                handler);
     }
 
     /** Ends the handshake as a server does. */

@@ -14,18 +14,8 @@ import io.corduroy.broker.timer.Redelivery;
 import io.corduroy.broker.transaction.Transactions;
 
 /** Forwards applied state changes to the leader's send, transaction and delivery components. */
-final class LeaderListener implements StateListener {
-    private final Sends sends;
-    private final Transactions transactions;
-    private final Redelivery redelivery;
-    private final Dispatcher dispatcher;
-
-    LeaderListener(Sends sends, Transactions transactions, Redelivery redelivery, Dispatcher dispatcher) {
-        this.sends = sends;
-        this.transactions = transactions;
-        this.redelivery = redelivery;
-        this.dispatcher = dispatcher;
-    }
+record LeaderListener(Sends sends, Transactions transactions, Redelivery redelivery, Dispatcher dispatcher)
+        implements StateListener {
 
     @Override
     public void onSendApplied(Producer producer, long sequence) {

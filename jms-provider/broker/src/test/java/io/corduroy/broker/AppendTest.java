@@ -83,7 +83,8 @@ class AppendTest {
     private ServerFrame.Appended resume(int sequence, String text) {
         ClientFrame.Append batch = appender.batch(7, 0, sequence, List.of(text));
         return client.ask(
-                new ClientFrame.Append(1, batch.requestId(), appender.stream, 7, 0, sequence, batch.messages(), true),
+                new ClientFrame.Append(
+                        1, batch.requestId(), appender.stream, 7, 0, sequence, batch.messages(), true, false),
                 ServerFrame.Appended.class);
     }
 
@@ -153,7 +154,9 @@ class AppendTest {
                 -1,
                 0,
                 0,
-                appender.batch(7, 0, 0, List.of("a")).messages());
+                appender.batch(7, 0, 0, List.of("a")).messages(),
+                false,
+                false);
 
         assertThat(List.of(truncated, appender.batch(7, 0, 0, List.of()), appender.batch(7, -1, 0, List.of("a"))))
                 .map(each -> client.failed(each).code())

@@ -22,7 +22,7 @@ class ConcurrentStreamReadsTest {
                 BrokerConfig.builder().memoryBytes(1 << 20).build());
 
         for (int reader = 0; reader < 600; reader++) {
-            client.tell(new ClientFrame.Read(1, client.nextRequest(), stream, reader, 0, 1, 60_000));
+            client.tell(new ClientFrame.Read(1, client.nextRequest(), stream, reader, 0, 1, 60_000, ""));
         }
         partition.settle();
 
@@ -44,7 +44,7 @@ class ConcurrentStreamReadsTest {
         partition.reads = 0;
 
         for (int reader = 0; reader < READERS; reader++) {
-            client.tell(new ClientFrame.Read(1, client.nextRequest(), stream, reader, reader, 1, 0));
+            client.tell(new ClientFrame.Read(1, client.nextRequest(), stream, reader, reader, 1, 0, ""));
         }
         for (int round = 0; round < 2 * READERS; round++) {
             partition.turn();

@@ -110,7 +110,8 @@ class CostlySelectorTest {
         int turns = 0;
 
         for (long offset = 0; offset < MESSAGES; ) {
-            client.tell(new ClientFrame.Read(1, client.nextRequest(), stream, 0, offset, 1 << 20, 0, COSTLY, false));
+            client.tell(
+                    new ClientFrame.Read(1, client.nextRequest(), stream, 0, offset, 1 << 20, 0, COSTLY, false, false));
             turns += turns();
             ServerFrame.Fetched fetched = client.take(ServerFrame.Fetched.class);
             for (StreamCursor cursor = new StreamCursor(fetched.messages(), offset); cursor.next(); ) {

@@ -69,7 +69,8 @@ final class KeyedStream {
         ByteBuffer packed = ByteBuffer.allocate(
                 encoded.stream().mapToInt(each -> 20 + each.remaining()).sum());
         encoded.forEach(each -> MessageBatch.put(packed, partition.nowMs, each));
-        return new ClientFrame.Append(partition.number, client.nextRequest(), id, -1, -1, -1, packed.flip());
+        return new ClientFrame.Append(
+                partition.number, client.nextRequest(), id, -1, -1, -1, packed.flip(), false, false);
     }
 
     ClientFrame.Append batch(String... messages) {
@@ -97,7 +98,7 @@ final class KeyedStream {
         long offset = destination().startOffset();
         while (true) {
             ServerFrame.Fetched fetched = client.ask(
-                    new ClientFrame.Read(partition.number, client.nextRequest(), id, 0, offset, 1 << 20, 0),
+                    new ClientFrame.Read(partition.number, client.nextRequest(), id, 0, offset, 1 << 20, 0, ""),
                     ServerFrame.Fetched.class);
             StreamCursor cursor = new StreamCursor(fetched.messages(), fetched.offset());
             while (cursor.next()) {

@@ -53,7 +53,7 @@ class StableOffsetTest {
     }
 
     private ClientFrame.Read read(long offset, int waitMs) {
-        return new ClientFrame.Read(2, client.nextRequest(), stream, 1, offset, 1_000, waitMs);
+        return new ClientFrame.Read(2, client.nextRequest(), stream, 1, offset, 1_000, waitMs, "");
     }
 
     private long find(long timestampMs, boolean uncommitted) {

@@ -34,7 +34,8 @@ final class StreamAppender {
         ByteBuffer packed = ByteBuffer.allocate(
                 texts.stream().mapToInt(text -> 20 + text.length()).sum());
         texts.forEach(text -> MessageBatch.put(packed, 1_000, TestClient.text(text)));
-        return new ClientFrame.Append(1, client.nextRequest(), stream, producer, epoch, sequence, packed.flip());
+        return new ClientFrame.Append(
+                1, client.nextRequest(), stream, producer, epoch, sequence, packed.flip(), false, false);
     }
 
     /** Returns the status and the base offset. */
@@ -48,7 +49,7 @@ final class StreamAppender {
         ServerFrame.Fetched fetched;
         do {
             fetched = client.ask(
-                    new ClientFrame.Read(1, client.nextRequest(), stream, 0, texts.size(), 1 << 20, 0),
+                    new ClientFrame.Read(1, client.nextRequest(), stream, 0, texts.size(), 1 << 20, 0, ""),
                     ServerFrame.Fetched.class);
             StreamCursor cursor = new StreamCursor(fetched.messages(), fetched.offset());
             while (cursor.next()) {

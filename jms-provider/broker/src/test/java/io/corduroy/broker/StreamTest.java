@@ -41,7 +41,7 @@ class StreamTest {
     }
 
     private ClientFrame.Read request(long offset, int maxBytes, int waitMs) {
-        return new ClientFrame.Read(1, client.nextRequest(), stream, 0, offset, maxBytes, waitMs);
+        return new ClientFrame.Read(1, client.nextRequest(), stream, 0, offset, maxBytes, waitMs, "");
     }
 
     private Fetched read(long offset) {
@@ -156,7 +156,8 @@ class StreamTest {
 
     private Fetched readInPlace(long offset, int maxBytes) {
         return client.ask(
-                new ClientFrame.Read(1, client.nextRequest(), stream, 0, offset, maxBytes, 0, "", true), Fetched.class);
+                new ClientFrame.Read(1, client.nextRequest(), stream, 0, offset, maxBytes, 0, "", true, false),
+                Fetched.class);
     }
 
     @Test
@@ -308,7 +309,7 @@ class StreamTest {
         assertThat(client.failed(client.admin("topic.alter", Map.of("name", "events", "stream", "false")))
                         .text())
                 .contains("cannot be changed");
-        assertThat(client.failed(new ClientFrame.Read(1, 99, client.open(TestClient.ORDERS), 0, 0, 1, 0))
+        assertThat(client.failed(new ClientFrame.Read(1, 99, client.open(TestClient.ORDERS), 0, 0, 1, 0, ""))
                         .text())
                 .contains("is not a stream");
         assertThat(client.failed(new ClientFrame.FindOffset(1, 99, stream, -4)).code())

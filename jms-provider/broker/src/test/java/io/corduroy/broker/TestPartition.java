@@ -332,7 +332,7 @@ final class TestPartition implements PartitionShell {
         disk = backup.copy(1);
         try {
             OpenedLog opened = PartitionLog.open(disk.storage().directory("log"), logConfig);
-            RestoredLog.append(opened, nowMs);
+            RestoredLog.append(opened, List.of(), nowMs);
             opened.log().close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

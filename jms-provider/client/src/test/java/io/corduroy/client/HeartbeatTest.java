@@ -14,6 +14,7 @@ import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loops;
+import io.corduroy.transport.SocketLimit;
 import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.channel.MultiplexedTransport;
 import jakarta.jms.Connection;
@@ -73,6 +74,7 @@ class HeartbeatTest {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         1 << 20,
                         null,
+                        SocketLimit.none(),
                         link -> server);
         return new CorduroyConnectionFactory("corduroy://127.0.0.1:" + listener.port() + "?heartbeatMs=" + HOUR_MS);
     }

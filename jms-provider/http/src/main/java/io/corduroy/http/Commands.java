@@ -15,18 +15,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Runs administrative verbs through the node's administration service, which authorizes them. */
-final class Commands {
+record Commands(AdminService service) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int MAX_DETAILED_ROWS = 1_000;
     private static final int DETAILS_AT_ONCE = 32;
     private static final Map<AdminVerb, AdminVerb> DETAILS =
             Map.of(AdminVerb.QUEUE_LIST, AdminVerb.QUEUE_STAT, AdminVerb.TOPIC_LIST, AdminVerb.TOPIC_STAT);
-
-    private final AdminService service;
-
-    Commands(AdminService service) {
-        this.service = service;
-    }
 
     /** Only lists are paged: on a purge, {@code count} or {@code search} would look like a restriction. */
     static List<Fields.Field> queryFields(AdminVerb verb) {

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists what belongs to nodes and not to partitions: their disks and memory, and this node's users. */
-final class NodeListings {
+record NodeListings(HttpService.Context context, Commands commands) {
     static final List<Fields.Field> RESOURCE_COLUMNS = List.of(
             new Fields.Field("node", "string", "Node ID."),
             new Fields.Field("disk-free-bytes", "string", "Free space on the file system of the data directory."),
@@ -37,14 +37,6 @@ final class NodeListings {
             new Fields.Field("local", "string", "Whether the user is in the file login.users."),
             new Fields.Field("superuser", "string", "Whether the user is in login.superusers."));
     private static final long TIMEOUT_S = 10;
-
-    private final HttpService.Context context;
-    private final Commands commands;
-
-    NodeListings(HttpService.Context context, Commands commands) {
-        this.context = context;
-        this.commands = commands;
-    }
 
     /** A row per node. One that does not respond leaves the others' rows intact. */
     Map<String, Object> resources(Caller caller, Map<String, ?> body) {

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A marker file holds the kernel's boot ID. A clean shutdown fsyncs all logs and deletes it.
  */
-final class PowerLossMarker {
+record PowerLossMarker(Storage storage, ReplicasAtRest replicas) {
     private static final Logger LOG = LoggerFactory.getLogger(PowerLossMarker.class);
     private static final String FILE = "counts-on-power";
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
@@ -29,14 +29,6 @@ final class PowerLossMarker {
     private static final String BROKEN = "broken";
 
     private static final int MAX_BYTES = 64;
-
-    private final Storage storage;
-    private final ReplicasAtRest replicas;
-
-    PowerLossMarker(Storage storage, ReplicasAtRest replicas) {
-        this.storage = storage;
-        this.replicas = replicas;
-    }
 
     /** Whether this system has a boot ID. */
     static boolean isSupported() {

@@ -61,7 +61,7 @@ final class KafkaParsers {
         } catch (ApiException e) {
             return false;
         }
-        BatchWriter fetched = new BatchWriter(0);
+        BatchWriter fetched = new BatchWriter(0, false);
         while (stored.next()) {
             ByteBuffer message = stored.message();
             EncodedMessage.of(message).validate();

@@ -67,7 +67,8 @@ final class BatchSender implements LinkHandler<Frame>, AutoCloseable {
                 MessageBatch.put(batch, FIRST_TIMESTAMP_MS + offset, messages.apply(offset));
                 batch.putLong(batch.position() - BODY_BYTES, offset);
             }
-            link.send(new ClientFrame.Append(1, 3 + from, stream, ClientFrame.Append.NO_PRODUCER, 0, 0, batch.flip()));
+            link.send(new ClientFrame.Append(
+                    1, 3 + from, stream, ClientFrame.Append.NO_PRODUCER, 0, 0, batch.flip(), false, false));
             for (pending++; pending > (from + PER_BATCH < end ? WINDOW : 0); pending--) {
                 expect(ServerFrame.Appended.class);
             }

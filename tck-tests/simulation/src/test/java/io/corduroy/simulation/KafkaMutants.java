@@ -93,7 +93,9 @@ final class KafkaMutants {
                 producerId,
                 append.producerEpoch(),
                 append.baseSequence(),
-                append.messages());
+                append.messages(),
+                false,
+                false);
     }
 
     static Mutant reportsOffsetZeroForRepeatedBatches() {

@@ -63,7 +63,8 @@ final class ResponseMutants {
                                         read.readerId(),
                                         read.offset() - 1,
                                         read.maxBytes(),
-                                        read.waitMs())
+                                        read.waitMs(),
+                                        "")
                                 : command);
             }
         };

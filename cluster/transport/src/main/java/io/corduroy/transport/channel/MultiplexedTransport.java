@@ -49,18 +49,8 @@ public final class MultiplexedTransport<F> {
      * @param maxHeldBytes how much input is kept for paused links, over all sockets. Beyond that, a paused link that gets more
      *     input also pauses the others on its socket
      * @param budget shared by the sockets; null for none
+     * @param limit bounds the number of sockets
      */
-    public TcpListener listen(
-            Loops loops,
-            InetSocketAddress address,
-            long maxHeldBytes,
-            @Nullable BufferBudget budget,
-            Function<Link<F>, LinkHandler<F>> acceptor)
-            throws IOException {
-        return listen(loops, address, maxHeldBytes, budget, SocketLimit.none(), acceptor);
-    }
-
-    /** The same for a limited number of sockets. */
     public TcpListener listen(
             Loops loops,
             InetSocketAddress address,
@@ -83,20 +73,8 @@ public final class MultiplexedTransport<F> {
      *
      * @param group links of equal groups must have equal codecs and options; empty for a socket that is not shared
      * @param announcesChannels recognizes the frame of a handshake that shows that the server multiplexes
-     */
-    public Link<F> connect(
-            Loop loop,
-            InetSocketAddress address,
-            Optional<?> group,
-            Predicate<F> announcesChannels,
-            LinkHandler<F> handler) {
-        return connect(loop, address, group, announcesChannels, frame -> false, handler);
-    }
-
-    /**
-     * The same, and may keep a new socket for a second after its last link, for the next one.
-     *
-     * @param keepsSocket decides that from a frame of the handshake, which must show that the server supports it
+     * @param keepsSocket decides whether a new socket is kept for a second after its last link, for the next one. It gets a frame
+     *     of the handshake, which must show that the server supports that
      */
     public Link<F> connect(
             Loop loop,

@@ -14,18 +14,7 @@ import io.corduroy.protocol.KafkaTransactionName;
 import java.util.Optional;
 
 /** Commits, rolls back and forgets XA branches, and aborts Kafka transactions, at an operator's request. */
-final class BranchVerbs {
-    private final Journal journal;
-    private final TransactionTable transactions;
-    private final XABranches branches;
-    private final KafkaTransactions kafka;
-
-    BranchVerbs(Journal journal, TransactionTable transactions, XABranches branches, KafkaTransactions kafka) {
-        this.kafka = kafka;
-        this.journal = journal;
-        this.transactions = transactions;
-        this.branches = branches;
-    }
+record BranchVerbs(Journal journal, TransactionTable transactions, XABranches branches, KafkaTransactions kafka) {
 
     private static BranchId branch(AdminCall call) throws Refused {
         if (transactionalId(call).isPresent()) {

@@ -20,14 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The offsets of a stream partition, and the lag of its subscriptions. */
-final class StreamTables {
-
-    private final StreamReads reads;
-
-    StreamTables(StreamReads reads) {
-
-        this.reads = reads;
-    }
+record StreamTables(StreamReads reads) {
 
     /** The rows of {@link AdminVerb#STREAM_LAG}, oldest subscription first. */
     Listing.Source<Subscription> lags(Destination stream) throws InvalidArgumentException {

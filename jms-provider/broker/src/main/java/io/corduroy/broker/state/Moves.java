@@ -10,12 +10,7 @@ import io.corduroy.protocol.LaneRange;
  * and nothing is copied. It starts as if newly sent. Expired messages and dead letters lose their expiration time, or
  * they would vanish unseen.
  */
-final class Moves {
-    private final Lanes lanes;
-
-    Moves(Lanes lanes) {
-        this.lanes = lanes;
-    }
+record Moves(Lanes lanes) {
 
     /** Moves the pending messages of a range. */
     void move(MoveReason reason, Subscription from, LaneRange range, Destination target) {

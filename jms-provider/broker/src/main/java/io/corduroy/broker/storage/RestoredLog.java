@@ -35,12 +35,8 @@ public final class RestoredLog {
      * Repeating it is harmless.
      *
      * @param opened not read yet; the caller closes it
+     * @param toRollBack prepared XA branches that this partition coordinates
      */
-    public static void append(OpenedLog opened, long nowMs) throws IOException {
-        append(opened, List.of(), nowMs);
-    }
-
-    /** The same, and rolls back prepared XA branches that this partition coordinates. */
     public static void append(OpenedLog opened, Collection<BranchId> toRollBack, long nowMs) throws IOException {
         append(opened, nowMs, MetadataImage.SKIPPED_EPOCHS, List.of(write -> write.restored(nowMs)), toRollBack);
     }

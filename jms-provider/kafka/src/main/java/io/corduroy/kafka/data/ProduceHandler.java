@@ -25,13 +25,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.ApiError;
 
 /** Appends each partition's batch with one frame. Requests of a connection overlap, and are appended in their order. */
-final class ProduceHandler implements ApiHandler<ProduceRequestData> {
-
-    private final int maxRequestBytes;
-
-    ProduceHandler(int maxRequestBytes) {
-        this.maxRequestBytes = maxRequestBytes;
-    }
+record ProduceHandler(int maxRequestBytes) implements ApiHandler<ProduceRequestData> {
 
     @Override
     public CompletableFuture<ProduceResponseData> handle(Call call, ProduceRequestData request) {

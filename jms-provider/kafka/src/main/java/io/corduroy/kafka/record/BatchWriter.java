@@ -51,10 +51,6 @@ public final class BatchWriter {
     private long baseTimestampMs;
     private long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
 
-    public BatchWriter(long fromOffset) {
-        this(fromOffset, false);
-    }
-
     public BatchWriter(long fromOffset, boolean logAppendTime) {
         nextOffset = fromOffset;
         timestampType = logAppendTime ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME;

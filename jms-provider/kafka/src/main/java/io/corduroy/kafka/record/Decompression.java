@@ -13,18 +13,10 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Decompresses batches, each within a limit. */
-final class Decompression {
+record Decompression(int maxBytes, int maxBatchBytes) {
 
     private static final long SNAPPY_STREAM_MAGIC = 0x82534e4150505900L;
     private static final int SNAPPY_STREAM_HEADER_BYTES = 16;
-
-    private final int maxBytes;
-    private final int maxBatchBytes;
-
-    Decompression(int maxBytes, int maxBatchBytes) {
-        this.maxBatchBytes = maxBatchBytes;
-        this.maxBytes = maxBytes;
-    }
 
     /** Null if the records have more than {@code allowedBytes}, but may still be within the limits. */
     @Nullable

@@ -37,19 +37,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
 /** Tells clients the nodes and the leader of each partition, and creates missing topics if that is enabled. */
-final class MetadataHandler implements ApiHandler<MetadataRequestData> {
+record MetadataHandler(NodeConfig config, Topology topology, Brokers brokers)
+        implements ApiHandler<MetadataRequestData> {
 
     private static final int FIRST_ID_VERSION = 12;
-
-    private final NodeConfig config;
-    private final Topology topology;
-    private final Brokers brokers;
-
-    MetadataHandler(NodeConfig config, Topology topology, Brokers brokers) {
-        this.config = config;
-        this.topology = topology;
-        this.brokers = brokers;
-    }
 
     @Override
     public CompletableFuture<MetadataResponseData> handle(Call call, MetadataRequestData request) {

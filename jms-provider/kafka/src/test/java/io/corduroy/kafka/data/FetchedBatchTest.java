@@ -46,7 +46,10 @@ class FetchedBatchTest {
                         batch.nextOffset(),
                         1,
                         ByteBuffer.allocate(0),
-                        Optional.of(new OneMessage(batch.nextOffset(), message))),
+                        Optional.of(new OneMessage(batch.nextOffset(), message)),
+                        1,
+                        1,
+                        false),
                 LIMIT,
                 atLeastOne);
         return batch;
@@ -96,7 +99,9 @@ class FetchedBatchTest {
                 messageOffset < 0 ? Optional.empty() : Optional.of(new OneMessage(messageOffset, message));
         long from = batch.nextOffset();
         batch.add(
-                new Fetched(1, 1, 0, end, from, (int) (end - from), ByteBuffer.allocate(0), stored), limitBytes, false);
+                new Fetched(1, 1, 0, end, from, (int) (end - from), ByteBuffer.allocate(0), stored, end, end, false),
+                limitBytes,
+                false);
     }
 
     private static List<String> offsets(FetchedBatch batch) {

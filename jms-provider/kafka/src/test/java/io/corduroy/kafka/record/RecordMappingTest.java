@@ -97,7 +97,7 @@ class RecordMappingTest {
     }
 
     private static SimpleRecord fetch(ByteBuffer message) {
-        BatchWriter writer = new BatchWriter(0);
+        BatchWriter writer = new BatchWriter(0, false);
         writer.add(0, 0, Buffers.toArray(message), 0, message.remaining(), LIMIT);
         return contents(writer).get(0);
     }
@@ -112,7 +112,7 @@ class RecordMappingTest {
             MessageBatch stored = store(MemoryRecords.withRecords(
                     Compression.of(CompressionType.forId(round % 5)).build(), sent));
 
-            BatchWriter writer = new BatchWriter(round);
+            BatchWriter writer = new BatchWriter(round, false);
             while (stored.next()) {
                 ByteBuffer message = stored.message();
                 EncodedMessage.of(message).validate();

@@ -18,7 +18,7 @@ class ConfigsAtLevel2Test {
 
     private static final ConfigDefaults SERVER = new ConfigDefaults(
             NodeConfig.defaults(),
-            new Topology(1, () -> new MetadataImage(0, List.of()), Optional.empty()),
+            new Topology(1, "", () -> new MetadataImage(0, List.of()), Optional.empty()),
             () -> ClusterLevel.L2);
 
     private static Map<String, String> settingsFor(Map<String, String> given) {

@@ -148,7 +148,7 @@ class KafkaConnectionTest {
         }
         call.memory().holdConverted(2 * BUDGET_BYTES);
         return call.session()
-                .request(1, id -> new ClientFrame.Append(1, id, 1, -1, 0, 0, messages.flip(), false))
+                .request(1, id -> new ClientFrame.Append(1, id, 1, -1, 0, 0, messages.flip(), false, false))
                 .thenCompose(response -> new CompletableFuture<>());
     }
 
@@ -176,7 +176,7 @@ class KafkaConnectionTest {
                 LinkOptions.defaults(),
                 acceptor,
                 Authenticator.ANYBODY,
-                new Topology(1, () -> image, Optional.empty()),
+                new Topology(1, "", () -> image, Optional.empty()),
                 Map::of,
                 System::currentTimeMillis,
                 SocketLimit.none());

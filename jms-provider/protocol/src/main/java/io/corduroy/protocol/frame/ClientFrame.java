@@ -1203,40 +1203,6 @@ public sealed interface ClientFrame extends Frame {
                     Optional.empty());
         }
 
-        /** A batch outside a transaction. */
-        public Append(
-                int partition,
-                long requestId,
-                int destinationId,
-                long producerId,
-                int producerEpoch,
-                int baseSequence,
-                ByteBuffer messages,
-                boolean resumes) {
-            this(
-                    partition,
-                    requestId,
-                    destinationId,
-                    producerId,
-                    producerEpoch,
-                    baseSequence,
-                    messages,
-                    resumes,
-                    false);
-        }
-
-        /** A batch that needs sequence 0 if the broker does not know its producer. */
-        public Append(
-                int partition,
-                long requestId,
-                int destinationId,
-                long producerId,
-                int producerEpoch,
-                int baseSequence,
-                ByteBuffer messages) {
-            this(partition, requestId, destinationId, producerId, producerEpoch, baseSequence, messages, false);
-        }
-
         @Override
         public int sinceVersion() {
             return transactional ? ProtocolVersion.V3 : ProtocolVersion.V2;
@@ -1323,20 +1289,6 @@ public sealed interface ClientFrame extends Frame {
                     false);
         }
 
-        /** Reads up to the stable offset. */
-        public Read(
-                int partition,
-                long requestId,
-                int destinationId,
-                int readerId,
-                long offset,
-                int maxBytes,
-                int waitMs,
-                String selector,
-                boolean inPlace) {
-            this(partition, requestId, destinationId, readerId, offset, maxBytes, waitMs, selector, inPlace, false);
-        }
-
         /** Reads into a packed response. */
         public Read(
                 int partition,
@@ -1347,13 +1299,7 @@ public sealed interface ClientFrame extends Frame {
                 int maxBytes,
                 int waitMs,
                 String selector) {
-            this(partition, requestId, destinationId, readerId, offset, maxBytes, waitMs, selector, false);
-        }
-
-        /** Reads all messages into a packed response. */
-        public Read(
-                int partition, long requestId, int destinationId, int readerId, long offset, int maxBytes, int waitMs) {
-            this(partition, requestId, destinationId, readerId, offset, maxBytes, waitMs, "");
+            this(partition, requestId, destinationId, readerId, offset, maxBytes, waitMs, selector, false, false);
         }
 
         @Override

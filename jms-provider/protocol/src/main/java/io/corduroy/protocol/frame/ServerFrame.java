@@ -622,30 +622,6 @@ public sealed interface ServerFrame extends Frame {
             long nextOffset,
             boolean logAppendTime)
             implements ServerFrame {
-        /** A response of a stream without undecided records. */
-        public Fetched(
-                int partition,
-                long requestId,
-                long startOffset,
-                long endOffset,
-                long offset,
-                int count,
-                ByteBuffer messages,
-                Optional<StoredMessages> stored) {
-            this(
-                    partition,
-                    requestId,
-                    startOffset,
-                    endOffset,
-                    offset,
-                    count,
-                    messages,
-                    stored,
-                    endOffset,
-                    endOffset,
-                    false);
-        }
-
         /** A packed response. */
         public Fetched(
                 int partition,
@@ -655,7 +631,18 @@ public sealed interface ServerFrame extends Frame {
                 long offset,
                 int count,
                 ByteBuffer messages) {
-            this(partition, requestId, startOffset, endOffset, offset, count, messages, Optional.empty());
+            this(
+                    partition,
+                    requestId,
+                    startOffset,
+                    endOffset,
+                    offset,
+                    count,
+                    messages,
+                    Optional.empty(),
+                    endOffset,
+                    endOffset,
+                    false);
         }
 
         /** Whether the requested offset is no longer retained, or is beyond the end offset. */

@@ -117,7 +117,7 @@ final class SampleFrames {
                 new ClientFrame.Unsubscribe(1, 214, SUBSCRIPTION, true),
                 new ClientFrame.Admin(1, 215, "queue.stat", Map.of("name", "orders")),
                 new ServerFrame.Welcome(1, 7, IMAGE, 2_097_152, 1L << 40, 1_048_576, 262_144, 15_000, "user", true),
-                new ClientFrame.Append(1, 2, 3, 4, 5, -1, ByteBuffer.wrap(new byte[] {7})),
+                new ClientFrame.Append(1, 2, 3, 4, 5, -1, ByteBuffer.wrap(new byte[] {7}), false, false),
                 new ClientFrame.GroupCall(1, 2, ByteBuffer.wrap(new byte[] {7})),
                 new ClientFrame.TransactionCall(1, 2, ByteBuffer.wrap(new byte[] {7})),
                 new ServerFrame.TransactionReply(1, 2, ByteBuffer.wrap(new byte[] {7})),
@@ -156,7 +156,7 @@ final class SampleFrames {
                 new ServerFrame.Piece(1, 210, chunk),
                 new ServerFrame.ConsumerClosed(1, 30, ErrorCode.DESTINATION_UNKNOWN, "deleted"),
                 new ServerFrame.Recall(1, 30),
-                new ClientFrame.Read(1, 2, 3, 4, 5, 6, 7),
+                new ClientFrame.Read(1, 2, 3, 4, 5, 6, 7, ""),
                 new ClientFrame.FindOffset(1, 2, 3, -2),
                 new ServerFrame.Fetched(
                         1,

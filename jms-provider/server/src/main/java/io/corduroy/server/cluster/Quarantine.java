@@ -8,18 +8,12 @@ import java.util.List;
  * Sets the files of a damaged replica aside as {@code NAME.damaged} until its replacement is complete. The vote file goes
  * first, so that the old identity never comes back with a part of its log. Blocks on the disk.
  */
-final class Quarantine {
+record Quarantine(Storage directory) {
     private static final String SUFFIX = ".damaged";
     /** The vote file's name while the other files are renamed. */
     private static final String MARKER = "quarantining";
 
     private static final String VOTE = VoteFile.NAME + SUFFIX;
-
-    private final Storage directory;
-
-    Quarantine(Storage directory) {
-        this.directory = directory;
-    }
 
     /** Marks the replica for quarantine; {@link #resume} moves the files. The log must be closed. */
     void begin() throws IOException {

@@ -41,11 +41,6 @@ public final class Topology {
     /** A log partition's voting replicas, and the nodes that it is moving to. */
     public record Move(List<Integer> from, List<Integer> to) {}
 
-    /** The view of a node without a zone. */
-    public Topology(int node, Supplier<MetadataImage> image, Optional<Cluster> cluster) {
-        this(node, "", image, cluster);
-    }
-
     /** The view of the given node; its zone is empty if it has none. */
     public Topology(int node, String zone, Supplier<MetadataImage> image, Optional<Cluster> cluster) {
         this.zone = zone;

@@ -6,16 +6,7 @@ import io.corduroy.server.access.UserQuota;
 import io.corduroy.transport.Loop;
 
 /** Slows a connection down to its user's rate limit by not reading from it. On the link's loop only. */
-final class LinkQuota {
-    private final UserQuota quota;
-    private final ReadingPauses pauses;
-    private final Loop loop;
-
-    LinkQuota(UserQuota quota, ReadingPauses pauses, Loop loop) {
-        this.quota = quota;
-        this.pauses = pauses;
-        this.loop = loop;
-    }
+record LinkQuota(UserQuota quota, ReadingPauses pauses, Loop loop) {
 
     void onCommand(ClientFrame.Command command) {
         if (command instanceof ClientFrame.Send) {

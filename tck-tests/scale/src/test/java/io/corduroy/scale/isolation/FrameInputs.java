@@ -95,7 +95,7 @@ final class FrameInputs implements Catalogue {
             return peer.flood(size(3_000, 100_000), i -> switch (i) {
                         case 0 -> new ClientFrame.OpenProducer(1, ID, 1);
                         case 1 -> new ClientFrame.Attach(1, ID, peer.client);
-                        default -> new ClientFrame.Append(1, ID, 0, -1, 0, 0, filler, false);
+                        default -> new ClientFrame.Append(1, ID, 0, -1, 0, 0, filler, false, false);
                     })
                     .isAmong("Attached", "ProducerOpened", "Done", "DESTINATION_UNKNOWN", "PROTOCOL")
                     .toString();

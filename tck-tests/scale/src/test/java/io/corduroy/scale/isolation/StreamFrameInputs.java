@@ -42,7 +42,7 @@ final class StreamFrameInputs {
         ByteBuffer message = FramePeer.message(0);
         ByteBuffer batch = ByteBuffer.allocate(count * (MessageBatch.ENTRY_HEAD_BYTES + message.remaining()));
         IntStream.range(0, count).forEach(i -> MessageBatch.put(batch, i + 1, message));
-        return new ClientFrame.Append(1, ID, stream, -1, 0, 0, batch.flip(), false);
+        return new ClientFrame.Append(1, ID, stream, -1, 0, 0, batch.flip(), false, false);
     }
 
     private static String appends(Target target) throws Exception {
@@ -64,9 +64,9 @@ final class StreamFrameInputs {
             Tally repeated = peer.flood(
                     count,
                     count - 1,
-                    i -> new ClientFrame.Read(1, ID, stream, 0, 1_000, 1 << 20, 60_000, selector, false));
-            Tally waiting =
-                    peer.flood(count, i -> new ClientFrame.Read(1, i + 2, stream, i + 1, 1_000, 1, 60_000, "", false));
+                    i -> new ClientFrame.Read(1, ID, stream, 0, 1_000, 1 << 20, 60_000, selector, false, false));
+            Tally waiting = peer.flood(
+                    count, i -> new ClientFrame.Read(1, i + 2, stream, i + 1, 1_000, 1, 60_000, "", false, false));
             try (FramePeer other = new FramePeer(target)) {
                 other.ask(append(stream, 1)).is("Appended");
                 Tally found = other.flood(count, count, i -> new ClientFrame.FindOffset(1, ID, stream, i % 1_000));
