@@ -6,6 +6,8 @@ import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.RelayDirection;
+import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
@@ -29,6 +31,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each side of a gathered topic's relay. The test plays the transfers, and passes on the calls when it chooses to. */
 @SuppressWarnings("NullAway.Init")
@@ -40,6 +44,7 @@ class RelayTest {
     private static final SubscriptionSpec DURABLE =
             new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "s", false);
     private static final SubscriptionSpec PLAIN = new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false);
+    private static final BranchId BRANCH = new BranchId(7, new byte[] {1}, new byte[] {1});
 
     private final Side home = new Side(2, ClusterLevel.NEWEST);
     private final Side gathered = new Side(1, ClusterLevel.NEWEST);
@@ -320,6 +325,93 @@ class RelayTest {
         assertThat(old.take(ServerFrame.SendRejected.class).text()).contains("max-messages");
         assertThat(home.outboxDepth()).isOne();
         assertThat(home.receive(TestClient.text("the other direction"))).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theBacklogOfATopicWithoutLimitsIsBounded(boolean fromHome) {
+        subscribe(1, PLAIN);
+        old.closeConsumer(1, List.of());
+        Side side = fromHome ? home : gathered;
+        side.partition.checking = false; // it would visit the whole backlog on every turn
+        TestClient publisher = fromHome ? old : current;
+        long producer = publisher.producer(1);
+        for (int sent = 1; sent <= 100_000; sent++) {
+            publisher.tell(publisher.message(producer, side.id(), ""));
+            if (sent % 500 == 0) {
+                side.partition.settle();
+            }
+        }
+        assertThat(publisher.all(ServerFrame.SendRejected.class)).isEmpty();
+
+        ServerFrame.SendRejected full =
+                publisher.ask(publisher.message(producer, side.id(), ""), ServerFrame.SendRejected.class);
+
+        assertThat(full.code()).isEqualTo(fromHome ? ErrorCode.RESOURCE_EXHAUSTED : ErrorCode.SEND_BLOCKED);
+        assertThat(full.text()).contains("100000 messages wait to be relayed");
+        assertThat(side.receive(TestClient.text("the other direction"))).isTrue();
+        assertThat(side.outboxDepth()).isEqualTo(100_000);
+
+        TestClient transfer = side.service();
+        transfer.consume(1, transfer.open(RelayDirection.outboxOf(side.topic(), 1)), 10);
+        transfer.acknowledge(1, transfer.takeDeliveries());
+        publisher.send(publisher.producer(2), side.id(), "there is room again");
+        assertThat(side.outboxDepth()).isEqualTo(99_991);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anXaBranchIsRelayedOnlyIfItCommitsAlsoAfterACrash(boolean commit) {
+        old.sendIn(2, old.producer(1), old.open(TOPIC), "a", "b");
+        old.done(old.prepare(BRANCH, 1, 2, 2, 0, 2));
+        home.partition.crash();
+        home.partition.advance(home.partition.config.graceMs());
+        assertThat(home.outboxDepth()).isZero();
+
+        recoverAndDecide(commit);
+
+        assertThat(home.outboxDepth()).isEqualTo(commit ? 2 : 0);
+    }
+
+    @Test
+    void aOnePhaseXaCommitIsRelayed() {
+        old.sendIn(2, old.producer(1), old.open(TOPIC), "a");
+        assertThat(home.outboxDepth()).isZero();
+
+        old.tell(old.commitAtOnce(BRANCH, 2, 1, 0));
+        home.partition.settle();
+
+        assertThat(home.outboxDepth()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anXaBranchConsumesARelayedMessageOnlyIfItCommitsAlsoAfterACrash(boolean commit) {
+        subscribe(1, DURABLE);
+        home.receive(TestClient.text("a"));
+        old.done(old.acknowledgment(1, 2, old.takeDeliveries()));
+        old.done(old.prepare(BRANCH, 1, 2, 0, 1, 2));
+        home.partition.crash();
+        home.partition.advance(home.partition.config.graceMs());
+        old = home.client(ProtocolVersion.OLDEST);
+        old.subscribe(1, old.open(TOPIC), DURABLE, "");
+        assertThat(old.deliveries()).isEmpty();
+
+        recoverAndDecide(commit);
+
+        assertThat(old.takeTexts()).isEqualTo(commit ? List.of() : List.of("a"));
+        old.closeConsumer(1, List.of());
+        assertThat(Objects.requireNonNull(home.partition.engine.state().subscription(DURABLE))
+                        .depth())
+                .isEqualTo(commit ? 0 : 1);
+        assertThat(home.outboxDepth()).isZero();
+    }
+
+    private void recoverAndDecide(boolean commit) {
+        TestClient manager = home.client(ProtocolVersion.OLDEST);
+        assertThat(manager.recover()).hasSize(1);
+        assertThat(manager.decide(BRANCH, commit)).isEqualTo(commit ? BranchState.COMMITTED : BranchState.ROLLED_BACK);
+        home.partition.assertRebuilt();
     }
 
     @Test

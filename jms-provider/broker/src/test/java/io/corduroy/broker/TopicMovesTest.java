@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.RelayDirection;
 import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -22,6 +26,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Partition 2 hands the topics of a new pattern over to partition 1. */
@@ -309,6 +314,116 @@ class TopicMovesTest {
 
         assertThat(mayHaveSubscribed()).isTrue();
         assertThat(hasMoved(topic) || hasMoved(created)).isFalse();
+    }
+
+    private TestClient firstReleaseClient() {
+        partition.forwarder = Optional.of(new Unused() {
+            @Override
+            public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
+                whenEnded.accept(Reply.of(List.of()));
+            }
+
+            @Override
+            public void call(int number, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {
+                whenEnded.accept(Reply.of(List.of()));
+            }
+
+            @Override
+            public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
+                assertThat(target).isEqualTo(TOPIC);
+            }
+        });
+        TestClient old = new TestClient(partition);
+        old.protocolVersion = ProtocolVersion.OLDEST;
+        old.attach();
+        return old;
+    }
+
+    private List<String> relayedTexts() {
+        Destination home = Objects.requireNonNull(partition.engine.state().destination(topic));
+        TestClient transfer = new TestClient(partition, ClientInstanceId.internal(1), "", false);
+        transfer.attach();
+        transfer.consume(1, transfer.open(RelayDirection.outboxOf(home, 1)), 10);
+        return transfer.takeTexts();
+    }
+
+    @Test
+    void aFirstReleaseClientThatOpensDuringTheRoundKeepsTheTopicHere() {
+        TestClient old = firstReleaseClient();
+        gather();
+        old.tell(new ClientFrame.OpenDestination(HOME, old.nextRequest(), TOPIC, true));
+
+        forget(publisher);
+
+        assertThat(old.all(ServerFrame.DestinationOpened.class)).hasSize(1);
+        assertThat(mayHaveSubscribed()).isTrue();
+        assertThat(hasMoved(topic)).isFalse();
+    }
+
+    @Test
+    void aFirstReleaseClientThatOpensWhileTheMoveIsBeingRecordedHasEverythingRelayedInOrder() {
+        TestClient old = firstReleaseClient();
+        long session = old.producer(1);
+        gather();
+        tellForgotten(publisher);
+        partition.turn();
+        assertThat(hasMoved(topic)).isFalse();
+
+        old.sendIn(1, session, old.open(TOPIC), "a", "b");
+        firstReleaseClient().open(TOPIC);
+        old.done(old.commit(1, 2, 0));
+        old.send(session, topic, "c");
+
+        assertThat(relayedTexts()).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void aMovedTopicsHomeTakesWhatIsRelayedToIt() {
+        gather();
+        forget(publisher);
+        TestClient old = firstReleaseClient();
+        old.tell(old.consumer(1, 1, old.open(TOPIC), DURABLE, "", 10, List.of()));
+        partition.settle();
+        partition.advance(100);
+        TestClient transfer = new TestClient(partition, ClientInstanceId.internal(1), "", false);
+        transfer.attach();
+        Origin origin = new Origin(Origin.textOf(TOPIC), "COMMAND", Optional.of(new MessageIdentity(2, 3, 4)));
+
+        transfer.tell(new ClientFrame.Send(
+                HOME, transfer.producer(1), 1, topic, 1, true, true, 4, 5, 0, 0, "", 0, origin, TestClient.text("a")));
+        transfer.done(transfer.commit(1, 1, 0));
+
+        assertThat(old.takeTexts()).containsExactly("a");
+    }
+
+    /** The session's later sends go straight to the gathering partition, and would overtake relayed ones. */
+    @ParameterizedTest
+    @CsvSource({"true,false", "true,true", "false,false"})
+    void aTransactionsSendsFromBeforeTheMoveAreNotRelayed(boolean persistent, boolean crash) {
+        Consumer<String> send = text -> publisher.tell(publisher.message(
+                producer, publisher.nextSequence(producer), topic, 1, persistent, 4, TestClient.text(text)));
+        TestClient old = firstReleaseClient();
+        int queue = publisher.open(TestClient.ORDERS);
+        gather();
+        send.accept("arrives before the move");
+        publisher.sendIn(1, producer, queue, "unaffected");
+        forget(publisher);
+        old.tell(new ClientFrame.OpenDestination(HOME, old.nextRequest(), TOPIC, true));
+        send.accept("arrives while the relay starts");
+        partition.settle();
+        send.accept("arrives later");
+        old.send(old.producer(1), topic, "old");
+        if (crash) {
+            partition.assertRebuilt();
+            partition.crash();
+            publisher.attach();
+        }
+
+        publisher.done(publisher.commit(1, 4, 0));
+
+        assertThat(relayedTexts()).containsExactly("old");
+        assertThat(partition.depth(queue)).isOne();
+        partition.assertRebuilt();
     }
 
     @Test

@@ -183,7 +183,7 @@ public final class MessageRecord {
 
     /**
      * Whether an earlier epoch may have delivered the message without storing it. If so, only durable subscriptions get
-     * it.
+     * it. In a transaction, from level 4: whether the send began before its topic moved, and must not be relayed.
      */
     public boolean repeated() {
         return (flags & REPEATED) != 0;

@@ -342,13 +342,16 @@ public final class Sends {
                 : state.routes().any(destination, each -> !each.subscriptions().isEmpty());
         boolean retained = isStored(send, destination) && destination.settings().retains();
         // Relaying a send that began before the topic moved would put it behind its session's later ones.
-        boolean overtaken =
-                destination.isRelayHome() && !Placement.isRelayedFor(destination, client.link.protocolVersion());
+        boolean overtaken = destination.hasMoved()
+                && Feature.RELAY.isAt(journal.level())
+                && !isRelayed(send, destination)
+                && !Placement.isRelayedFor(destination, client.link.protocolVersion());
         if (transaction == 0 && (overtaken || (!listened && !retained))) {
             large.drop(progress);
             confirmations.add(progress, send.sequence()); // the topic has no subscribers
             return;
         }
+        repeated |= overtaken; // a transaction must store all its sends; there, this flag keeps one from the relay
         int bytes = large.bytesOf(progress, send);
         LogKind log = logFor(progress, send, destination);
         if (log == LogKind.DURABLE) {

@@ -26,6 +26,7 @@ import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The partition's queues, topics and subscriptions. */
@@ -38,6 +39,7 @@ final class Destinations {
     private final DuplicateDetector duplicates;
     final Traffic traffic = new Traffic();
     final TopicHistory topicHistory = new TopicHistory(this);
+    IntConsumer whenMovedTopicRelays = id -> {};
     long nextDestination = 1;
     long nextSubscription = 1;
     private int nextVolatileSubscription = -1;
@@ -244,6 +246,9 @@ final class Destinations {
         String selector = Varints.getString(record);
         if (destination != null && subscription(spec, destination.name().share()) == null) {
             add(new Subscription((int) nextSubscription++, destination, spec, selector, Lanes.parsed(selector), null));
+            if (destination.hasMoved() && spec.equals(RelayDirection.FROM_HOME.specFor(destination))) {
+                whenMovedTopicRelays.accept(destination.id());
+            }
         }
     }
 

@@ -107,7 +107,8 @@ final class MessageApplier {
     }
 
     private void addTo(Transaction.Sends sends, Destination destination, int lane, long position, int index) {
-        sends.add(position, index, message.recordBytes(), destination.id(), lane, message.expirationMs(), dueMs());
+        int target = message.repeated() && destination.isRelayHome() ? Transaction.Sends.NOWHERE : destination.id();
+        sends.add(position, index, message.recordBytes(), target, lane, message.expirationMs(), dueMs());
         DuplicateId id = duplicateId();
         if (id != null) {
             sends.setDuplicateIdOfLast(id);

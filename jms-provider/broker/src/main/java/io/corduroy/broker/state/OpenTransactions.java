@@ -44,6 +44,13 @@ final class OpenTransactions {
         this.attachments = attachments;
         this.destinations = destinations;
         preparations = new Preparations(open, attachments);
+        destinations.whenMovedTopicRelays = this::unaddressSendsTo;
+    }
+
+    /** These sends began before their topic moved, when it had no subscribers. Relayed, they would follow later ones. */
+    private void unaddressSendsTo(int topic) {
+        open.forEach(each -> each.durableSends().unaddress(topic));
+        transientSends.forEach(each -> each.unaddress(topic));
     }
 
     void listen(StateListener newListener) {

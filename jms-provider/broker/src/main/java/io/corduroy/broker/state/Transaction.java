@@ -30,6 +30,9 @@ public final class Transaction {
 
     /** The addresses and targets of the sends, in parallel arrays. */
     static final class Sends {
+        /** The destination of a send that counts for its transaction and reaches nobody. */
+        static final int NOWHERE = 0;
+
         int count;
         long[] positions = new long[4];
         char[] recordIndexes = new char[4];
@@ -97,6 +100,13 @@ public final class Transaction {
             }
             positions[send] = position;
             recordIndexes[send] = (char) recordIndex;
+        }
+
+        /** Replaces the array, which a snapshot may be reading. */
+        void unaddress(int destination) {
+            destinations = Arrays.stream(destinations)
+                    .map(id -> id == destination ? NOWHERE : id)
+                    .toArray();
         }
 
         boolean hasDuplicateIds() {
