@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ public final class BrokerProcess implements AutoCloseable {
     private final String mainClass;
     private final Path dataDirectory;
     private final Path log;
+    private volatile Consumer<String> outputListener = line -> {};
     private final List<String> enter;
     private final String address;
     private final List<String> jvmOptions;
@@ -127,6 +129,11 @@ public final class BrokerProcess implements AutoCloseable {
      */
     public Path log() {
         return log;
+    }
+
+    /** Passes each further line of the server's output to a listener, on the thread that reads it. */
+    public void onOutput(Consumer<String> listener) {
+        outputListener = listener;
     }
 
     /**
@@ -335,6 +342,7 @@ public final class BrokerProcess implements AutoCloseable {
                         new BufferedReader(new InputStreamReader(started.getInputStream(), StandardCharsets.UTF_8));
                 var file = Files.newBufferedWriter(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             for (String line = out.readLine(); line != null; line = out.readLine()) {
+                outputListener.accept(line);
                 file.write(line);
                 file.newLine();
                 file.flush();

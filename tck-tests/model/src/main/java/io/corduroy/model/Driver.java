@@ -44,7 +44,7 @@ final class Driver {
     Driver(History history, Provider provider) {
         this.history = history;
         this.provider = provider;
-        model = new Model(history, provider.partitions(), provider.deviations());
+        model = new Model(history, provider.partitions(), provider.deviations(), provider::elections);
         String prefix = "h" + Long.toUnsignedString(history.seed()) + "r" + RUNS.incrementAndGet();
         names = new Names(prefix, history.layout(), provider.anyWords());
     }
@@ -240,11 +240,14 @@ final class Driver {
         trace.add(crash ? "a broker may crash from now on" : "the broker restarts");
     }
 
-    /** Announces that the broker has gone; {@code unsteady} if others can still fail. */
-    void onFaultEnded(boolean unsteady) {
-        if (!unsteady) {
-            model.faultEnded();
-        }
+    /** Announces that a call can fail at any time, because a leader can step down. */
+    void onUnsteady() {
+        disrupted = true;
+    }
+
+    /** Announces that the broker has gone. */
+    void onFaultEnded() {
+        model.faultEnded();
         trace.add("the fault is over");
     }
 

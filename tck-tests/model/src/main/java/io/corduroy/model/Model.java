@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,11 +74,15 @@ final class Model {
     private final Map<Source, Backlog> backlogs = new LinkedHashMap<>();
     private final List<Publication> published = new ArrayList<>();
     private final BitSet delivered = new BitSet();
+    private final LongSupplier elections;
+    private long knownElections;
     private int sessions;
     private long clock;
     private long faultEndedAt;
 
-    Model(History history, int partitions, Set<Deviation> deviations) {
+    Model(History history, int partitions, Set<Deviation> deviations, LongSupplier elections) {
+        this.elections = elections;
+        this.knownElections = elections.getAsLong();
         this.history = history;
         this.partitions = partitions;
         this.deviations = deviations;
@@ -91,6 +96,7 @@ final class Model {
 
     /** Logical time: orders the events of the model. */
     long tick() {
+        noticeElections();
         return ++clock;
     }
 
@@ -177,6 +183,7 @@ final class Model {
 
     /** Judges a delivery, and returns the message as it was sent. */
     synchronized Sent deliver(Consumer consumer, int id, boolean redelivered, int count, long nowMs) {
+        noticeElections();
         delivered.set(id);
         return consumer.backlog.deliver(consumer, id, redelivered, count, nowMs);
     }
@@ -208,9 +215,20 @@ final class Model {
         faultEndedAt = Long.MAX_VALUE;
     }
 
-    /** After that broker has gone, if no other can fail. */
+    /** After that broker has gone. */
     synchronized void faultEnded() {
         faultEndedAt = tick();
+    }
+
+    /** A new leader counts as a crash that has just ended. Called before anything is timed or judged. */
+    private void noticeElections() {
+        long count = elections.getAsLong();
+        if (count != knownElections) {
+            knownElections = count;
+            restarted = true;
+            overcounts = true;
+            faultEndedAt = Math.max(faultEndedAt, tick());
+        }
     }
 
     /** Whether a broker that has failed since may have known what happened at a logical time. */
@@ -220,6 +238,7 @@ final class Model {
 
     /** Names a message that must arrive without a further step: at the given session, or else at any. */
     synchronized Optional<String> due(@Nullable Session session) {
+        noticeElections();
         return backlogs.values().stream()
                 .flatMap(backlog -> backlog.due(session).stream().map(sent -> sent + " of " + backlog.source))
                 .findFirst();

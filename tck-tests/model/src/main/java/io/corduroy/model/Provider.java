@@ -16,6 +16,11 @@ interface Provider extends AutoCloseable {
         return 1;
     }
 
+    /** How often a partition has got a leader, planned or not; 0 without a cluster. Rises before that leader serves. */
+    default long elections() {
+        return 0;
+    }
+
     /** The wildcard for any number of words. */
     default String anyWords() {
         return ">";

@@ -51,7 +51,7 @@ final class Runner {
         CompletableFuture<Boolean> injected = new CompletableFuture<>();
         for (Driver driver : drivers) {
             if (unsteady) {
-                driver.onFault(true);
+                driver.onUnsteady();
             }
             Runnable atFault = () -> {
                 waiting.countDown();
@@ -65,7 +65,7 @@ final class Runner {
             }
             drivers.forEach(driver -> driver.onFault(fault.isCrash()));
             fault.inject();
-            drivers.forEach(driver -> driver.onFaultEnded(unsteady));
+            drivers.forEach(Driver::onFaultEnded);
         } finally {
             injected.complete(true);
         }

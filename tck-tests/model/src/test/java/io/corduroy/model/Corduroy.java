@@ -18,11 +18,13 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Corduroy servers in child processes. Clients have default settings, but their close waits out a restart. */
 final class Corduroy implements Provider {
     private final List<BrokerProcess> nodes = new ArrayList<>();
     private final Map<String, CorduroyXAConnectionFactory> factories = new ConcurrentHashMap<>();
+    private final AtomicLong elections = new AtomicLong();
     private final String url;
     private final int partitions;
     private final AdminConnection admin;
@@ -49,6 +51,10 @@ final class Corduroy implements Provider {
             }
             List<String> options = settings.stream().map("--set="::concat).toList();
             nodes.add(new BrokerProcess(directory.resolve("node" + id), jvm, options));
+            if (nodeCount > 1) {
+                nodes.get(id - 1)
+                        .onOutput(line -> elections.addAndGet(line.contains(": this node leads, epoch ") ? 1 : 0));
+            }
             addresses.add(nodes.get(id - 1).url().substring("corduroy://".length()));
         }
         url = addresses.toString();
@@ -159,6 +165,11 @@ final class Corduroy implements Provider {
                 }
             }
         }
+    }
+
+    @Override
+    public long elections() {
+        return elections.get();
     }
 
     @Override

@@ -18,9 +18,10 @@ import org.junit.jupiter.api.Test;
 class ModelTest {
     private static final Source QUEUE = new Source(0, Kind.QUEUE, "q", List.of("q"), Selector.NONE);
 
+    private long elections = 4;
     private Model model = modelWith(Redelivery.IMMEDIATE);
 
-    private static Model modelWith(Redelivery redelivery) {
+    private Model modelWith(Redelivery redelivery) {
         return new Model(
                 new History(
                         0,
@@ -35,7 +36,8 @@ class ModelTest {
                         List.of(),
                         List.of()),
                 1,
-                Set.of());
+                Set.of(),
+                () -> elections);
     }
 
     @Test
@@ -193,6 +195,31 @@ class ModelTest {
         model.open(model.connect("never started"), QUEUE, Selector.NONE);
 
         assertThat(model.due(null)).get().asString().startsWith("#0(");
+    }
+
+    @Test
+    void eachElectionMovesAGroupOnlyUntilTheNewLeaderHasAssignedIt() {
+        List<Consumer> consumers = List.of(open(), open());
+        for (int id = 0; id < 3; id++) {
+            elections++;
+            send(id, 4, "g", false, 0);
+            deliver(consumers.get(id % 2), id, 1);
+            model.acknowledge(consumers.get(id % 2).session);
+        }
+        send(3, 4, "g", false, 0);
+
+        assertRejected("group", consumers.get(1), 3, 1);
+    }
+
+    @Test
+    void aClusterOwesANonPersistentMessageUntilAnElection() {
+        open();
+        model.send(new Sent(0, 0, List.of("q"), 4, false, 0, null, false, 0, 0), 0, false);
+        assertThat(model.due(null)).isPresent();
+
+        elections++;
+
+        assertThat(model.due(null)).isEmpty();
     }
 
     private void restart() {
