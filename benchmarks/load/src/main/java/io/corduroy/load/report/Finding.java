@@ -15,10 +15,9 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  * The explanation of a missed target, for the report.
  *
  * @param holds the bottleneck
- * @param tried what was tried, with its ratio
  * @param needed what would have to change
  */
-record Finding(Pattern scenarios, Metric metric, String holds, String tried, String needed) {
+record Finding(Pattern scenarios, Metric metric, String holds, String needed) {
 
     private static final List<Finding> ALL = read();
 
@@ -44,7 +43,6 @@ record Finding(Pattern scenarios, Metric metric, String holds, String tried, Str
                 Pattern.compile(text(entry, "scenarios")),
                 Metric.valueOf(text(entry, "figure")),
                 text(entry, "holds"),
-                text(entry, "tried"),
                 text(entry, "needed"));
     }
 

@@ -142,7 +142,6 @@ final class Page {
             Finding.of(ratio.scenario(), ratio.metric())
                     .ifPresentOrElse(
                             finding -> page.element("dd", "Bottleneck: " + finding.holds())
-                                    .element("dd", "Tried: " + finding.tried())
                                     .element("dd", "Needed: " + finding.needed()),
                             () -> page.element("dd", "The cause has not been analyzed."));
         }

@@ -113,7 +113,7 @@ class ReportTest {
 
         String text = parsed(page()).getDocumentElement().getTextContent();
 
-        assertThat(text).contains("blocking-1, messages/s: 1.50 × instead of ≥ 2.0 ×", "Bottleneck: ", "Tried: ");
+        assertThat(text).contains("blocking-1, messages/s: 1.50 × instead of ≥ 2.0 ×", "Bottleneck: ", "Needed: ");
     }
 
     @Test
