@@ -88,6 +88,9 @@ final class ClientHandshake {
     }
 
     private void onAuthenticated(int version, Authentication result) {
+        if (result.verdict() == Authenticator.Verdict.REJECTED) {
+            owner.audit(AuditLog.Outcome.DENIED, AccessTokens.masked(hello.user()), "authentication failed");
+        }
         if (!owner.isAdmitting()) {
             return; // the link closed meanwhile
         }
@@ -99,7 +102,6 @@ final class ClientHandshake {
             return;
         }
         if (!result.isAccepted()) {
-            owner.audit(AuditLog.Outcome.DENIED, AccessTokens.masked(hello.user()), "authentication failed");
             owner.refuseNow(
                     ErrorCode.AUTHENTICATION_FAILED,
                     result.reasonOr(

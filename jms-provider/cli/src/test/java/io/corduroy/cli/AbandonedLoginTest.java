@@ -1,0 +1,100 @@
+package io.corduroy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.codec.ProtocolCodec;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.Frame;
+import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.LinkContext;
+import io.corduroy.server.login.Authenticator;
+import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.InVmTransport;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
+import io.corduroy.transport.LinkOptions;
+import io.corduroy.transport.Loop;
+import io.corduroy.transport.Loops;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.slf4j.LoggerFactory;
+
+@Timeout(30)
+class AbandonedLoginTest {
+    private final ProtocolCodec codec = ProtocolCodec.ofServer(1 << 20);
+    private final CountDownLatch checking = new CountDownLatch(1);
+    private final CompletableFuture<Authenticator.Verdict> verdict = new CompletableFuture<>();
+
+    @Test
+    void aWrongPasswordIsAuditedAlthoughItsClientHasLeft() throws Exception {
+        Logger logger = (Logger) LoggerFactory.getLogger("io.corduroy.audit");
+        ListAppender<ILoggingEvent> audit = new ListAppender<>();
+        audit.start();
+        logger.addAppender(audit);
+        try (Loops loops = Loops.start("test", 1)) {
+            Loop loop = loops.all().get(0);
+            FrontDoor acceptor = acceptor();
+            InVmTransport<Frame> transport = new InVmTransport<>(codec, LinkOptions.defaults());
+            transport.listen("node", loops, acceptor::acceptInVm);
+            Link<Frame> link = transport.connect(loop, "node", new WrongPassword());
+            checking.await();
+            link.close("the login takes too long");
+            while (acceptor.connections() > 0) {
+                Thread.sleep(1);
+            }
+
+            CompletableFuture.runAsync(() -> verdict.complete(Authenticator.Verdict.REJECTED), loop)
+                    .get();
+        } finally {
+            logger.detachAppender(audit);
+        }
+
+        assertThat(audit.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line -> line.matches(".*DENIED user=.eve.*authentication failed.*"));
+    }
+
+    private FrontDoor acceptor() {
+        Authenticator slow = login -> {
+            checking.countDown();
+            return verdict;
+        };
+        return new FrontDoor(
+                new LinkContext(
+                        1,
+                        codec,
+                        () -> new MetadataImage(1, List.of()),
+                        Optional::empty,
+                        LinkContext.ClusterDoor.NONE,
+                        List.of(),
+                        slow,
+                        true,
+                        1_000,
+                        100,
+                        100,
+                        0),
+                4);
+    }
+
+    private static final class WrongPassword implements LinkHandler<Frame> {
+        @Override
+        public void onOpen(Link<Frame> link) {
+            link.send(new ClientFrame.Hello(1, 1, new ClientInstanceId(7, 1), "", "eve", "wrong", 0, true, "test"));
+        }
+
+        @Override
+        public void onFrame(Link<Frame> link, Frame frame) {}
+
+        @Override
+        public void onClosed(Link<Frame> link, CloseReason reason) {}
+    }
+}
