@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 final class Acknowledgments {
 
     /** Stands for the consumer's session. */
-    private static final int OWN_SESSION = 0;
+    static final int OWN_SESSION = 0;
 
     private final EngineOutbox outbox;
     private final Registry registry;
@@ -34,10 +34,6 @@ final class Acknowledgments {
         this.registry = registry;
         this.opener = opener;
         this.credits = credits;
-    }
-
-    void acknowledge(int consumerId, boolean transacted, List<LaneRange> ranges, Completion<Nothing> completion) {
-        acknowledgeThrough(OWN_SESSION, consumerId, transacted, ranges, completion);
     }
 
     void acknowledgeThrough(
@@ -142,14 +138,11 @@ final class Acknowledgments {
         }
         SessionState session = found.get();
         long count = pending.ranges.count();
-        Optional<TransactionState> tx = Optional.empty();
-        if (pending.transacted) {
-            tx = Optional.of(session.transaction());
-            tx.get().part(consumer.partition()).acknowledgments += count;
-            tx.get().onAcknowledged(consumer, ranges);
+        boolean outright = !pending.transacted;
+        if (!outright) {
+            session.transaction().onAcknowledged(consumer, ranges, count);
         }
-        long number = tx.map(open -> open.number).orElse(0L);
-        boolean outright = tx.isEmpty();
+        long number = outright ? 0 : session.transaction().number;
         session.onAcknowledgmentSent();
         consumer.window.onAcknowledgmentSent(count);
         boolean patient = outright && pending.mayLinger() && !consumer.window.needsConfirmations();
@@ -168,7 +161,7 @@ final class Acknowledgments {
         };
         opener.submit(
                 consumer.partition(),
-                tx.isPresent() ? Repetition.OF_TRANSACTION : Repetition.REPEATED,
+                outright ? Repetition.REPEATED : Repetition.OF_TRANSACTION,
                 id -> {
                     sent[0]++;
                     boolean replaced = consumer.replacements() != replacements; // while queued for a link

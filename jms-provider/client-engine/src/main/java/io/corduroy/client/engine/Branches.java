@@ -25,25 +25,13 @@ import org.jspecify.annotations.Nullable;
  * under a work number until it is prepared and decided. One log partition coordinates the branch; the other
  * participants get the decision from it.
  */
-final class Branches {
+record Branches(Commits commits, Registry registry, ResourceOpener opener, Acknowledgments acknowledgments) {
 
     /** What a request does with one work of a branch. */
     enum Step {
         PREPARE_IN_PART,
         PREPARE,
         COMMIT
-    }
-
-    private final PendingRequests requests;
-    private final Registry registry;
-    private final ResourceOpener opener;
-    private final Acknowledgments acknowledgments;
-
-    Branches(PendingRequests requests, Registry registry, ResourceOpener opener, Acknowledgments acknowledgments) {
-        this.requests = requests;
-        this.registry = registry;
-        this.opener = opener;
-        this.acknowledgments = acknowledgments;
     }
 
     // Association
@@ -108,15 +96,7 @@ final class Branches {
                             branch,
                             participants,
                             step == Step.PREPARE_IN_PART)
-                    : id -> new ClientFrame.Prepare(
-                            part.partition,
-                            id,
-                            sessionId,
-                            tx.number,
-                            part.sends,
-                            part.acknowledgments,
-                            coordinator,
-                            participants);
+                    : id -> part.prepare(id, sessionId, tx.number, coordinator, participants);
             Repetition repetition = onePhase ? Repetition.DECISION : Repetition.OF_TRANSACTION;
             part.ownedByBroker = true; // reset if the broker rejects it
             Completion<Nothing> response = Completion.of(
@@ -151,23 +131,18 @@ final class Branches {
     /** Commits on the other participants after the coordinator has committed. */
     void finishCommitted(int sessionId, int work, int coordinator, Completion<Nothing> completion) {
         TransactionState tx = take(sessionId, work);
-        List<Part> others = tx == null
-                ? List.of()
-                : tx.parts().stream()
-                        .filter(part -> part.partition != coordinator)
-                        .toList();
-        if (tx == null || others.isEmpty()) {
+        if (tx == null) {
             completion.onDone(Nothing.NOTHING);
             return;
         }
-        Countdown countdown = new Countdown(others.size(), completion);
-        // The decision is durable: a participant that fails here gets it from the coordinator.
-        Completion<Nothing> waiter = Completion.of(countdown::onDone, failure -> countdown.onDone(Nothing.NOTHING));
-        for (Part part : others) {
-            LongFunction<ClientFrame.Command> frame = id ->
-                    new ClientFrame.Commit(part.partition, id, sessionId, tx.number, part.sends, part.acknowledgments);
-            opener.submit(part.partition, Repetition.REPEATED_UNLESS_EXPIRED, frame, waiter);
-        }
+        List<Part> others = tx.parts().stream()
+                .filter(part -> part.partition != coordinator)
+                .toList();
+        Countdown.forEach(others, completion, (part, all) -> {
+            // The decision is durable: a participant that fails here gets it from the coordinator.
+            Completion<Nothing> waiter = Completion.of(all::onDone, failure -> all.onDone(Nothing.NOTHING));
+            opener.submit(Commits.commitRequest(sessionId, tx, part, Repetition.REPEATED_UNLESS_EXPIRED, waiter));
+        });
     }
 
     /**
@@ -186,15 +161,9 @@ final class Branches {
             completion.onDone(Map.of());
             return;
         }
-        tx.onRolledBack();
         Map<Integer, List<LaneRange>> held = heldOf(tx, seen);
-        Countdown countdown = new Countdown(tx.parts().size(), completion.after(done -> completion.onDone(held)));
-        for (Part part : tx.parts()) {
-            registry.session(sessionId).producer(part.partition).pump(requests.uplink, requests.isLive(part.partition));
-            LongFunction<ClientFrame.Command> frame =
-                    id -> new ClientFrame.Rollback(part.partition, id, sessionId, tx.number);
-            opener.submit(part.partition, Repetition.REPEATED_UNLESS_EXPIRED, frame, countdown);
-        }
+        tx.parts().forEach(part -> opener.attached(part.partition));
+        commits.rollback(registry.session(sessionId), tx, completion.after(done -> completion.onDone(held)));
     }
 
     private Map<Integer, List<LaneRange>> heldOf(TransactionState tx, Map<Integer, List<LaneRange>> seen) {
@@ -215,23 +184,14 @@ final class Branches {
     }
 
     private @Nullable TransactionState take(int sessionId, int work) {
-        Optional<SessionState> session = registry.findSession(sessionId);
-        Optional<TransactionState> found = session.flatMap(each -> each.branchWork(work));
-        session.ifPresent(each -> each.forgetBranchWork(work));
-        return found.orElse(null);
+        return registry.findSession(sessionId)
+                .flatMap(session -> session.takeBranchWork(work))
+                .orElse(null);
     }
 
     // For transaction managers
 
-    void decide(int partition, BranchId branch, boolean commit, Completion<BranchState> completion) {
-        ask(partition, id -> new ClientFrame.DecideBranch(partition, id, branch, commit), completion);
-    }
-
-    void forget(int partition, BranchId branch, Completion<BranchState> completion) {
-        ask(partition, id -> new ClientFrame.ForgetBranch(partition, id, branch), completion);
-    }
-
-    private void ask(int partition, LongFunction<ClientFrame.Command> frame, Completion<BranchState> completion) {
+    void ask(int partition, LongFunction<ClientFrame.Command> frame, Completion<BranchState> completion) {
         opener.submit(Request.expecting(
                 ServerFrame.BranchDecided.class,
                 partition,
@@ -241,12 +201,8 @@ final class Branches {
                 completion::onFailed));
     }
 
-    void recover(int partition, Completion<List<BranchEntry>> completion) {
-        recover(partition, 0, new ArrayList<>(), completion);
-    }
-
-    private void recover(
-            int partition, long after, List<BranchEntry> gathered, Completion<List<BranchEntry>> completion) {
+    /** Adds the pages that follow a position to those gathered. */
+    void recover(int partition, long after, List<BranchEntry> gathered, Completion<List<BranchEntry>> completion) {
         opener.submit(Request.expecting(
                 ServerFrame.Branches.class,
                 partition,

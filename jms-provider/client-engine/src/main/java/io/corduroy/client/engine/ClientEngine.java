@@ -14,6 +14,7 @@ import io.corduroy.protocol.frame.ServerFrame.BranchEntry;
 import io.corduroy.protocol.frame.ServerFrame.Rows;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,7 @@ public final class ClientEngine extends ConnectionEngine {
         sends = new Sends(uplink, requests, registry, opener, config.instance().hashCode());
         streams = new StreamConsumers(registry, opener, consumers, outbox);
         commits = new Commits(requests, registry, acknowledgments);
-        branches = new Branches(requests, registry, opener, acknowledgments);
+        branches = new Branches(commits, registry, opener, acknowledgments);
     }
 
     /** The name prefix of an instance's temporary destinations. It resolves those of others but never creates them. */
@@ -219,7 +220,8 @@ public final class ClientEngine extends ConnectionEngine {
             ByteBuffer bytes,
             Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
-            sends.sendChunk(sessionId, partition, sequence, chunk, persistent, bytes, completion);
+            sends.sendChunk(
+                    sessionId, new ClientFrame.SendPiece(partition, 0, sequence, chunk, persistent, bytes), completion);
         }
     }
 
@@ -284,7 +286,7 @@ public final class ClientEngine extends ConnectionEngine {
     public void acknowledge(
             int consumerId, boolean transacted, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.acknowledges(consumerId, completion)) {
-            acknowledgments.acknowledge(consumerId, transacted, ranges, completion);
+            acknowledgments.acknowledgeThrough(Acknowledgments.OWN_SESSION, consumerId, transacted, ranges, completion);
         }
     }
 
@@ -445,21 +447,21 @@ public final class ClientEngine extends ConnectionEngine {
     /** Commits or rolls back a prepared branch; yields its resulting state, or UNKNOWN if the partition lacks it. */
     public void decideBranch(int partition, BranchId branch, boolean commit, Completion<BranchState> completion) {
         if (!life.failsAtOnce(completion)) {
-            branches.decide(partition, branch, commit, completion);
+            branches.ask(partition, id -> new ClientFrame.DecideBranch(partition, id, branch, commit), completion);
         }
     }
 
     /** Lists the prepared and heuristically completed branches that a partition coordinates. */
     public void recoverBranches(int partition, Completion<List<BranchEntry>> completion) {
         if (!life.failsAtOnce(completion)) {
-            branches.recover(partition, completion);
+            branches.recover(partition, 0, new ArrayList<>(), completion);
         }
     }
 
     /** Makes a partition forget a heuristically completed branch; yields its last state. */
     public void forgetBranch(int partition, BranchId branch, Completion<BranchState> completion) {
         if (!life.failsAtOnce(completion)) {
-            branches.forget(partition, branch, completion);
+            branches.ask(partition, id -> new ClientFrame.ForgetBranch(partition, id, branch), completion);
         }
     }
 
@@ -499,11 +501,7 @@ public final class ClientEngine extends ConnectionEngine {
                 Repetition.NEVER,
                 id -> new ClientFrame.Admin(partition, id, verb, arguments),
                 response -> completion.onDone(response instanceof Rows rows ? rows.rows() : List.of()),
-                // A partition responds with INTERNAL when a change is stored but not finished.
-                failure -> completion.onFailed(
-                        failure.kind() == Failure.Kind.REFUSED && failure.code() == ErrorCode.INTERNAL
-                                ? Failure.outcomeUnknown(failure.text())
-                                : failure));
+                failure -> completion.onFailed(failure.unknownIfInternal()));
         if (partition != 0) {
             opener.submit(request);
         } else if (uplink.isReady()) { // needed most when a partition has no leader

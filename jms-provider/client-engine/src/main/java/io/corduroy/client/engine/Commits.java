@@ -6,22 +6,13 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Commits and rolls back local transactions. On one log partition a commit is one request. On several, all prepare in
  * parallel; the first is the coordinator and its commit is the decision; then the others commit.
  */
-final class Commits {
-
-    private final PendingRequests requests;
-    private final Registry registry;
-    private final Acknowledgments acknowledgments;
-
-    Commits(PendingRequests requests, Registry registry, Acknowledgments acknowledgments) {
-        this.requests = requests;
-        this.registry = registry;
-        this.acknowledgments = acknowledgments;
-    }
+record Commits(PendingRequests requests, Registry registry, Acknowledgments acknowledgments) {
 
     void commit(int sessionId, Completion<Nothing> completion) {
         SessionState session = registry.session(sessionId);
@@ -54,71 +45,47 @@ final class Commits {
             completion.onDone(Nothing.NOTHING);
             return;
         }
-        tx.onCommitting();
         Part first = parts.get(0);
+        Consumer<Failure> failed = failure -> onFailed(session, tx, failure, completion);
+        Completion<Nothing> committed = completion.precededBy(tx::onCommitted);
+        Completion<Nothing> decided =
+                Completion.of(done -> commitOthers(session.id, tx, parts.subList(1, parts.size()), committed), failed);
         if (parts.size() == 1) {
-            session.producer(first.partition)
-                    .afterSends(
-                            response -> decide(session, tx, first, response),
-                            Completion.of(
-                                    done -> onCommitted(tx, completion),
-                                    failure -> onFailed(session, tx, failure, completion)));
+            session.producer(first.partition).afterSends(response -> decide(session, tx, first, response), decided);
         } else {
-            prepare(session, tx, parts, completion);
+            prepare(session, tx, parts, decided.after(done -> decide(session, tx, first, decided)));
         }
     }
 
     private void prepare(SessionState session, TransactionState tx, List<Part> parts, Completion<Nothing> completion) {
         Part first = parts.get(0);
         List<Integer> participants = parts.stream().map(part -> part.partition).toList();
-        Countdown countdown = new Countdown(
-                parts.size(),
-                Completion.of(
-                        done -> decide(
-                                session,
-                                tx,
-                                first,
-                                Completion.of(
-                                        decided -> commitOthers(session, tx, parts, completion),
-                                        failure -> onFailed(session, tx, failure, completion))),
-                        failure -> onFailed(session, tx, failure, completion)));
+        Countdown countdown = new Countdown(parts.size(), completion);
         for (Part part : parts) {
             session.producer(part.partition)
                     .afterSends(
                             response -> requests.submit(Request.of(
                                     part.partition,
                                     Repetition.OF_TRANSACTION,
-                                    id -> new ClientFrame.Prepare(
-                                            part.partition,
-                                            id,
-                                            session.id,
-                                            tx.number,
-                                            part.sends,
-                                            part.acknowledgments,
-                                            first.partition,
-                                            participants),
+                                    id -> part.prepare(id, session.id, tx.number, first.partition, participants),
                                     response)),
                             countdown);
         }
     }
 
-    private void commitOthers(
-            SessionState session, TransactionState tx, List<Part> parts, Completion<Nothing> completion) {
-        Countdown countdown =
-                new Countdown(parts.size() - 1, Completion.of(done -> onCommitted(tx, completion), failure -> {
-                    // The decision is durable: a participant that fails here gets it from the coordinator.
-                    onCommitted(tx, completion);
-                }));
-        for (Part part : parts.subList(1, parts.size())) {
-            requests.submit(Request.of(
-                    part.partition,
-                    Repetition.REPEATED_UNLESS_EXPIRED,
-                    id -> commitFrame(session, tx, part, id),
-                    countdown));
+    /** The decision is durable: a participant that fails here gets it from the coordinator. */
+    private void commitOthers(int sessionId, TransactionState tx, List<Part> others, Completion<Nothing> completion) {
+        if (others.isEmpty()) {
+            completion.onDone(Nothing.NOTHING);
+            return;
         }
+        Countdown all = new Countdown(
+                others.size(), Completion.of(completion::onDone, failure -> completion.onDone(Nothing.NOTHING)));
+        others.forEach(
+                part -> requests.submit(commitRequest(sessionId, tx, part, Repetition.REPEATED_UNLESS_EXPIRED, all)));
     }
 
-    private void rollback(SessionState session, TransactionState tx, Completion<Nothing> completion) {
+    void rollback(SessionState session, TransactionState tx, Completion<Nothing> completion) {
         tx.onRolledBack();
         List<Part> parts = tx.parts();
         if (parts.isEmpty()) {
@@ -128,26 +95,22 @@ final class Commits {
         Countdown countdown = new Countdown(parts.size(), completion);
         for (Part part : parts) {
             session.producer(part.partition).pump(requests.uplink, requests.isLive(part.partition));
-            requests.submit(Request.of(
-                    part.partition,
-                    Repetition.REPEATED_UNLESS_EXPIRED,
-                    id -> new ClientFrame.Rollback(part.partition, id, session.id, tx.number),
-                    countdown));
+            rollbackPart(session, tx, part, countdown);
         }
     }
 
     private void decide(SessionState session, TransactionState tx, Part part, Completion<Nothing> completion) {
-        requests.submit(
-                Request.of(part.partition, Repetition.DECISION, id -> commitFrame(session, tx, part, id), completion));
+        requests.submit(commitRequest(session.id, tx, part, Repetition.DECISION, completion));
     }
 
-    private static ClientFrame.Commit commitFrame(SessionState session, TransactionState tx, Part part, long id) {
-        return new ClientFrame.Commit(part.partition, id, session.id, tx.number, part.sends, part.acknowledgments);
-    }
-
-    private static void onCommitted(TransactionState tx, Completion<Nothing> completion) {
-        tx.onCommitted();
-        completion.onDone(Nothing.NOTHING);
+    static Request commitRequest(
+            int sessionId, TransactionState tx, Part part, Repetition repetition, Completion<Nothing> completion) {
+        return Request.of(
+                part.partition,
+                repetition,
+                id -> new ClientFrame.Commit(
+                        part.partition, id, sessionId, tx.number, part.sends, part.acknowledgments),
+                completion);
     }
 
     private void onFailed(SessionState session, TransactionState tx, Failure failure, Completion<Nothing> completion) {
@@ -162,21 +125,19 @@ final class Commits {
         } else {
             tx.setRollbackOnly(failure);
             if (failure.kind() == Failure.Kind.OUTCOME_UNKNOWN) {
-                leaveToCoordinator(session, tx);
+                // A prepared participant that receives a rollback asks the coordinator.
+                tx.parts().stream().skip(1).forEach(part -> rollbackPart(session, tx, part, Completion.ignored()));
             }
             completion.onFailed(failure);
         }
     }
 
-    /** Used when the outcome is unknown: a prepared participant that receives a rollback asks the coordinator. */
-    private void leaveToCoordinator(SessionState session, TransactionState tx) {
-        tx.parts().stream()
-                .skip(1)
-                .forEach(part -> requests.submit(Request.of(
-                        part.partition,
-                        Repetition.REPEATED_UNLESS_EXPIRED,
-                        id -> new ClientFrame.Rollback(part.partition, id, session.id, tx.number),
-                        Completion.ignored())));
+    private void rollbackPart(SessionState session, TransactionState tx, Part part, Completion<Nothing> completion) {
+        requests.submit(Request.of(
+                part.partition,
+                Repetition.REPEATED_UNLESS_EXPIRED,
+                id -> new ClientFrame.Rollback(part.partition, id, session.id, tx.number),
+                completion));
     }
 
     private static Failure rolledBack(Failure why) {

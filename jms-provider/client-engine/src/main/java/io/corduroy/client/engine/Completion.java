@@ -55,6 +55,19 @@ public interface Completion<T> {
         };
     }
 
+    /** A completion that runs an action, whatever the outcome, and then passes the outcome to this one. */
+    default Completion<T> precededBy(Runnable action) {
+        return of(
+                value -> {
+                    action.run();
+                    onDone(value);
+                },
+                failure -> {
+                    action.run();
+                    onFailed(failure);
+                });
+    }
+
     /** The completion of an earlier step: its result goes to {@code next}, its failure to this one. */
     default <S> Completion<S> after(Consumer<? super S> next) {
         return of(next, this::onFailed);

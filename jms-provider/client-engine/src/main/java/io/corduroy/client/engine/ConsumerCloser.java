@@ -8,17 +8,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import java.util.List;
 
 /** Closes consumers at the broker, on request or because a partition has closed one of their shares. */
-final class ConsumerCloser {
-
-    private final EngineOutbox outbox;
-    private final PendingRequests requests;
-    private final Registry registry;
-
-    ConsumerCloser(EngineOutbox outbox, PendingRequests requests, Registry registry) {
-        this.outbox = outbox;
-        this.requests = requests;
-        this.registry = registry;
-    }
+record ConsumerCloser(EngineOutbox outbox, PendingRequests requests, Registry registry) {
 
     /**
      * Closes a consumer on one partition.
@@ -36,19 +26,12 @@ final class ConsumerCloser {
             registry.onReleasing(consumer);
             registry.removeIfDone(consumer);
         };
-        requests.submit(new Request(
+        requests.submit(Request.of(
                 consumer.partition(),
                 Repetition.REPEATED_UNLESS_EXPIRED,
                 id -> new ClientFrame.CloseConsumer(
                         consumer.partition(), id, consumer.wireId(), consumer.claimsExcept(returned.toList())),
-                response -> {
-                    closed.run();
-                    completion.onDone(Nothing.NOTHING);
-                },
-                failure -> {
-                    closed.run();
-                    completion.onFailed(failure);
-                }));
+                completion.precededBy(closed)));
     }
 
     /** Handles the loss of a consumer on one partition: closes it on all and notifies the session. */

@@ -307,17 +307,12 @@ final class Consumers {
     }
 
     private void drainAll(List<ConsumerState> shares, Completion<Nothing> completion) {
-        if (shares.isEmpty()) { // closed meanwhile
-            completion.onDone(Nothing.NOTHING);
-            return;
-        }
-        Completion<Nothing> all = shares.size() == 1 ? completion : Countdown.awaitingAll(shares.size(), completion);
-        for (ConsumerState share : shares) {
+        Countdown.forEach(shares, completion, (share, all) -> {
             if (share.window.isOfSeveral()) {
                 credits.grant(share, true); // without prefetch only one may have been asked
             }
             drain(share, all);
-        }
+        });
     }
 
     private void drain(ConsumerState share, Completion<Nothing> completion) {

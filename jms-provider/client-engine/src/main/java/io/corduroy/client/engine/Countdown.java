@@ -1,6 +1,8 @@
 package io.corduroy.client.engine;
 
+import java.util.Collection;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** Combines several completions: succeeds when all have succeeded, or fails with the first failure. */
 final class Countdown implements Completion<Nothing> {
@@ -24,6 +26,16 @@ final class Countdown implements Completion<Nothing> {
     /** Reports a failure only after all have completed. */
     static Countdown awaitingAll(int count, Completion<Nothing> whole) {
         return new Countdown(count, whole, true);
+    }
+
+    /** Starts a step for each item, and completes after all of them; at once if there are none. */
+    static <T> void forEach(Collection<T> items, Completion<Nothing> whole, BiConsumer<T, Completion<Nothing>> step) {
+        if (items.isEmpty()) {
+            whole.onDone(Nothing.NOTHING);
+            return;
+        }
+        Completion<Nothing> all = items.size() == 1 ? whole : awaitingAll(items.size(), whole);
+        items.forEach(item -> step.accept(item, all));
     }
 
     @Override

@@ -98,16 +98,14 @@ final class Credits {
     void awaitSuspension(List<ConsumerState> suspended, Completion<Nothing> completion) {
         Map<Integer, Integer> wireIds = new TreeMap<>();
         suspended.forEach(consumer -> wireIds.put(consumer.partition(), consumer.wireId()));
-        if (wireIds.isEmpty()) {
-            completion.onDone(Nothing.NOTHING);
-            return;
-        }
-        Countdown all = new Countdown(wireIds.size(), completion);
-        wireIds.forEach((partition, wireId) -> requests.submit(Request.of(
-                partition,
-                Request.Repetition.NEVER,
-                id -> new ClientFrame.Drain(partition, id, wireId),
-                Completion.of(all::onDone, lost -> all.onDone(Nothing.NOTHING)))));
+        Countdown.forEach(
+                wireIds.entrySet(),
+                completion,
+                (each, all) -> requests.submit(Request.of(
+                        each.getKey(),
+                        Request.Repetition.NEVER,
+                        id -> new ClientFrame.Drain(each.getKey(), id, each.getValue()),
+                        Completion.of(all::onDone, lost -> all.onDone(Nothing.NOTHING)))));
     }
 
     /** Whether a consumer may grant credit. */

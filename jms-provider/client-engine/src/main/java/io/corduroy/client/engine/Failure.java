@@ -50,6 +50,11 @@ public record Failure(Kind kind, ErrorCode code, String text, ErrorCode cause) {
                 : this;
     }
 
+    /** A partition responds with INTERNAL when it does not know the outcome, or a change is stored but not finished. */
+    Failure unknownIfInternal() {
+        return kind == Kind.REFUSED && code == ErrorCode.INTERNAL ? outcomeUnknown(text) : this;
+    }
+
     static Failure outcomeUnknown(String text) {
         return new Failure(Kind.OUTCOME_UNKNOWN, ErrorCode.INTERNAL, text);
     }

@@ -24,10 +24,7 @@ final class FirstSuccess implements Completion<Nothing> {
 
     @Override
     public void onFailed(Failure failure) {
-        // A partition responds with INTERNAL when it does not know the outcome.
-        Failure meant = failure.kind() == Failure.Kind.REFUSED && failure.code() == ErrorCode.INTERNAL
-                ? Failure.outcomeUnknown(failure.text())
-                : failure;
+        Failure meant = failure.unknownIfInternal();
         if (worst.isEmpty() || weightOf(meant) > weightOf(worst.get())) {
             worst = Optional.of(meant);
         }

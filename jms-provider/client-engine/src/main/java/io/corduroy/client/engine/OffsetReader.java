@@ -2,7 +2,6 @@ package io.corduroy.client.engine;
 
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.stream.StreamStart;
 import java.util.ArrayList;
@@ -154,15 +153,7 @@ final class OffsetReader {
         opener.submit(new Request(
                 position.partition,
                 Request.Repetition.REPEATED,
-                id -> new ClientFrame.Read(
-                        position.partition,
-                        id,
-                        position.destinationId,
-                        spec.consumerId(),
-                        offset,
-                        bytes,
-                        waitMs,
-                        spec.selector()),
+                id -> position.read(id, spec, offset, bytes, waitMs),
                 response -> {
                     if (!closed && position.pendingRead == number) {
                         onResponse(position, response);

@@ -1,46 +1,33 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
-import java.nio.ByteBuffer;
 
 /** An unconfirmed chunk of a large message. */
 final class PendingChunk extends Outgoing {
 
-    private final int partition;
-    private final long sequence;
-    final int chunk;
-    private final boolean persistent;
-    private final ByteBuffer bytes;
+    /** Without the producer number, which may change before a resend. */
+    final SendPiece chunk;
+
     private final Completion<Nothing> completion;
 
-    PendingChunk(
-            int partition,
-            long sequence,
-            int chunk,
-            boolean persistent,
-            ByteBuffer bytes,
-            Completion<Nothing> completion) {
-        this.partition = partition;
-        this.sequence = sequence;
+    PendingChunk(SendPiece chunk, Completion<Nothing> completion) {
         this.chunk = chunk;
-        this.persistent = persistent;
-        this.bytes = bytes;
         this.completion = completion;
     }
 
     @Override
     public long sequence() {
-        return sequence;
+        return chunk.sequence();
     }
 
     @Override
     public int bytes() {
-        return bytes.remaining();
+        return chunk.bytes().remaining();
     }
 
     @Override
     public boolean isTransient() {
-        return !persistent;
+        return !chunk.persistent();
     }
 
     @Override
@@ -54,11 +41,11 @@ final class PendingChunk extends Outgoing {
 
     @Override
     public SendPiece frame(long producer) {
-        return new SendPiece(partition, producer, sequence, chunk, persistent, bytes);
+        return new SendPiece(chunk.partition(), producer, sequence(), chunk.piece(), chunk.persistent(), chunk.bytes());
     }
 
     @Override
     public String describe() {
-        return "chunk " + chunk + " of a large message";
+        return "chunk " + chunk.piece() + " of a large message";
     }
 }

@@ -37,12 +37,7 @@ final class PendingRequests {
 
     /** The attachment of a partition, created if it is new. */
     Attachment attachment(int partition) {
-        Attachment known = attachments.get(partition);
-        if (known == null) {
-            known = new Attachment(partition);
-            attachments.put(partition, known);
-        }
-        return known;
+        return attachments.computeIfAbsent(partition, Attachment::new);
     }
 
     Optional<Attachment> findAttachment(int partition) {

@@ -240,7 +240,7 @@ final class ProducerState {
             }
             if (send instanceof PendingChunk chunk
                     && chunk.sequence() == frame.sequence()
-                    && chunk.chunk <= frame.piece()) {
+                    && chunk.chunk.piece() <= frame.piece()) {
                 chunk.onConfirmed();
             }
         }

@@ -4,6 +4,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.stream.StreamCursor;
 import io.corduroy.protocol.stream.Streams;
@@ -145,5 +146,10 @@ final class ReadPosition {
                 cursor.priority() + (cursor.persistent() ? 0 : LaneRange.FIRST_VOLATILE),
                 true,
                 true);
+    }
+
+    ClientFrame.Read read(long id, ConsumerSpec spec, long offset, int bytes, int waitMs) {
+        return new ClientFrame.Read(
+                partition, id, destinationId, spec.consumerId(), offset, bytes, waitMs, spec.selector());
     }
 }

@@ -9,7 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Releases deliveries that were rolled back, expired, recalled or arrived too late. */
-final class Releases {
+record Releases(
+        EngineOutbox outbox,
+        Registry registry,
+        ResourceOpener opener,
+        Credits credits,
+        Acknowledgments acknowledgments) {
 
     enum Reason {
         SEEN,
@@ -21,25 +26,6 @@ final class Releases {
         boolean isSeen() {
             return this == SEEN || this == CLOSED;
         }
-    }
-
-    private final EngineOutbox outbox;
-    private final Registry registry;
-    private final ResourceOpener opener;
-    private final Credits credits;
-    private final Acknowledgments acknowledgments;
-
-    Releases(
-            EngineOutbox outbox,
-            Registry registry,
-            ResourceOpener opener,
-            Credits credits,
-            Acknowledgments acknowledgments) {
-        this.outbox = outbox;
-        this.registry = registry;
-        this.opener = opener;
-        this.credits = credits;
-        this.acknowledgments = acknowledgments;
     }
 
     void release(int consumerId, Reason reason, List<LaneRange> ranges, Completion<Nothing> completion) {
@@ -110,14 +96,6 @@ final class Releases {
                             release.toList(),
                             unsolicited);
                 },
-                Completion.of(
-                        done -> {
-                            responded.run();
-                            completion.onDone(Nothing.NOTHING);
-                        },
-                        failure -> {
-                            responded.run();
-                            completion.onFailed(failure);
-                        }));
+                completion.precededBy(responded));
     }
 }

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -289,13 +290,11 @@ final class Resumption {
         reportLastSeen(consumer);
         reportReleased(consumer);
         if (consumer.state == ConsumerState.State.CLOSED) {
-            requests.sendNow(new Request(
-                    consumer.partition(),
-                    Repetition.PER_LINK,
+            report(
+                    consumer,
+                    "close",
                     id -> new ClientFrame.CloseConsumer(
-                            consumer.partition(), id, consumer.wireId(), consumer.claimsExcept(List.of())),
-                    response -> {},
-                    failure -> LOG.debug("cannot close consumer {} again: {}", consumer.id(), failure)));
+                            consumer.partition(), id, consumer.wireId(), consumer.claimsExcept(List.of())));
         }
     }
 
@@ -306,13 +305,11 @@ final class Resumption {
     private void reportLastSeen(ConsumerState consumer) {
         List<LaneRange> last = consumer.lastSeen();
         if (consumer.takesDeliveries() && !last.isEmpty()) {
-            requests.sendNow(new Request(
-                    consumer.partition(),
-                    Repetition.PER_LINK,
+            report(
+                    consumer,
+                    "progress",
                     id -> new ClientFrame.Release(
-                            consumer.partition(), id, consumer.spec.sessionId(), consumer.wireId(), true, last),
-                    response -> {},
-                    failure -> LOG.debug("cannot report the progress of consumer {}: {}", consumer.id(), failure)));
+                            consumer.partition(), id, consumer.spec.sessionId(), consumer.wireId(), true, last));
         }
     }
 
@@ -322,13 +319,20 @@ final class Resumption {
         if (consumer.takesDeliveries()
                 && !released.isEmpty()
                 && WireFeature.ORDERED_REDELIVERY.isIn(requests.uplink.version(consumer.partition()))) {
-            requests.sendNow(new Request(
-                    consumer.partition(),
-                    Repetition.PER_LINK,
-                    id -> ClientFrame.Release.report(consumer.partition(), id, consumer.wireId(), released),
-                    response -> {},
-                    failure -> LOG.debug("cannot report the releases of consumer {}: {}", consumer.id(), failure)));
+            report(
+                    consumer,
+                    "releases",
+                    id -> ClientFrame.Release.report(consumer.partition(), id, consumer.wireId(), released));
         }
+    }
+
+    private void report(ConsumerState consumer, String what, LongFunction<ClientFrame.Command> frame) {
+        requests.sendNow(new Request(
+                consumer.partition(),
+                Repetition.PER_LINK,
+                frame,
+                response -> {},
+                failure -> LOG.debug("cannot report the {} of consumer {}: {}", what, consumer.id(), failure)));
     }
 
     ClientFrame.OpenConsumer openFrame(ConsumerState consumer, long requestId) {

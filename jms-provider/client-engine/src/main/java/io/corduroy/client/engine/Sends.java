@@ -4,7 +4,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.Spread;
-import java.nio.ByteBuffer;
+import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import java.util.Optional;
 
 /** Queues sends at the session's producer on their partition, and opens the producer and destination if necessary. */
@@ -97,16 +97,10 @@ final class Sends {
         return !exists || isOfOthers ? Optional.empty() : Optional.of(opener.share(home, share));
     }
 
-    void sendChunk(
-            int sessionId,
-            int partition,
-            long sequence,
-            int chunk,
-            boolean persistent,
-            ByteBuffer bytes,
-            Completion<Nothing> completion) {
+    void sendChunk(int sessionId, SendPiece chunk, Completion<Nothing> completion) {
+        int partition = chunk.partition();
         ProducerState producer = registry.session(sessionId).producer(partition);
-        producer.add(new PendingChunk(partition, sequence, chunk, persistent, bytes, completion));
+        producer.add(new PendingChunk(chunk, completion));
         opener.open(producer);
         producer.pump(uplink, requests.isLive(partition));
     }

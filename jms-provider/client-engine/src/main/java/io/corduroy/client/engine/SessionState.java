@@ -82,8 +82,8 @@ final class SessionState {
         return Optional.ofNullable(branchWork.get(work));
     }
 
-    void forgetBranchWork(int work) {
-        branchWork.remove(work);
+    Optional<TransactionState> takeBranchWork(int work) {
+        return Optional.ofNullable(branchWork.remove(work));
     }
 
     /** Detaches and returns the open transaction; later work begins a new one. */

@@ -45,9 +45,7 @@ final class StartLookup {
             DestinationState destination = opener.share(home, share);
             opener.whenOpen(
                     destination,
-                    Completion.of(
-                            partition -> ask(new ReadPosition(share, partition, destination.id, 0), named),
-                            all::onFailed));
+                    all.after(partition -> ask(new ReadPosition(share, partition, destination.id, 0), named)));
         }
     }
 
@@ -78,15 +76,7 @@ final class StartLookup {
             opener.submit(
                     position.partition,
                     Request.Repetition.REPEATED,
-                    id -> new ClientFrame.Read(
-                            position.partition,
-                            id,
-                            position.destinationId,
-                            spec.consumerId(),
-                            position.nextOffset,
-                            0,
-                            0,
-                            spec.selector()),
+                    id -> position.read(id, spec, position.nextOffset, 0, 0),
                     completion);
         }
     }

@@ -9,15 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Deletes durable subscriptions, and keeps subscription names unique across partitions. */
-final class Subscriptions {
-
-    private final Registry registry;
-    private final ResourceOpener opener;
-
-    Subscriptions(Registry registry, ResourceOpener opener) {
-        this.registry = registry;
-        this.opener = opener;
-    }
+record Subscriptions(Registry registry, ResourceOpener opener) {
 
     void unsubscribe(SubscriptionSpec subscription, Completion<Nothing> completion) {
         List<PartitionInfo> partitions = registry.image().partitions();
@@ -53,7 +45,10 @@ final class Subscriptions {
                 }));
     }
 
-    /** Frees the name of a durable or shared subscription on all other partitions. */
+    /**
+     * Frees a durable or shared subscription's name on all other partitions. Subscribing to another topic deletes the durable
+     * subscription of that name, and fails while it is in use (Jakarta Messaging 3.1, 8.3.2 to 8.3.4).
+     */
     void claimName(ConsumerSpec spec, int partition, Completion<Nothing> completion) {
         List<Integer> others = new ArrayList<>(registry.partitions());
         others.remove((Integer) partition);
@@ -63,7 +58,14 @@ final class Subscriptions {
             completion.onDone(Nothing.NOTHING);
             return;
         }
-        NameClaim claim = new NameClaim(others.size(), completion);
+        Countdown all = new Countdown(others.size(), completion);
+        Completion<Nothing> claim = Completion.of(all::onDone, failure -> {
+            switch (failure.code()) {
+                case SUBSCRIPTION_UNKNOWN -> all.onDone(Nothing.NOTHING);
+                case IN_USE -> all.onFailed(Failure.refused(ErrorCode.SUBSCRIPTION_CONFLICT, failure.text()));
+                default -> all.onFailed(failure);
+            }
+        });
         for (int other : others) {
             opener.submit(
                     other,

@@ -1,6 +1,7 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.frame.ClientFrame;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,16 +12,9 @@ import java.util.TreeMap;
 /**
  * One transaction of a session: its sends and acknowledgments by partition, whose counts the commit carries.
  *
- * <p>OPEN → COMMITTING → ENDED, or from either to DOOMED, which is rollback-only.
+ * <p>It is over once it is rollback-only, prepared, committed or rolled back.
  */
 final class TransactionState {
-
-    enum State {
-        OPEN,
-        COMMITTING,
-        DOOMED,
-        ENDED
-    }
 
     /** The transaction's work on one partition. */
     static final class Part {
@@ -36,6 +30,11 @@ final class TransactionState {
         Part(int partition) {
             this.partition = partition;
         }
+
+        ClientFrame.Prepare prepare(long id, int sessionId, long number, int coordinator, List<Integer> participants) {
+            return new ClientFrame.Prepare(
+                    partition, id, sessionId, number, sends, acknowledgments, coordinator, participants);
+        }
     }
 
     /** Messages that the session stops holding at commit. */
@@ -44,7 +43,7 @@ final class TransactionState {
     final long number;
     private final NavigableMap<Integer, Part> parts = new TreeMap<>();
     private final List<Acknowledged> acknowledged = new ArrayList<>();
-    private State state = State.OPEN;
+    private boolean over;
     private int coordinator;
     private Optional<Failure> rollbackCause = Optional.empty();
 
@@ -74,7 +73,8 @@ final class TransactionState {
                         .toList();
     }
 
-    void onAcknowledged(ConsumerState consumer, List<LaneRange> ranges) {
+    void onAcknowledged(ConsumerState consumer, List<LaneRange> ranges, long count) {
+        part(consumer.partition()).acknowledgments += count;
         acknowledged.add(new Acknowledged(consumer, ranges));
     }
 
@@ -103,22 +103,18 @@ final class TransactionState {
 
     /** Its sends need not be repeated any more. */
     boolean isOver() {
-        return state == State.DOOMED || state == State.ENDED;
+        return over;
     }
 
     Optional<Failure> rollbackCause() {
         return rollbackCause;
     }
 
-    void onCommitting() {
-        state = State.COMMITTING;
-    }
-
     /** Marks it rollback-only; the first reason is kept. */
     void setRollbackOnly(Failure why) {
-        if (state != State.ENDED && rollbackCause.isEmpty()) {
+        if (!over) {
             rollbackCause = Optional.of(why);
-            state = State.DOOMED;
+            over = true;
         }
     }
 
@@ -129,7 +125,7 @@ final class TransactionState {
     }
 
     void onCommitted() {
-        state = State.ENDED;
+        over = true;
         acknowledged.forEach(each -> each.consumer().onAcknowledgmentDone(each.ranges()));
     }
 
@@ -144,10 +140,10 @@ final class TransactionState {
     }
 
     void onPrepared() {
-        state = State.ENDED;
+        over = true;
     }
 
     void onRolledBack() {
-        state = State.ENDED;
+        over = true;
     }
 }

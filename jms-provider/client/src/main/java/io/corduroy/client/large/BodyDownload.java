@@ -5,6 +5,7 @@ import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.message.LargeBody;
+import io.corduroy.protocol.ErrorCode;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -32,12 +33,44 @@ public final class BodyDownload {
         Optional<ByteBuffer> await(PendingResponse<ByteBuffer> chunk) throws JMSException;
     }
 
-    /** Exactly one of {@code whole} and {@code file} is given. */
-    BodyDownload(ConnectionCore core, Delivery delivery, @Nullable ByteBuffer whole, @Nullable BodyFile file) {
+    public BodyDownload(ConnectionCore core, Delivery delivery, boolean toFile) throws JMSException {
         this.core = core;
         this.delivery = delivery;
-        this.whole = whole;
-        this.file = file;
+        this.whole = toFile ? null : bufferFor(delivery);
+        this.file = toFile ? newFile() : null;
+    }
+
+    /** Whether a fetch failed because the consumer no longer holds the message, or a browsed message is gone. */
+    public static boolean isLost(Throwable failure) {
+        return failure instanceof JMSException e
+                && ErrorCode.DELIVERY_UNKNOWN.name().equals(e.getErrorCode());
+    }
+
+    /** One buffer holds the message; the body is the last part of the encoding. */
+    private static ByteBuffer bufferFor(Delivery delivery) throws JMSException {
+        long length = delivery.message().remaining() + delivery.bodyBytes();
+        if (length > Integer.MAX_VALUE - 16) {
+            throw new JMSException(
+                    "a body of " + delivery.bodyBytes() + " bytes does not fit into memory, and only"
+                            + " bytes messages can be kept in a file",
+                    "MESSAGE_TOO_LARGE");
+        }
+        return ByteBuffer.allocate((int) length).put(delivery.message().duplicate());
+    }
+
+    /**
+     * The file is unlinked where the system allows it. It is freed when the body becomes unreachable or the process ends, not
+     * when the consumer closes: a message stays readable after that (Jakarta Messaging 3.1, 6.1.8).
+     */
+    private static BodyFile newFile() throws JMSException {
+        try {
+            return BodyFile.create();
+        } catch (IOException e) {
+            throw JmsExceptions.withCause(
+                    new JMSException("a large body cannot be kept in a temporary file in "
+                            + System.getProperty("java.io.tmpdir") + ": " + e.getMessage()),
+                    e);
+        }
     }
 
     /** Whether it belongs to this very delivery; a redelivery of the message is another one. */

@@ -4,6 +4,7 @@ import io.corduroy.client.config.JmsxProperties;
 import io.corduroy.client.engine.BrokerClock;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.EngineConfig;
 import io.corduroy.client.engine.EngineOutbox;
@@ -310,8 +311,20 @@ public final class ConnectionCore implements EngineOutbox {
         return sender;
     }
 
-    public void register(int consumerId, DeliveryTarget target) {
-        targets.put(consumerId, target);
+    /** Opens a consumer, whose messages go to the target until it is unregistered. */
+    public void openConsumer(ConsumerSpec spec, DeliveryTarget target) throws JMSException {
+        targets.put(spec.consumerId(), target);
+        try {
+            this.<Nothing>ask((engine, completion) -> engine.openConsumer(spec, completion));
+        } catch (JMSException e) {
+            unregister(spec.consumerId());
+            throw e;
+        }
+    }
+
+    /** Releases a message without waiting. A seen one counts as delivered. */
+    public void release(Delivery delivery, boolean seen) {
+        post(engine -> engine.release(delivery.consumerId(), seen, List.of(delivery.range()), Completion.ignored()));
     }
 
     public void unregister(int consumerId) {

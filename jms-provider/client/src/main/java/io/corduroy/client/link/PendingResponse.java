@@ -72,18 +72,7 @@ public final class PendingResponse<T> implements Completion<T>, SendCompletion, 
      * closed or its reconnect timeout expires, which bounds the wait.
      */
     public T await() throws JMSException {
-        BrokerWait wait = new BrokerWait();
-        boolean interrupted = false;
-        Object end = result;
-        while (end == null) {
-            LockSupport.park(wait);
-            interrupted |= Thread.interrupted();
-            end = result;
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        return valueOf(end);
+        return awaitQuietly(Long.MAX_VALUE).orElseThrow();
     }
 
     /** Gives up shortly after an interrupt. Only for requests whose outcome changes no state of the session. */
@@ -114,7 +103,11 @@ public final class PendingResponse<T> implements Completion<T>, SendCompletion, 
         boolean interrupted = false;
         Object end = result;
         while (end == null && deadlineNs - System.nanoTime() > 0) {
-            LockSupport.parkNanos(wait, deadlineNs - System.nanoTime());
+            if (timeoutMs == Long.MAX_VALUE) {
+                LockSupport.park(wait);
+            } else {
+                LockSupport.parkNanos(wait, deadlineNs - System.nanoTime());
+            }
             interrupted |= Thread.interrupted();
             end = result;
         }

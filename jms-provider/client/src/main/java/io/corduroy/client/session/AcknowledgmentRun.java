@@ -15,6 +15,12 @@ final class AcknowledgmentRun implements Consumer<ClientEngine> {
     private final List<LaneRange> messages = new ArrayList<>();
     private final boolean reportsTaken;
 
+    // The latest consecutive messages, which are not in the list yet
+    private int lane;
+    private long firstSequence;
+    private long lastSequence;
+
+    private int count = 1;
     private boolean started;
 
     /** @param reportsTaken whether the messages still count against the prefetch */
@@ -22,25 +28,38 @@ final class AcknowledgmentRun implements Consumer<ClientEngine> {
         this.reportsTaken = reportsTaken;
         this.sessionId = sessionId;
         this.consumerId = first.consumerId();
-        messages.add(first.range());
+        this.lane = first.lane();
+        this.firstSequence = first.sequence();
+        this.lastSequence = firstSequence;
     }
 
     /** Returns false if it is too late. */
     synchronized boolean add(Delivery delivery) {
-        return !started && messages.add(delivery.range());
+        if (started) {
+            return false;
+        }
+        if (delivery.lane() != lane || delivery.sequence() != lastSequence + 1) {
+            messages.add(new LaneRange(lane, firstSequence, lastSequence));
+            lane = delivery.lane();
+            firstSequence = delivery.sequence();
+        }
+        lastSequence = delivery.sequence();
+        count++;
+        return true;
     }
 
     /** How many messages are waiting for the engine. */
     synchronized int waiting() {
-        return started ? 0 : messages.size();
+        return started ? 0 : count;
     }
 
     @Override
     public void accept(ClientEngine engine) {
         synchronized (this) {
             started = true;
+            messages.add(new LaneRange(lane, firstSequence, lastSequence));
         }
-        engine.taken(consumerId, reportsTaken ? messages.size() : 0);
+        engine.taken(consumerId, reportsTaken ? count : 0);
         engine.acknowledgeThrough(sessionId, consumerId, false, messages, Completion.ignored());
     }
 }

@@ -168,12 +168,14 @@ final class BrokerClient implements ConnectionCore.Observer {
 
     @Override
     public void onDestinationDeleted(DestinationName name) {
-        connections().forEach(each -> each.sessions().forEach(session -> session.sends.forget(name)));
+        connections().forEach(each -> each.sessions().forEach(session -> session.sends.routes.invalidate(name)));
     }
 
     @Override
     public void forgetRoutes(int partition) {
-        connections().forEach(each -> each.sessions().forEach(session -> session.sends.forgetRoutes(partition)));
+        connections()
+                .forEach(
+                        each -> each.sessions().forEach(session -> session.sends.routes.invalidateTopicsOn(partition)));
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;
-import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.routing.ConsumerTarget;
 import io.corduroy.protocol.DestinationName;
@@ -46,13 +45,11 @@ final class ConnectionConsumers {
         ConsumerSpec spec = target.spec(consumerId, sessionId, options);
         CorduroyConnectionConsumer consumer =
                 new CorduroyConnectionConsumer(connection, core, options, destination, pool, maxMessages, spec);
-        core.register(consumerId, consumer);
         byId.put(consumerId, consumer);
         core.post(engine -> engine.openSession(sessionId));
         try {
-            core.<Nothing>ask((engine, completion) -> engine.openConsumer(spec, completion));
+            core.openConsumer(spec, consumer);
         } catch (JMSException e) {
-            core.unregister(consumerId);
             byId.remove(consumerId);
             core.post(engine -> engine.closeSession(sessionId, Completion.ignored()));
             throw e;

@@ -7,10 +7,9 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.error.RuntimeExceptions;
-import io.corduroy.client.large.LargeBodyFetcher;
+import io.corduroy.client.large.BodyDownload;
 import io.corduroy.client.link.BrokerWait;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.receive.ConsumerQueue;
@@ -35,32 +34,25 @@ import org.jspecify.annotations.Nullable;
 final class CorduroyBrowser implements QueueBrowser {
 
     private final CorduroySession session;
-    private final CorduroyConnection connection;
     private final ConnectionCore core;
     private final ClientOptions options;
     private final CorduroyDestination destination;
     private final Mode mode;
-    private final int sessionId;
     private final String selector;
     private final List<BrowseEnumeration> looks = new ArrayList<>();
     private boolean closed;
 
     CorduroyBrowser(
             CorduroySession session,
-            CorduroyConnection connection,
-            ConnectionCore core,
             ClientOptions options,
             CorduroyDestination destination,
             Mode mode,
-            int sessionId,
             String selector) {
         this.session = session;
-        this.connection = connection;
-        this.core = core;
+        this.core = session.core();
         this.options = options;
         this.destination = destination;
         this.mode = mode;
-        this.sessionId = sessionId;
         this.selector = selector;
     }
 
@@ -124,27 +116,21 @@ final class CorduroyBrowser implements QueueBrowser {
     private final class BrowseEnumeration implements Enumeration<Message> {
         private final Object lock = new Object();
         private final ConsumerQueue arrived = new ConsumerQueue(lock);
-        private final int id = connection.nextConsumerId();
+        private final int id = session.connection.nextConsumerId();
         private Optional<Message> next = Optional.empty();
         private boolean ended;
 
         BrowseEnumeration() throws JMSException {
-            core.register(id, arrived);
             ConsumerSpec spec = new ConsumerSpec(
                     id,
-                    sessionId,
+                    session.id(),
                     destination.destinationName(),
                     subscription(),
                     selector,
                     mode,
                     Math.max(1, options.prefetch()),
                     options.prefetchBytes());
-            try {
-                core.<Nothing>ask((engine, completion) -> engine.openConsumer(spec, completion));
-            } catch (JMSException e) {
-                core.unregister(id);
-                throw e;
-            }
+            core.openConsumer(spec, arrived);
         }
 
         @Override
@@ -166,7 +152,7 @@ final class CorduroyBrowser implements QueueBrowser {
             try {
                 return Optional.of(session.messages.browsedMessageOf(delivery, destination, null));
             } catch (JMSException e) {
-                if (LargeBodyFetcher.isLost(e)) {
+                if (BodyDownload.isLost(e)) {
                     return Optional.empty();
                 }
                 throw e;

@@ -419,7 +419,7 @@ public class CorduroyConnection extends ConnectionOverloads implements AdminConn
             throw new IllegalStateException(name + " still has a consumer; close it first (5.2)");
         }
         temporaries.delete(name);
-        sessions.values().forEach(session -> session.sends.forget(name));
+        sessions.values().forEach(session -> session.sends.routes.invalidate(name));
     }
 
     @Override

@@ -375,8 +375,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     private void releaseExpired() {
         long nowMs = core.wallClockMs();
         for (Delivery each : queue.pollAll(Integer.MAX_VALUE, delivery -> queue.releasesAsExpired(delivery, nowMs))) {
-            List<LaneRange> one = List.of(each.range());
-            core.post(engine -> engine.release(id, false, one, Completion.ignored()));
+            core.release(each, false);
         }
     }
 

@@ -7,15 +7,14 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.large.BodyDownload;
-import io.corduroy.client.large.LargeBodyFetcher;
 import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.receive.ConsumerQueue;
 import io.corduroy.client.receive.ReceiveDeadline;
 import io.corduroy.client.receive.RedeliveryNotice;
+import io.corduroy.client.routing.ConsumerTarget;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.SubscriptionSpec;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -36,10 +35,8 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     private final ConnectionCore core;
     private final SessionDeliveries deliveries;
     private final CorduroyDestination destination;
-    private final @Nullable String selector;
-    private final SubscriptionSpec subscription;
+    private final ConsumerTarget target;
     private final int id;
-    private final int prefetch;
     final ConsumerQueue queue;
     final UnacknowledgedMessages.Wait acknowledgmentWait;
 
@@ -60,25 +57,16 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     private boolean closed;
     private boolean failureReported;
 
-    CorduroyConsumer(
-            CorduroySession session,
-            ConnectionCore core,
-            SessionDeliveries deliveries,
-            int id,
-            CorduroyDestination destination,
-            @Nullable String selector,
-            SubscriptionSpec subscription,
-            int prefetch) {
+    CorduroyConsumer(CorduroySession session, int id, CorduroyDestination destination, ConsumerTarget target) {
         this.session = session;
-        this.core = core;
-        this.deliveries = deliveries;
+        this.core = session.core();
+        this.deliveries = session.deliveries;
         this.id = id;
         this.destination = destination;
-        this.selector = selector;
-        this.subscription = subscription;
-        this.prefetch = prefetch;
-        this.acknowledgmentWait = deliveries.seen.waitFor(subscription.kind().isDurable()
-                && !destination.destinationName().kind().isTemporary());
+        this.target = target;
+        this.acknowledgmentWait =
+                deliveries.seen.waitFor(target.subscription().kind().isDurable()
+                        && !destination.destinationName().kind().isTemporary());
         this.queue = new ConsumerQueue(deliveries.lock, this::onChange);
     }
 
@@ -102,7 +90,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     }
 
     int prefetch() {
-        return prefetch;
+        return target.prefetch();
     }
 
     CorduroyDestination destination() {
@@ -120,7 +108,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     void onTaken() {
         synchronized (deliveries.lock) {
             taken++;
-            if (taken >= Math.max(1, prefetch / 4)) {
+            if (taken >= Math.max(1, prefetch() / 4)) {
                 flush();
             } else if (taken == 1) { // it stays registered until the next flush
                 deliveries.onDeferred(this);
@@ -135,7 +123,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     void onRead() {
         int count;
         synchronized (deliveries.lock) {
-            if (taken + 1 < Math.max(1, prefetch / 2)) {
+            if (taken + 1 < Math.max(1, prefetch() / 2)) {
                 if (++taken == 1) {
                     deliveries.onDeferred(this);
                 }
@@ -168,7 +156,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     @Override
     public @Nullable String getMessageSelector() throws JMSException {
         requireOpen();
-        return selector;
+        return target.selector().isEmpty() ? null : target.selector();
     }
 
     @Override
@@ -187,7 +175,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
             onChange();
         }
         if (newListener != null) {
-            if (prefetch == 0) {
+            if (prefetch() == 0) {
                 core.post(engine -> engine.pull(id));
             }
             deliveries.listening.ensureThread();
@@ -244,36 +232,32 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
 
     private @Nullable Message receiveOne(ReceiveDeadline deadline, Condition condition) throws JMSException {
         while (true) {
-            Optional<Delivery> next = deliveries.take(this, deadline);
-            if (next.isEmpty()) {
+            Delivery next = deliveries.take(this, deadline);
+            if (next == null) {
                 return null;
             }
             Message message;
             try {
-                RedeliveryNotice.send(core, next.get());
-                BodyDownload body = downloadOf(next.get());
+                RedeliveryNotice.send(core, next);
+                BodyDownload body = downloadOf(next);
                 if (body != null && !body.proceed(deadline::await)) {
                     suspended = body;
-                    deliveries.putBack(this, next.get());
+                    deliveries.putBack(this, next);
                     return null;
                 }
-                message = session.messages.messageOf(next.get(), destination, body);
-            } catch (JMSException e) {
-                if (LargeBodyFetcher.isLost(e)) {
-                    onTaken();
+                message = session.messages.messageOf(next, destination, body);
+            } catch (JMSException | RuntimeException | Error e) {
+                onTaken();
+                if (BodyDownload.isLost(e)) {
                     continue; // revoked during the download; the broker redelivers it
                 }
-                deliveries.release(this, next.get());
-                throw e;
-            } catch (RuntimeException | Error e) {
-                deliveries.release(this, next.get());
+                core.release(next, true); // as delivered, so that it is not redelivered forever
                 throw e;
             }
-            if (deliveries.seen.isAutomatic() && !holds(condition, message, next.get())) {
-                deliveries.putBack(this, next.get());
-                throw new MessageFormatException("the message has no body of the requested type and was not consumed");
+            if (deliveries.seen.isAutomatic()) {
+                require(condition, message, next);
             }
-            deliveries.seen.onReceived(this, next.get(), deadline);
+            deliveries.seen.onReceived(this, next, deadline);
             return message;
         }
     }
@@ -291,9 +275,11 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         return delivery.pieces() == 0 ? null : session.messages.download(delivery);
     }
 
-    private boolean holds(Condition condition, Message message, Delivery delivery) throws JMSException {
+    private void require(Condition condition, Message message, Delivery delivery) throws JMSException {
         try {
-            return condition.holdsFor(message);
+            if (!condition.holdsFor(message)) {
+                throw new MessageFormatException("the message has no body of the requested type and was not consumed");
+            }
         } catch (JMSException | RuntimeException | Error e) {
             deliveries.putBack(this, delivery);
             throw e;
@@ -382,6 +368,6 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     @Override
     public boolean getNoLocal() throws JMSException {
         requireOpen();
-        return subscription.noLocal();
+        return target.subscription().noLocal();
     }
 }

@@ -89,7 +89,7 @@ public class CorduroySession extends SessionOverloads {
         this.sends = new SessionSends(core, this, id, mode == Session.SESSION_TRANSACTED, options);
         this.transactions = new SessionTransactions(core, id, sends, deliveries, transactionName);
         this.consumers = new SessionConsumers(this, connection, core, deliveries, options, id);
-        this.messages = new SessionMessages(this, deliveries, options, allowList, transactionName, mode);
+        this.messages = new SessionMessages(this, options, allowList, transactionName, mode);
         core.runOrPost(engine -> engine.openSession(id));
     }
 

@@ -8,15 +8,13 @@ import jakarta.jms.JMSException;
 /** Acknowledges one received message, from any thread. */
 final class IndividualAcknowledger implements Acknowledger {
     private final CorduroySession session;
-    private final SessionDeliveries deliveries;
     private final Delivery delivery;
 
     /** After a failover another NON_PERSISTENT message can have this one's sequence, so a second call must do nothing. */
     private volatile boolean done;
 
-    IndividualAcknowledger(CorduroySession session, SessionDeliveries deliveries, Delivery delivery) {
+    IndividualAcknowledger(CorduroySession session, Delivery delivery) {
         this.session = session;
-        this.deliveries = deliveries;
         this.delivery = delivery;
     }
 
@@ -26,7 +24,7 @@ final class IndividualAcknowledger implements Acknowledger {
         if (done) {
             return;
         }
-        if (deliveries.seen.acknowledgeOne(delivery)) {
+        if (session.deliveries.seen.acknowledgeOne(delivery)) {
             done = true;
         } else if (isConsumerClosed()) {
             throw new IllegalStateException("the message was not acknowledged: closing its consumer has returned it");
@@ -36,6 +34,6 @@ final class IndividualAcknowledger implements Acknowledger {
     private boolean isConsumerClosed() {
         int id = delivery.consumerId();
         return session.connection.connectionConsumers.find(id).isEmpty()
-                && deliveries.consumers().stream().noneMatch(consumer -> consumer.id() == id);
+                && session.deliveries.consumers().stream().noneMatch(consumer -> consumer.id() == id);
     }
 }

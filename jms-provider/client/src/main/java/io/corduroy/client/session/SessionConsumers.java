@@ -3,7 +3,6 @@ package io.corduroy.client.session;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.ConsumerSpec;
-import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.routing.ConsumerTarget;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -15,29 +14,13 @@ import jakarta.jms.XASession;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the consumers and browsers of a session. */
-final class SessionConsumers {
-
-    private final CorduroySession session;
-    private final CorduroyConnection connection;
-    private final ConnectionCore core;
-    private final SessionDeliveries deliveries;
-    private final ClientOptions options;
-    private final int sessionId;
-
-    SessionConsumers(
-            CorduroySession session,
-            CorduroyConnection connection,
-            ConnectionCore core,
-            SessionDeliveries deliveries,
-            ClientOptions options,
-            int sessionId) {
-        this.session = session;
-        this.connection = connection;
-        this.core = core;
-        this.deliveries = deliveries;
-        this.options = options;
-        this.sessionId = sessionId;
-    }
+record SessionConsumers(
+        CorduroySession session,
+        CorduroyConnection connection,
+        ConnectionCore core,
+        SessionDeliveries deliveries,
+        ClientOptions options,
+        int sessionId) {
 
     CorduroyConsumer open(@Nullable Destination destination, SubscriptionSpec subscription, @Nullable String selector)
             throws JMSException {
@@ -57,25 +40,9 @@ final class SessionConsumers {
         if (session instanceof XASession) {
             target.requireSubscription("an XA session");
         }
-        int consumerId = connection.nextConsumerId();
-        String condition = target.selector();
-        CorduroyConsumer consumer = new CorduroyConsumer(
-                session,
-                core,
-                deliveries,
-                consumerId,
-                ours,
-                condition.isEmpty() ? null : condition,
-                target.subscription(),
-                target.prefetch());
-        ConsumerSpec spec = target.spec(consumerId, sessionId, options);
-        core.register(consumerId, consumer.queue);
-        try {
-            core.<Nothing>ask((engine, completion) -> engine.openConsumer(spec, completion));
-        } catch (JMSException e) {
-            core.unregister(consumerId);
-            throw e;
-        }
+        ConsumerSpec spec = target.spec(connection.nextConsumerId(), sessionId, options);
+        CorduroyConsumer consumer = new CorduroyConsumer(session, spec.consumerId(), ours, target);
+        core.openConsumer(spec, consumer.queue);
         deliveries.add(consumer);
         return consumer;
     }
@@ -88,7 +55,7 @@ final class SessionConsumers {
         String text = target.selector().contains("--")
                 ? target.selector()
                 : target.selector().strip();
-        CorduroyBrowser browser = new CorduroyBrowser(session, connection, core, options, of, mode, sessionId, text);
+        CorduroyBrowser browser = new CorduroyBrowser(session, options, of, mode, text);
         browser.checkSelector();
         return browser;
     }

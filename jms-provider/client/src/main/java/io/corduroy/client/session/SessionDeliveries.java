@@ -2,12 +2,11 @@ package io.corduroy.client.session;
 
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.config.ClientOptions;
-import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.error.JmsExceptions;
-import io.corduroy.client.large.LargeBodyFetcher;
+import io.corduroy.client.large.BodyDownload;
 import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.PendingResponse;
@@ -164,9 +163,10 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     /**
      * Takes the next message of a consumer.
      *
-     * @return empty if none came in time, or the consumer was closed
+     * @return null if none came in time, or the consumer was closed
      */
-    Optional<Delivery> take(CorduroyConsumer consumer, ReceiveDeadline deadline) throws JMSException {
+    @Nullable
+    Delivery take(CorduroyConsumer consumer, ReceiveDeadline deadline) throws JMSException {
         boolean pulls = consumer.prefetch() == 0;
 
         int recalls;
@@ -178,12 +178,12 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                 core.post(engine -> engine.pull(consumer.id()));
             }
         }
-        Optional<Delivery> taken = Optional.empty();
+        Delivery taken = null;
         try {
 
             taken = await(consumer, deadline.remainingMs());
             boolean mustLook = deadline.isTimed();
-            while (taken.isEmpty() && mustLook) {
+            while (taken == null && mustLook) {
                 boolean buffered = hasBuffered(consumer);
                 boolean responded =
                         buffered ? deadline.awaitOpen(gate) : !canPoll(consumer) || pollBroker(consumer, deadline);
@@ -197,7 +197,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
             }
             return taken;
         } finally {
-            if (pulls && taken.isEmpty()) {
+            if (pulls && taken == null) {
                 core.post(engine -> engine.endPull(consumer.id()));
             }
         }
@@ -251,7 +251,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
     }
 
-    private Optional<Delivery> await(CorduroyConsumer consumer, long timeoutMs) throws JMSException {
+    private @Nullable Delivery await(CorduroyConsumer consumer, long timeoutMs) throws JMSException {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.max(0, timeoutMs));
         synchronized (lock) {
             while (true) {
@@ -260,12 +260,12 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                     if (failure.isPresent() && failure.get().kind() != Failure.Kind.CLOSED) {
                         throw JmsExceptions.of(failure.get());
                     }
-                    return Optional.empty();
+                    return null;
                 }
                 fence.requireDown();
                 Delivery next = gate.isOpen() ? poll(consumer) : null;
                 if (next != null) {
-                    return Optional.of(next);
+                    return next;
                 }
                 consumer.flush();
                 consumer.want();
@@ -274,7 +274,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                 if (timeoutMs != 0) {
                     long leftNs = deadlineNs - System.nanoTime();
                     if (timeoutMs < 0 || leftNs <= 0) {
-                        return Optional.empty();
+                        return null;
                     }
                     leftMs = leftNs / 1_000_000 + 1;
                 }
@@ -295,7 +295,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                     || !consumer.queue.releasesAsExpired(delivery, core.wallClockMs())) {
                 return delivery;
             }
-            core.post(engine -> engine.release(consumer.id(), false, List.of(delivery.range()), Completion.ignored()));
+            core.release(delivery, false);
             if (consumer.prefetch() == 0) {
                 core.post(engine -> engine.pull(consumer.id()));
             }
@@ -306,18 +306,11 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     void putBack(CorduroyConsumer consumer, Delivery delivery) {
         synchronized (lock) {
             if (consumer.queue.isClosed()) {
-                core.post(engine ->
-                        engine.release(consumer.id(), false, List.of(delivery.range()), Completion.ignored()));
+                core.release(delivery, false);
             } else {
                 consumer.queue.putBack(delivery);
             }
         }
-    }
-
-    /** Releases an unreadable message. It counts as delivered, so that it is not redelivered forever. */
-    void release(CorduroyConsumer consumer, Delivery delivery) {
-        consumer.onTaken();
-        core.post(engine -> engine.release(consumer.id(), true, List.of(delivery.range()), Completion.ignored()));
     }
 
     // Listening
@@ -388,7 +381,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
             RedeliveryNotice.send(core, delivery);
             return session.messages.messageOf(delivery, destination, null);
         } catch (JMSException | RuntimeException | Error e) {
-            if (e instanceof JMSException said && LargeBodyFetcher.isLost(said)) {
+            if (BodyDownload.isLost(e)) {
                 LOG.debug(
                         "a message of {} was recalled while its body was fetched and will be redelivered", destination);
             } else {

@@ -5,7 +5,6 @@ import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.large.BodyDownload;
-import io.corduroy.client.large.LargeBodyFetcher;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.message.Acknowledger;
 import io.corduroy.client.message.CorduroyMessage;
@@ -33,30 +32,25 @@ final class SessionMessages {
     final ObjectAllowList allowList;
     private final CorduroySession session;
     private final ConnectionCore core;
-    private final SessionDeliveries deliveries;
     private final ClientOptions options;
     private final TransactionName transactionName;
     private final boolean individual;
     private final MessageDecoder decoder;
-    private final LargeBodyFetcher largeBodies;
 
     SessionMessages(
             CorduroySession session,
-            SessionDeliveries deliveries,
             ClientOptions options,
             ObjectAllowList allowList,
             TransactionName transactionName,
             int mode) {
         this.session = session;
         this.core = session.core();
-        this.deliveries = deliveries;
         this.options = options;
         this.allowList = allowList;
         this.transactionName = transactionName;
         this.individual = SessionModes.isIndividual(mode);
         this.decoder = new MessageDecoder(
                 allowList, acknowledgerOf(session, mode), () -> core.limits().maxMessageBytes());
-        this.largeBodies = new LargeBodyFetcher(core);
     }
 
     private static Acknowledger acknowledgerOf(CorduroySession session, int mode) {
@@ -72,7 +66,7 @@ final class SessionMessages {
     /** Starts the download of a chunked body. */
     BodyDownload download(Delivery delivery) throws JMSException {
         boolean toFile = delivery.bodyBytes() > options.largeMessageBytes() && isBytes(delivery);
-        return toFile ? largeBodies.inFile(delivery) : largeBodies.inMemory(delivery);
+        return new BodyDownload(core, delivery, toFile);
     }
 
     /**
@@ -84,7 +78,7 @@ final class SessionMessages {
             throws JMSException {
         CorduroyMessage message = browsedMessageOf(delivery, destination, body);
         if (individual) {
-            message.setAcknowledger(new IndividualAcknowledger(session, deliveries, delivery));
+            message.setAcknowledger(new IndividualAcknowledger(session, delivery));
         }
         if (!options.jmsxProperties().names().isEmpty()) { // saves reading the clock
             message.setDeliveryValues(

@@ -9,8 +9,7 @@ import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.client.engine.Route;
 import io.corduroy.client.engine.SendCompletion;
 import io.corduroy.client.engine.SendRequest;
-import io.corduroy.client.error.JmsExceptions;
-import io.corduroy.client.large.ChunkSource;
+import io.corduroy.client.large.ChunkedBody;
 import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.PendingResponse;
@@ -39,7 +38,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -55,9 +53,6 @@ import org.slf4j.LoggerFactory;
 public final class SessionSends {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionSends.class);
-
-    /** Generous bound of the bytes that a frame and its log record add to a message. */
-    private static final int FRAME_OVERHEAD_BYTES = 128 * 1024;
 
     /** A larger message gains more from an early start than from a shared write. */
     private static final int MAX_DEFERRED_BYTES = 8 * 1024;
@@ -87,9 +82,9 @@ public final class SessionSends {
     /** The latest request that a sender has made with the send lock held. */
     private volatile @Nullable PendingResponse<?> lookup;
 
-    private final SessionRoutes routes = new SessionRoutes();
+    final SessionRoutes routes = new SessionRoutes();
     private final ConcurrentMap<Integer, PartitionProducer> lanes = new ConcurrentHashMap<>();
-    private final SendCompletions completions;
+    final SendCompletions completions;
 
     SessionSends(
             ConnectionCore core, CorduroySession session, int sessionId, boolean transacted, ClientOptions options) {
@@ -196,7 +191,7 @@ public final class SessionSends {
         long lifeMs = Math.min(mostMs, ScheduleProperties.timeToLiveMs(ours, settings.timeToLiveMs()));
         ByteBuffer whole =
                 ours.encode(session.messages.senderValues(), core.sender().verified(), compression);
-        ChunkSource chunks = chunksOf(ours, whole);
+        ChunkedBody chunks = ChunkedBody.of(ours, whole, core.limits());
         ByteBuffer encoded = chunks == null ? whole : chunks.head();
         String groupId = ours.groupId();
         Posted posted;
@@ -229,7 +224,9 @@ public final class SessionSends {
                     lifeMs,
                     delayMs,
                     groupId,
-                    chunks == null ? 0 : sendChunks(chunks, target.partition(), sequence, settings.persistent()),
+                    chunks == null
+                            ? 0
+                            : chunks.send(core, window, sessionId, target.partition(), sequence, settings.persistent()),
                     origin,
                     encoded);
             id = setHeaders(ours, message, to, request, lane.identity);
@@ -288,41 +285,6 @@ public final class SessionSends {
         }
     }
 
-    /**
-     * Sends a body's chunks ahead of the message, under its sequence and with the send lock held. If this fails
-     * partway, the broker discards the stored chunks at the next send.
-     */
-    private int sendChunks(ChunkSource source, int partition, long sequence, boolean persistent) throws JMSException {
-        AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
-        int count = 0;
-        long bytes = 0;
-        for (Optional<ByteBuffer> next = source.next(); next.isPresent(); next = source.next()) {
-            ByteBuffer chunk = next.get();
-            int number = count;
-            int length = chunk.remaining();
-            count++;
-            bytes += length;
-            requireFits(Math.max(bytes, source.plainBytes()));
-            window.acquire(length);
-            core.post(engine -> engine.sendPiece(
-                    sessionId,
-                    partition,
-                    sequence,
-                    number,
-                    persistent,
-                    chunk,
-                    Completion.of(done -> window.release(length), why -> {
-                        window.release(length);
-                        failure.compareAndSet(null, why);
-                    })));
-            Failure failed = failure.get();
-            if (failed != null) {
-                throw JmsExceptions.of(failed);
-            }
-        }
-        return count;
-    }
-
     private ProducerIdentity awaitConfirmation(PendingResponse<ProducerIdentity> reply) throws JMSException {
         long timeoutMs = options.sendTimeoutMs();
         core.sharedLoop().beginBlockingSend();
@@ -338,34 +300,6 @@ public final class SessionSends {
         } finally {
             core.sharedLoop().endBlockingSend();
         }
-    }
-
-    private void requireFits(long bytes) throws JMSException {
-        ConnectionCore.Limits limits = core.limits();
-        if (bytes > limits.maxMessageBytes()) {
-            throw new JMSException(
-                    "the message has " + bytes + " bytes, the broker takes at most " + limits.maxMessageBytes()
-                            + "; raise its limit, or send less",
-                    "MESSAGE_TOO_LARGE");
-        }
-    }
-
-    /** Checks a message's size; null if it is sent whole. */
-    private @Nullable ChunkSource chunksOf(CorduroyMessage message, ByteBuffer whole) throws JMSException {
-        requireFits(message.plainBytes());
-        ConnectionCore.Limits limits = core.limits();
-        ChunkSource chunks = ChunkSource.of(message, whole, limits.wholeBytes(), limits.chunkBytes())
-                .orElse(null);
-        int bytes = (chunks == null ? whole : chunks.head()).remaining();
-        if (bytes > limits.maxFrameBytes() - FRAME_OVERHEAD_BYTES) {
-            throw new JMSException(
-                    "the headers and properties of the message make " + bytes
-                            + " bytes that cannot be split into"
-                            + " chunks, the broker takes frames of at most " + limits.maxFrameBytes()
-                            + "; put large values into the body",
-                    "MESSAGE_TOO_LARGE");
-        }
-        return chunks;
     }
 
     private Route.Target targetOf(SendTarget to, String groupId, ByteBuffer message) throws JMSException {
@@ -503,11 +437,6 @@ public final class SessionSends {
         }
     }
 
-    /** Waits until all sends with a completion listener are complete and their callbacks are queued. */
-    void awaitCallbacksQueued() {
-        completions.awaitQueued();
-    }
-
     private void requireNotClosing() throws IllegalStateException {
         if (closing) {
             throw new IllegalStateException("the session is closed");
@@ -553,13 +482,5 @@ public final class SessionSends {
         if (!window.awaitEmpty(timeoutMs)) {
             LOG.warn("messages were still unconfirmed when their producer or session was closed");
         }
-    }
-
-    void forget(DestinationName name) {
-        routes.invalidate(name);
-    }
-
-    void forgetRoutes(int partition) {
-        routes.invalidateTopicsOn(partition);
     }
 }

@@ -116,7 +116,7 @@ public final class SessionTransactions {
 
     /** Waits for asynchronous sends and their completion listeners, before the transaction ends (7.3.4). */
     void finishCompletions() {
-        sends.awaitCallbacksQueued();
+        sends.completions.awaitQueued();
         deliveries.listening.finishCallbacks();
     }
 }

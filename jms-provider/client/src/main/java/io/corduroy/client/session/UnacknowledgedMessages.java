@@ -17,6 +17,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -344,19 +345,8 @@ final class UnacknowledgedMessages {
     private void awaitConfirmation(Delivery delivery, int taken, @Nullable ReceiveDeadline deadline) {
         gate.beginWrite();
         try {
-            PendingResponse<Nothing> response = core.request((engine, reply) -> send(
-                    engine,
-                    delivery,
-                    taken,
-                    Completion.of(
-                            done -> {
-                                gate.endWrite();
-                                reply.onDone(done);
-                            },
-                            failure -> {
-                                gate.endWrite();
-                                reply.onFailed(failure);
-                            })));
+            PendingResponse<Nothing> response =
+                    core.request((engine, reply) -> send(engine, delivery, taken, reply.precededBy(gate::endWrite)));
             if (deadline == null) {
                 response.await();
             } else {
@@ -432,10 +422,10 @@ final class UnacknowledgedMessages {
 
     private void acknowledgeDurably(Map<Integer, List<LaneRange>> taken) throws JMSException {
         try {
-            awaitAll(postAll(
-                    taken,
-                    (engine, consumerId, ranges, reply) ->
-                            engine.acknowledgeThrough(sessionId, consumerId, false, ranges, reply)));
+            askEach(
+                    taken.entrySet(),
+                    (engine, each, reply) ->
+                            engine.acknowledgeThrough(sessionId, each.getKey(), false, each.getValue(), reply));
         } finally {
             deliveries.loaded.onSettled(taken);
         }
@@ -462,8 +452,9 @@ final class UnacknowledgedMessages {
         List<CorduroyConnectionConsumer> waiting = deliveries.loaded.beginRecovery(returning.keySet());
         try {
             deliveries.flush();
-            awaitAll(postAll(
-                    returning, (engine, consumerId, ranges, reply) -> engine.release(consumerId, true, ranges, reply)));
+            askEach(
+                    returning.entrySet(),
+                    (engine, each, reply) -> engine.release(each.getKey(), true, each.getValue(), reply));
             if (!returning.isEmpty()) {
                 drainAll(waiting);
             }
@@ -482,29 +473,19 @@ final class UnacknowledgedMessages {
         connectionConsumers.stream()
                 .filter(consumer -> consumer.prefetch() > 0)
                 .forEach(consumer -> drained.add(consumer.id()));
+        askEach(drained, ClientEngine::drain);
+    }
+
+    private interface Command<T> {
+        void run(ClientEngine engine, T item, Completion<Nothing> reply);
+    }
+
+    /** Makes all requests, then waits for them. */
+    private <T> void askEach(Collection<T> items, Command<T> command) throws JMSException {
         List<PendingResponse<Nothing>> replies = new ArrayList<>();
-        for (int consumerId : drained) {
-            replies.add(core.request((engine, reply) -> engine.drain(consumerId, reply)));
+        for (T item : items) {
+            replies.add(core.request((engine, reply) -> command.run(engine, item, reply)));
         }
-        awaitAll(replies);
-    }
-
-    // Commands by consumer
-
-    private interface SeenCommand {
-        void run(ClientEngine engine, int consumerId, List<LaneRange> ranges, Completion<Nothing> reply);
-    }
-
-    private List<PendingResponse<Nothing>> postAll(Map<Integer, List<LaneRange>> byConsumer, SeenCommand command)
-            throws JMSException {
-        List<PendingResponse<Nothing>> replies = new ArrayList<>();
-        for (Map.Entry<Integer, List<LaneRange>> each : byConsumer.entrySet()) {
-            replies.add(core.request((engine, reply) -> command.run(engine, each.getKey(), each.getValue(), reply)));
-        }
-        return replies;
-    }
-
-    private static void awaitAll(List<PendingResponse<Nothing>> replies) throws JMSException {
         for (PendingResponse<Nothing> reply : replies) {
             reply.await();
         }
