@@ -95,7 +95,9 @@ final class Acknowledgments {
                     consumer.id(),
                     waiting -> consumer.isFromHere(waiting)
                             && again.contains(waiting.lane(), ShareSequence.inLane(waiting.sequence())));
-            consumer.onSuperseded(dropped.stream().mapToLong(LaneRange::count).sum());
+            // These buffered duplicates are already acknowledged.
+            consumer.window.onDropped(
+                    dropped.stream().mapToLong(LaneRange::count).sum());
         }
         consumer.addAcknowledgment(sessionId, transacted, ranges, completion);
     }

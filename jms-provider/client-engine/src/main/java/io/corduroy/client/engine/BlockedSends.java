@@ -8,16 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The client's side of the overflow policy {@code block}: keeps a blocked send, and those after it, until the broker has room. */
-final class BlockedSends {
+record BlockedSends(PendingRequests requests, Registry registry) {
     private static final Logger LOG = LoggerFactory.getLogger(BlockedSends.class);
-
-    private final PendingRequests requests;
-    private final Registry registry;
-
-    BlockedSends(PendingRequests requests, Registry registry) {
-        this.requests = requests;
-        this.registry = registry;
-    }
 
     void onBlocked(ProducerState producer, SendRejected frame) {
         if (!requests.isLive(producer.partition)) {

@@ -79,11 +79,6 @@ final class ConsumerState {
     private boolean browsed;
     private boolean forgotten;
 
-    /** A consumer of a single share. */
-    ConsumerState(ConsumerSpec spec, DestinationState destination) {
-        this(spec, destination, new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), 1));
-    }
-
     ConsumerState(ConsumerSpec spec, DestinationState destination, ReceiveWindow window) {
         this.spec = spec;
         this.destination = destination;
@@ -233,10 +228,6 @@ final class ConsumerState {
         granted = Math.max(0, granted - 1);
     }
 
-    void onTaken(long count) {
-        window.onTaken(count);
-    }
-
     /** Handles a recall: the buffered messages are released and the credit is void. */
     void onRecalled(long unseenCount) {
         granted = 0;
@@ -287,11 +278,6 @@ final class ConsumerState {
             settled.removeAll(deliveredTwice.toList());
         }
         return settled;
-    }
-
-    /** Counts buffered duplicates that were dropped because they are already acknowledged. */
-    void onSuperseded(long count) {
-        window.onDropped(count);
     }
 
     /** Removes and returns a session's batched acknowledgments. */

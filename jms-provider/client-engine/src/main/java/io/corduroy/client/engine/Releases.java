@@ -52,7 +52,7 @@ record Releases(
         if (reason.isSeen()) {
             credits.grantExtra(consumer, count);
         } else {
-            consumer.onTaken(count);
+            consumer.window.onTaken(count);
             credits.grantAll(consumer.id(), false);
         }
     }
@@ -66,7 +66,7 @@ record Releases(
 
     /** Releases a delivery that arrived after its consumer closed or its pull ended. */
     void onCameLate(ConsumerState consumer, Delivery delivery) {
-        consumer.onTaken(1);
+        consumer.window.onTaken(1);
         submit(consumer, Reason.UNWANTED, ShareSequence.inLanes(List.of(delivery.range())), Completion.ignored());
     }
 

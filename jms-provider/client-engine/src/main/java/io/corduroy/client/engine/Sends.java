@@ -7,25 +7,12 @@ import io.corduroy.protocol.Spread;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import java.util.Optional;
 
-/** Queues sends at the session's producer on their partition, and opens the producer and destination if necessary. */
-final class Sends {
-
-    private final Uplink uplink;
-    private final PendingRequests requests;
-    private final Registry registry;
-    private final ResourceOpener opener;
-    private final long firstTurn;
-
-    /**
-     * @param firstTurn differs per connection, so that single-session connections do not all send to one share
-     */
-    Sends(Uplink uplink, PendingRequests requests, Registry registry, ResourceOpener opener, long firstTurn) {
-        this.uplink = uplink;
-        this.requests = requests;
-        this.registry = registry;
-        this.opener = opener;
-        this.firstTurn = firstTurn;
-    }
+/**
+ * Queues sends at the session's producer on their partition, and opens the producer and destination if necessary.
+ *
+ * @param firstTurn differs per connection, so that single-session connections do not all send to one share
+ */
+record Sends(Uplink uplink, PendingRequests requests, Registry registry, ResourceOpener opener, long firstTurn) {
 
     void route(DestinationName name, boolean create, Completion<Route> completion) {
         opener.openDestination(name, create, completion.after(partition -> {

@@ -75,17 +75,13 @@ final class StreamConsumers {
         }));
     }
 
-    boolean isReader(int consumerId) {
-        return !readerIds.isEmpty() && readerIds.contains(0, consumerId);
-    }
-
     Optional<OffsetReader> reader(int consumerId) {
         return readers.isEmpty() ? Optional.empty() : Optional.ofNullable(readers.get(consumerId));
     }
 
     /** Completes an acknowledgment at once if it is a reader's, and returns whether it is. */
     boolean acknowledges(int consumerId, Completion<Nothing> completion) {
-        boolean reader = isReader(consumerId);
+        boolean reader = !readerIds.isEmpty() && readerIds.contains(0, consumerId);
         if (reader) {
             completion.onDone(Nothing.NOTHING);
         }

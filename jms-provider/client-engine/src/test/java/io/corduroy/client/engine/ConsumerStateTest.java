@@ -211,11 +211,11 @@ class ConsumerStateTest {
 
     @Test
     void aBrowserWithSmallCreditGetsPastWhatItHasShownBeforeItsLinkWasLost() {
-        ConsumerState browser = new ConsumerState(
+        ConsumerState browser = ofOneShare(
                 new ConsumerSpec(1, 1, ORDERS, SubscriptionSpec.OF_QUEUE, "", Mode.BROWSE, 1, 1_000), orders);
         browser.creditToOpenWith(true);
         deliver(browser, 0);
-        browser.onTaken(1);
+        browser.window.onTaken(1);
         assertThat(browser.creditToOpenWith(true)).isEqualTo(1);
 
         browser.onShownBefore();
@@ -224,7 +224,7 @@ class ConsumerStateTest {
     }
 
     private ConsumerState consumer(int id) {
-        return new ConsumerState(
+        return ofOneShare(
                 new ConsumerSpec(id, 1, ORDERS, SubscriptionSpec.OF_QUEUE, "", Mode.SHARED, 10, 1_000), orders);
     }
 
@@ -243,5 +243,9 @@ class ConsumerStateTest {
                 1, to.id(), 4, sequence, 1, 7, 1, sequence + 1, 0, 0, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(10));
         to.onDelivered(delivery);
         registry.onDelivered(to, delivery);
+    }
+
+    private static ConsumerState ofOneShare(ConsumerSpec spec, DestinationState destination) {
+        return new ConsumerState(spec, destination, new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), 1));
     }
 }

@@ -100,10 +100,6 @@ final class MessageProperties {
         values = Map.of();
     }
 
-    boolean isReadOnly() {
-        return received != null;
-    }
-
     boolean areSetHere() {
         return received == null && !values.isEmpty();
     }
@@ -225,7 +221,7 @@ final class MessageProperties {
     }
 
     void checkWriteable() throws MessageNotWriteableException {
-        if (isReadOnly()) {
+        if (received != null) {
             throw new MessageNotWriteableException(
                     "the properties of a received message are read-only; call clearProperties() first");
         }

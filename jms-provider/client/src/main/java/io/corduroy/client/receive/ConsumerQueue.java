@@ -85,7 +85,7 @@ public final class ConsumerQueue implements DeliveryTarget {
     public List<LaneRange> revoke(Predicate<Delivery> which) {
         synchronized (lock) {
             revoked = revoked.or(which);
-            return rangesOf(pollAll(Integer.MAX_VALUE, which));
+            return remove(which);
         }
     }
 
@@ -95,7 +95,7 @@ public final class ConsumerQueue implements DeliveryTarget {
             recalled = true;
             recallCount++;
             signal(); // a waiting receiver renews its demand
-            return rangesOf(pollAll(Integer.MAX_VALUE, which));
+            return remove(which);
         }
     }
 
@@ -211,20 +211,16 @@ public final class ConsumerQueue implements DeliveryTarget {
     public List<LaneRange> close() {
         closed = true;
         lock.notifyAll();
-        return takeUnseen();
+        return remove(any -> true);
     }
 
     private static boolean isNothing(Delivery any) {
         return false;
     }
 
-    private List<LaneRange> takeUnseen() {
-        return rangesOf(pollAll(Integer.MAX_VALUE, any -> true));
-    }
-
-    private static List<LaneRange> rangesOf(List<Delivery> deliveries) {
+    private List<LaneRange> remove(Predicate<Delivery> which) {
         LaneRangeSet ranges = new LaneRangeSet();
-        deliveries.forEach(delivery -> ranges.add(delivery.lane(), delivery.sequence()));
+        pollAll(Integer.MAX_VALUE, which).forEach(delivery -> ranges.add(delivery.lane(), delivery.sequence()));
         return ranges.toList();
     }
 }

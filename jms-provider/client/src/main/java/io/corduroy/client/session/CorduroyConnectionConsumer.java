@@ -22,7 +22,6 @@ import jakarta.jms.ServerSessionPool;
 import jakarta.jms.Session;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -401,12 +400,11 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
 
     private CorduroySession sessionOf(ServerSession server) throws JMSException {
         Session session = server.getSession();
-        Optional<CorduroySession> ours = CorduroySession.ofOurs(session);
-        if (ours.isEmpty() || !ours.get().isOf(connection)) {
+        if (!(session instanceof CorduroySession ours) || !ours.isOf(connection)) {
             throw new IllegalStateException("the session of a ServerSession must belong to the connection that the"
                     + " connection consumer of " + destination + " uses (11.2.2), but is " + session);
         }
-        return ours.get();
+        return ours;
     }
 
     /** Messages of one group are not in two sessions at a time, but may be in one together. */

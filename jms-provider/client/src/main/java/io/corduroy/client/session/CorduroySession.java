@@ -47,7 +47,6 @@ import jakarta.jms.TopicPublisher;
 import jakarta.jms.TopicSubscriber;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -97,11 +96,6 @@ public class CorduroySession extends SessionOverloads {
 
     public int id() {
         return id;
-    }
-
-    /** Casts a Corduroy session; empty for any other. */
-    static Optional<CorduroySession> ofOurs(@Nullable Session session) {
-        return session instanceof CorduroySession ours ? Optional.of(ours) : Optional.empty();
     }
 
     public ServerSessionMessages loaded() {
@@ -186,7 +180,7 @@ public class CorduroySession extends SessionOverloads {
     }
 
     void start() {
-        deliveries.start();
+        deliveries.gate.start();
     }
 
     void stop(CloseDeadline deadline) {

@@ -67,7 +67,7 @@ public final class ServerSessionMessages {
      */
     void load(CorduroyConnectionConsumer from, List<Delivery> batch) throws IllegalStateException {
         synchronized (deliveries.lock) {
-            if (deliveries.isClosed()) {
+            if (deliveries.gate.isClosed()) {
                 throw new IllegalStateException("the session of a ServerSession is closed; remove it from its pool");
             }
             if (listener == null) {
@@ -169,7 +169,7 @@ public final class ServerSessionMessages {
             if (entered) {
                 deliveries.fence.onWork();
                 deliveries.seen.remember(loaded.from().id(), loaded.delivery());
-            } else if (!deliveries.isClosed()) {
+            } else if (!deliveries.gate.isClosed()) {
                 waiting.addFirst(loaded);
                 return;
             }
@@ -179,23 +179,17 @@ public final class ServerSessionMessages {
             return;
         }
         boolean returned = deliveries.onMessage(present, message, loaded.from().destination());
-        if (automatic) {
-            finishAutomatic(loaded, returned);
+        if (automatic && !returned) {
+            deliveries.seen.releaseAfterFailure();
+        } else if (automatic) {
+            if (deliveries.seen.forget(loaded.from().id(), loaded.delivery())) { // else the listener has called recover
+                deliveries.seen.acknowledgeLoaded(loaded.delivery());
+                loaded.from().onSettled(List.of(loaded.delivery().range()));
+            }
         } else if (!returned && deliveries.seen.recoversAfterFailure()) {
             deliveries.seen.releaseAfterFailureOf(loaded.from().id());
         } else if (deliveries.seen.mode() != Session.SESSION_TRANSACTED) {
             loaded.from().onShown(loaded.delivery().range());
-        }
-    }
-
-    private void finishAutomatic(Loaded loaded, boolean returned) {
-        int consumerId = loaded.from().id();
-        List<LaneRange> ranges = List.of(loaded.delivery().range());
-        if (!returned) {
-            deliveries.seen.releaseAfterFailure();
-        } else if (deliveries.seen.forget(consumerId, loaded.delivery())) { // else the listener has called recover
-            deliveries.seen.acknowledgeLoaded(loaded.delivery());
-            loaded.from().onSettled(ranges);
         }
     }
 }

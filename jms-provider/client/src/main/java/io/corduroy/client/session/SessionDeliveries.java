@@ -115,11 +115,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
     }
 
-    // Start, stop, close
-
-    void start() {
-        gate.start();
-    }
+    // Stop and close
 
     /** Returns when no listener runs any more. */
     void stop(CloseDeadline deadline) {
@@ -131,10 +127,6 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     void close(CloseDeadline deadline) {
         gate.close();
         listening.awaitEnd(deadline);
-    }
-
-    boolean isClosed() {
-        return gate.isClosed();
     }
 
     /** A call of receive begins. */

@@ -58,7 +58,7 @@ public final class SessionSends {
     private static final int MAX_DEFERRED_BYTES = 8 * 1024;
 
     /** The settings of one send. */
-    public record SendSettings(boolean persistent, int priority, long timeToLiveMs, long deliveryDelayMs) {}
+    record SendSettings(boolean persistent, int priority, long timeToLiveMs, long deliveryDelayMs) {}
 
     /** This session's producer identity and last sequence on one log partition. */
     private static final class PartitionProducer {

@@ -1,5 +1,6 @@
 package io.corduroy.client.session;
 
+import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.link.ConnectionCore;
@@ -8,6 +9,7 @@ import io.corduroy.protocol.LaneRange;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** Ends a session's local transactions, and moves it into and out of transactions that a transaction manager controls. */
 public final class SessionTransactions {
@@ -41,38 +43,34 @@ public final class SessionTransactions {
 
     /** Acknowledgments travel with the commit, so a rollback has none to undo. */
     public void commit(Map<Integer, List<LaneRange>> seen) throws JMSException {
-        try {
-            core.<Nothing>ask((engine, completion) -> {
-                seen.forEach((consumerId, ranges) ->
-                        engine.acknowledgeThrough(sessionId, consumerId, true, ranges, Completion.ignored()));
-                engine.commit(sessionId, completion);
-            });
-        } catch (JMSException e) {
-            throw redeliverAfter(e, seen);
-        } finally {
-            name.onEnded();
-        }
+        end(seen, (engine, completion) -> {
+            seen.forEach((consumerId, ranges) ->
+                    engine.acknowledgeThrough(sessionId, consumerId, true, ranges, Completion.ignored()));
+            engine.commit(sessionId, completion);
+        });
         deliveries.loaded.onSettled(seen);
     }
 
     public void rollback(Map<Integer, List<LaneRange>> seen) throws JMSException {
-        try {
-            core.<Nothing>ask((engine, completion) -> engine.rollback(sessionId, completion));
-        } catch (JMSException e) {
-            throw redeliverAfter(e, seen);
-        } finally {
-            name.onEnded();
-        }
+        end(seen, (engine, completion) -> engine.rollback(sessionId, completion));
         deliveries.seen.release(seen);
     }
 
-    private JMSException redeliverAfter(JMSException failure, Map<Integer, List<LaneRange>> seen) {
+    /** If the request fails, the messages are redelivered. */
+    private void end(Map<Integer, List<LaneRange>> seen, BiConsumer<ClientEngine, Completion<Nothing>> request)
+            throws JMSException {
         try {
-            deliveries.seen.release(seen);
-        } catch (JMSException e) {
-            failure.addSuppressed(e);
+            core.ask(request);
+        } catch (JMSException failure) {
+            try {
+                deliveries.seen.release(seen);
+            } catch (JMSException e) {
+                failure.addSuppressed(e);
+            }
+            throw failure;
+        } finally {
+            name.onEnded();
         }
-        return failure;
     }
 
     // Managed transactions

@@ -21,6 +21,8 @@ final class BranchRequests {
     /** Effectively unlimited: a lost connection fails its requests earlier. */
     private static final long FOR_EVER_MS = TimeUnit.DAYS.toMillis(1);
 
+    private static final String UNREACHABLE = "the broker is unreachable";
+
     private final ConnectionCore core;
     private volatile long identity;
 
@@ -31,15 +33,10 @@ final class BranchRequests {
     /** The broker's identity, the same on all its connections. */
     long identity() throws XAException {
         if (identity == 0) {
-            try {
+            identity = knownIdentity();
+            if (identity == 0) { // a new cluster has none until its first partition has a leader: wait for that
+                branchesOf(1, UNREACHABLE);
                 identity = knownIdentity();
-                if (identity == 0) { // a new cluster has none until its first partition has a leader: wait for that
-                    BranchRequests.<List<BranchEntry>>call(
-                            core, (engine, completion) -> engine.recoverBranches(1, completion));
-                    identity = knownIdentity();
-                }
-            } catch (JMSException e) {
-                throw XAErrors.of(XAException.XAER_RMFAIL, "the broker is unreachable", e);
             }
         }
         if (identity == 0) {
@@ -48,38 +45,32 @@ final class BranchRequests {
         return identity;
     }
 
-    private long knownIdentity() throws JMSException {
-        return BranchRequests.<Long>call(core, (engine, completion) -> completion.onDone(engine.brokerIdentity()));
+    private long knownIdentity() throws XAException {
+        return this.<Long>ask(UNREACHABLE, (engine, completion) -> completion.onDone(engine.brokerIdentity()));
     }
 
     /** The prepared and heuristically completed branches. */
     List<Xid> list() throws XAException {
         List<Xid> found = new ArrayList<>();
-        try {
-            for (int next = 1; exists(next); next++) {
-                int partition = next;
-                for (BranchEntry entry : BranchRequests.<List<BranchEntry>>call(
-                        core, (engine, completion) -> engine.recoverBranches(partition, completion))) {
-                    found.add(new BranchXid(entry.branch()));
-                }
-            }
-        } catch (JMSException e) {
-            throw XAErrors.of(XAException.XAER_RMFAIL, "cannot list branches", e);
+        String problem = "cannot list branches";
+        for (int partition = 1; exists(partition, problem); partition++) {
+            branchesOf(partition, problem).forEach(entry -> found.add(new BranchXid(entry.branch())));
         }
         return found;
+    }
+
+    private List<BranchEntry> branchesOf(int partition, String problem) throws XAException {
+        return ask(problem, (engine, completion) -> engine.recoverBranches(partition, completion));
     }
 
     /** Forgets a heuristic outcome; returns false if there is none. */
     boolean forget(BranchId id) throws XAException {
         boolean known = false;
-        try {
-            for (int next = 1; exists(next); next++) {
-                int partition = next;
-                BranchState was = call(core, (engine, completion) -> engine.forgetBranch(partition, id, completion));
-                known |= was != BranchState.UNKNOWN;
-            }
-        } catch (JMSException e) {
-            throw XAErrors.of(XAException.XAER_RMFAIL, "cannot forget " + id, e);
+        String problem = "cannot forget " + id;
+        for (int next = 1; exists(next, problem); next++) {
+            int partition = next;
+            BranchState was = ask(problem, (engine, completion) -> engine.forgetBranch(partition, id, completion));
+            known |= was != BranchState.UNKNOWN;
         }
         return known;
     }
@@ -87,31 +78,32 @@ final class BranchRequests {
     /** Commits or rolls back a branch whose coordinator is unknown. */
     BranchState decideAnywhere(BranchId id, boolean commit) throws XAException {
         BranchState outcome = BranchState.UNKNOWN;
-        try {
-            for (int partition = 1; exists(partition); partition++) {
-                BranchState there = decide(partition, id, commit);
-                outcome = there == BranchState.UNKNOWN ? outcome : there;
-            }
-        } catch (JMSException e) {
-            throw XAErrors.of(XAException.XAER_RMFAIL, "cannot commit or roll back " + id, e);
+        for (int partition = 1; exists(partition, "cannot commit or roll back " + id); partition++) {
+            BranchState there = decide(partition, id, commit);
+            outcome = there == BranchState.UNKNOWN ? outcome : there;
         }
         return outcome;
     }
 
     /** Commits or rolls back a branch at its coordinator. */
     BranchState decide(int partition, BranchId id, boolean commit) throws XAException {
-        try {
-            return call(core, (engine, completion) -> engine.decideBranch(partition, id, commit, completion));
-        } catch (JMSException e) {
-            throw XAErrors.of(XAException.XAER_RMFAIL, "cannot commit or roll back " + id, e);
-        }
+        return ask(
+                "cannot commit or roll back " + id,
+                (engine, completion) -> engine.decideBranch(partition, id, commit, completion));
     }
 
     /** Checked at each step: the leaders contacted so far may have reported added partitions that the first node did not know. */
-    private boolean exists(int partition) throws JMSException {
-        return BranchRequests.<Boolean>call(
-                core,
-                (engine, completion) -> completion.onDone(engine.partitions().contains(partition)));
+    private boolean exists(int partition, String problem) throws XAException {
+        return this.<Boolean>ask(
+                problem, (engine, reply) -> reply.onDone(engine.partitions().contains(partition)));
+    }
+
+    private <T> T ask(String problem, BiConsumer<ClientEngine, Completion<T>> question) throws XAException {
+        try {
+            return call(core, question);
+        } catch (JMSException e) {
+            throw XAErrors.of(XAException.XAER_RMFAIL, problem, e);
+        }
     }
 
     /** Waits uninterruptibly: an interrupt of the transaction manager's thread must not affect the outcome. */
