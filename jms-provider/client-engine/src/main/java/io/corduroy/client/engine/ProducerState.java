@@ -30,6 +30,7 @@ final class ProducerState {
     final int sessionId;
     final int partition;
     State state = State.CLOSED;
+    boolean hasSent;
     private ProducerIdentity identity = UNKNOWN;
     private boolean everOpen;
     private final ArrayDeque<Outgoing> waiting = new ArrayDeque<>();
@@ -114,6 +115,7 @@ final class ProducerState {
     }
 
     void add(Outgoing send) {
+        hasSent = true;
         waiting.add(send);
     }
 

@@ -3,12 +3,17 @@ package io.corduroy.client.engine;
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Opens and closes sessions. */
 final class Sessions {
 
     private static final int MAX_UNAWAITED = 256;
+
+    /** Two, because the application may open the next session before the broker has responded. */
+    private static final int MAX_AHEAD = 2;
 
     private final EngineOutbox outbox;
     private final PendingRequests requests;
@@ -16,6 +21,12 @@ final class Sessions {
     private final ResourceOpener opener;
     private final Acknowledgments acknowledgments;
     private int unawaited;
+
+    /** Sessions whose producers are open although the application has not asked for them yet. */
+    private final Set<Integer> ahead = new HashSet<>();
+
+    private int highestId;
+    private int highestIdAtFirstClose = Integer.MAX_VALUE;
 
     Sessions(
             EngineOutbox outbox,
@@ -31,7 +42,28 @@ final class Sessions {
     }
 
     void open(int sessionId) {
-        registry.add(new SessionState(sessionId));
+        highestId = Math.max(highestId, sessionId);
+        if (!ahead.remove(sessionId)) {
+            registry.add(new SessionState(sessionId));
+        }
+    }
+
+    /** If sessions that send follow each other, opens the producers of the next ones, which saves each a round trip. */
+    private void openAheadOf(SessionState closed) {
+        highestIdAtFirstClose = Math.min(highestIdAtFirstClose, highestId);
+        if (closed.id <= highestIdAtFirstClose) {
+            return;
+        }
+        for (ProducerState producer : closed.producers.values()) {
+            for (int id = highestId + 1; producer.hasSent && id <= highestId + MAX_AHEAD; id++) {
+                if (ahead.size() < MAX_AHEAD && ahead.add(id)) {
+                    registry.add(new SessionState(id));
+                }
+                if (ahead.contains(id)) {
+                    opener.open(registry.session(id).producer(producer.partition));
+                }
+            }
+        }
     }
 
     /** An idle session does not wait for its record, only until the broker has closed its consumers. */
@@ -48,6 +80,7 @@ final class Sessions {
         }
         unawaited++;
         closeDurably(session, Completion.of(done -> unawaited--, failure -> unawaited--));
+        openAheadOf(session);
         List<Integer> partitions =
                 consumers.stream().map(ConsumerState::partition).distinct().toList();
         Countdown executed = new Countdown(partitions.size() + 1, completion);

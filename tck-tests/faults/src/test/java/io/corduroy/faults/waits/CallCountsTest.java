@@ -7,14 +7,18 @@ import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.harness.Await;
 import jakarta.jms.Connection;
 import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +32,7 @@ class CallCountsTest {
     /** Pattern, fsyncs and requests. Each request is a round trip, except those in brackets, which no call waits for. */
     private static final List<String> COSTS = List.of(
             "producer-per-send 1 Send",
-            "session-per-send 1 [CloseSession] Commit OpenProducer [Send]",
+            "session-per-send 1 [CloseSession] Commit [OpenProducer] [Send]",
             "connection-per-send 1 Attach Bye Channel [CloseSession] Hello OpenDestination OpenProducer Send",
             "consumer-per-receive 1 [Acknowledge] CloseConsumer Commit OpenConsumer",
             "empty-poll 0 CloseConsumer Drain OpenConsumer",
@@ -76,6 +80,28 @@ class CallCountsTest {
                 .containsExactlyElementsOf(COSTS.stream()
                         .map(cost -> cost.substring(0, cost.indexOf(' ') + 2))
                         .toList());
+    }
+
+    @Test
+    void aSessionPerSendFindsItsProducerOpen(@TempDir Path directory) throws Exception {
+        try (CountedNodes nodes = new CountedNodes(1, 1, directory);
+                RequestCounter proxy = new RequestCounter(nodes.addresses());
+                Connection connection =
+                        new CorduroyXAConnectionFactory("corduroy://" + proxy.address()).createConnection()) {
+            Set<String> ids = new HashSet<>();
+            for (int i = 0; i < STEPS; i++) {
+                try (Session session = connection.createSession()) {
+                    Queue orders = session.createQueue("orders");
+                    session.createProducer(session.createQueue("unused-" + i)); // a round trip, behind the last close
+                    proxy.take();
+                    Message message = session.createMessage();
+                    session.createProducer(orders).send(message);
+                    ids.add(message.getJMSMessageID());
+                    assertThat(proxy.take().containsKey("OpenProducer")).isEqualTo(i < 2);
+                }
+            }
+            assertThat(ids).hasSize(STEPS);
+        }
     }
 
     @Test
