@@ -22,6 +22,8 @@
         <module>client-javax</module>
         <module>http</module>
         <module>kafka</module>
+        <module>gateway</module>
+        <module>openwire</module>
         <module>cli</module>
         <module>spring-boot-starter</module>
         <module>junit</module>
