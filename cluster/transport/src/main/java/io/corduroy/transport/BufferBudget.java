@@ -45,6 +45,11 @@ public final class BufferBudget {
         input.charge(bytes);
     }
 
+    /** Whether over half of the memory for input is in use. */
+    public boolean isInputScarce() {
+        return input.isScarce();
+    }
+
     /** Whether a link waits for memory to read a frame. */
     public boolean isInputAwaited() {
         return input.hasWaiters();

@@ -66,6 +66,10 @@ final class InputBudget {
         }
     }
 
+    synchronized boolean isScarce() {
+        return usedBytes > limitBytes / 2;
+    }
+
     synchronized boolean hasWaiters() {
         return !waiting.isEmpty();
     }

@@ -69,6 +69,18 @@ public final class ClientEngine extends ConnectionEngine {
         registry.consumers().forEach(consumer -> credits.grant(consumer, true));
     }
 
+    /** Like {@link #start}, for a caller that passes on another client's credit with {@link #demand}. */
+    public void startOnDemand() {
+        consumers.onDemand = true;
+        start();
+    }
+
+    /** Like {@link #taken}, and limits the prefetch. Each share may exceed the limit by one, and granted credit stays. */
+    public void demand(int consumerId, int taken, int limit) {
+        consumers.demand(consumerId, limit);
+        taken(consumerId, taken);
+    }
+
     /** Stops delivery: until {@link #start}, consumers that may have competitors prefetch nothing. */
     public void stop() {
         credits.onStopped();

@@ -33,6 +33,9 @@ final class Consumers {
 
     private int partitionCount;
 
+    /** Whether a new consumer gets nothing before {@link #demand}. */
+    boolean onDemand;
+
     Consumers(
             Registry registry,
             ResourceOpener opener,
@@ -85,7 +88,7 @@ final class Consumers {
             openStream(spec, home, completion);
             return;
         }
-        ReceiveWindow window = new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), shares);
+        ReceiveWindow window = windowOf(spec, shares);
         if (shares == 1) {
             openShare(spec, opener.share(home, 0), window, completion);
         } else if (spec.mode() == Mode.EXCLUSIVE) {
@@ -101,11 +104,7 @@ final class Consumers {
     private void browseShare(ConsumerSpec spec, DestinationState home, int shares, Completion<Nothing> completion) {
         int number = spec.options().browsedPartition().orElseThrow();
         if (number >= 0 && number < shares) {
-            openShare(
-                    spec,
-                    opener.share(home, number),
-                    new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), 1),
-                    completion);
+            openShare(spec, opener.share(home, number), windowOf(spec, 1), completion);
         } else {
             completion.onFailed(
                     Failure.refused(ErrorCode.DESTINATION_UNKNOWN, spec.destination() + " has no partition " + number));
@@ -128,8 +127,7 @@ final class Consumers {
      * it, or finds the subscription on share 0 and copies it.
      */
     private void openStream(ConsumerSpec spec, DestinationState home, Completion<Nothing> completion) {
-        ReceiveWindow window = new ReceiveWindow(
-                spec.prefetch(), spec.prefetchBytes(), opener.layoutOf(home).size());
+        ReceiveWindow window = windowOf(spec, opener.layoutOf(home).size());
         Completion<Nothing> whole = closingOnFailure(spec, window, completion);
         Completion<Nothing> current = whole.after(read -> widen(spec, home, window, 1, whole));
         widening.add(spec.consumerId());
@@ -234,6 +232,16 @@ final class Consumers {
     }
 
     // Flow control
+
+    private ReceiveWindow windowOf(ConsumerSpec spec, int shares) {
+        ReceiveWindow window = new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), shares);
+        window.limit = onDemand ? 0 : Integer.MAX_VALUE;
+        return window;
+    }
+
+    void demand(int consumerId, int limit) {
+        registry.anyShare(consumerId).ifPresent(share -> share.window.limit = limit);
+    }
 
     void pull(int consumerId) {
         List<ConsumerState> shares = registry.shares(consumerId);

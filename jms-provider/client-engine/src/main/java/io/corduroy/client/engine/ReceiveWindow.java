@@ -15,6 +15,9 @@ final class ReceiveWindow {
     /** Whether shares were added after the application got the consumer. */
     boolean extended;
 
+    /** The most messages that may be buffered or on their way, whatever the size. */
+    int limit = Integer.MAX_VALUE;
+
     private static final int FIRST_WINDOW = 32;
     private static final int UNCONFIRMED_WINDOWS = 8;
 
@@ -78,7 +81,7 @@ final class ReceiveWindow {
         if (paused || isThrottled()) {
             return 0;
         }
-        long wanted = prefetch == 0 ? (pulling ? 1 : 0) : size;
+        long wanted = prefetch == 0 ? (pulling ? 1 : 0) : Math.min(size, limit);
         long room = wanted - buffered;
         if (room <= 0) {
             return 0;

@@ -1,0 +1,56 @@
+package io.corduroy.gateway;
+
+import io.corduroy.client.message.VendorProperties;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.message.MessageFields;
+import io.corduroy.protocol.message.SenderProperties;
+import io.corduroy.protocol.stream.Streams;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A message that a client sends. An adapter fills it in and passes it to a sender. */
+public final class OutboundMessage {
+    /** Set for each delivery, so a forwarded message must not keep them. */
+    private static final Set<String> NOT_STORED = Set.of(
+            SenderProperties.USER_ID,
+            "JMSXDeliveryCount",
+            Streams.PARTITION_PROPERTY,
+            Streams.OFFSET_PROPERTY,
+            VendorProperties.SCHEDULED_DELAY);
+
+    /** Headers and the uncompressed body. Properties go through {@link #property}. */
+    public final MessageFields fields = new MessageFields();
+
+    /** As the client wrote it; it may be a composite. */
+    public final DestinationName destination;
+
+    public boolean persistent;
+    public int priority = 4;
+
+    /** 0 stands for the time of arrival. */
+    public long timestampMs;
+
+    /** 0 for never. */
+    public long expirationMs;
+
+    /** 0 for at once. */
+    public long deliveryTimeMs;
+
+    final Map<String, @Nullable Object> scheduling = new HashMap<>(0);
+
+    public OutboundMessage(DestinationName destination) {
+        this.destination = destination;
+    }
+
+    /** Like {@link MessageFields#property}, but applies or omits the properties that are addressed to the broker. */
+    public void property(String name, @Nullable Object value) {
+        if (name.startsWith("AMQ_SCHED") || name.startsWith("_AMQ_SCHED")) {
+            scheduling.put(name, value);
+        }
+        if (!NOT_STORED.contains(name)) {
+            fields.property(name, value);
+        }
+    }
+}
