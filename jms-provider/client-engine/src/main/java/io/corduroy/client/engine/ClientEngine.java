@@ -149,6 +149,18 @@ public final class ClientEngine extends ConnectionEngine {
         }
     }
 
+    /**
+     * Creates a temporary destination under a name of the caller's choice, which this connection then owns. A failure
+     * leaves no state, so the call can be repeated.
+     *
+     * @param completion receives the log partition; fails with {@link ErrorCode#IN_USE} while another client owns the name
+     */
+    public void createTemporary(DestinationName name, Completion<Integer> completion) {
+        if (!life.failsAtOnce(completion)) {
+            opener.createTemporary(name, completion);
+        }
+    }
+
     /** Creates a temporary destination ahead of its use. Its record waits for another one's fsync. */
     public void createSpare(DestinationName name, Completion<Integer> completion) {
         if (!life.failsAtOnce(completion)) {
@@ -321,6 +333,16 @@ public final class ClientEngine extends ConnectionEngine {
     public void release(int consumerId, boolean seen, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.releases(consumerId, seen, ranges, completion)) {
             releases.release(consumerId, seen ? Releases.Reason.SEEN : Releases.Reason.UNWANTED, ranges, completion);
+        }
+    }
+
+    /**
+     * Sends seen deliveries where they would go at the delivery limit, even if there is none. The consumer's other
+     * messages are unaffected. As with {@link #acknowledge}, credit comes from {@link #taken}.
+     */
+    public void deadLetter(int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
+        if (!life.failsAtOnce(completion) && !streams.acknowledges(consumerId, completion)) {
+            releases.release(consumerId, Releases.Reason.DEAD, ranges, completion);
         }
     }
 

@@ -20,11 +20,13 @@ record Releases(
         SEEN,
         /** Seen, but returned by closing the consumer and not by a failure. */
         CLOSED,
+        /** Seen, and not to be delivered again. */
+        DEAD,
         RECALLED,
         UNWANTED;
 
         boolean isSeen() {
-            return this == SEEN || this == CLOSED;
+            return this == SEEN || this == CLOSED || this == DEAD;
         }
     }
 
@@ -49,6 +51,9 @@ record Releases(
         acknowledgments.sendOf(consumer.spec.sessionId());
         submit(consumer, reason, ranges, completion);
         long count = ranges.stream().mapToLong(LaneRange::count).sum();
+        if (reason == Reason.DEAD) {
+            return; // they do not come back, so they need no credit
+        }
         if (reason.isSeen()) {
             credits.grantExtra(consumer, count);
         } else {
@@ -85,7 +90,7 @@ record Releases(
                 consumer.partition(),
                 Repetition.REPEATED_UNLESS_EXPIRED,
                 id -> {
-                    boolean unsolicited = reason != Reason.SEEN && !responds[0];
+                    boolean unsolicited = reason != Reason.SEEN && reason != Reason.DEAD && !responds[0];
                     responds[0] = false;
                     return new ClientFrame.Release(
                             consumer.partition(),
@@ -94,7 +99,8 @@ record Releases(
                             consumer.wireId(),
                             seen,
                             release.toList(),
-                            unsolicited);
+                            unsolicited,
+                            reason == Reason.DEAD);
                 },
                 completion.precededBy(responded));
     }

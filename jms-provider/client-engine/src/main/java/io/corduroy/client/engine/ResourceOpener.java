@@ -9,8 +9,10 @@ import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -24,6 +26,9 @@ final class ResourceOpener {
     private final Registry registry;
     private final Resumption resumption;
     private final List<Consumer<DestinationState>> wideningListeners = new ArrayList<>();
+
+    /** This connection's temporary destinations whose names lack its prefix. Looked up only. */
+    private final Set<DestinationName> chosen = new HashSet<>();
 
     ResourceOpener(
             String temporaryPrefix, Uplink uplink, PendingRequests requests, Registry registry, Resumption resumption) {
@@ -72,6 +77,37 @@ final class ResourceOpener {
 
     // Destinations
 
+    void createTemporary(DestinationName name, Completion<Integer> completion) {
+        if (!name.kind().isTemporary()) {
+            completion.onFailed(Failure.refused(ErrorCode.INVALID_ARGUMENT, name + " is not a temporary destination"));
+            return;
+        }
+        DestinationState known = registry.findHome(name);
+        Runnable retry = () -> createTemporary(name, completion);
+        if (known != null && !known.create && known.state == DestinationState.State.OPENING) {
+            known.waiting.add(Completion.of(partition -> retry.run(), failure -> {
+                if (failure.code() == ErrorCode.DESTINATION_UNKNOWN) {
+                    retry.run();
+                } else {
+                    completion.onFailed(failure);
+                }
+            }));
+            return;
+        }
+        if (known != null && !known.create) {
+            registry.forget(name);
+        }
+        chosen.add(name);
+        DestinationState own = destination(name, true);
+        whenOpen(own, Completion.of(completion::onDone, failure -> {
+            if (registry.findHome(name) == own) {
+                chosen.remove(name);
+                registry.forget(name);
+            }
+            completion.onFailed(failure);
+        }));
+    }
+
     void deleteTemporary(DestinationName name, int partition, Completion<Nothing> completion) {
         AdminVerb verb = name.kind().isQueue() ? AdminVerb.QUEUE_DELETE : AdminVerb.TOPIC_DELETE;
         boolean[] completed = {false};
@@ -89,6 +125,7 @@ final class ResourceOpener {
                                 ? deleted
                                 : () -> completion.onFailed(failure)));
         registry.forget(name);
+        chosen.remove(name);
         // Repeating is safe because the name is never reused.
         submit(
                 partition,
@@ -124,7 +161,8 @@ final class ResourceOpener {
         DestinationState known = registry.findHome(name);
         if (known == null) {
             boolean allowed = !name.kind().isTemporary() || name.name().startsWith(temporaryPrefix);
-            known = new DestinationState(name, registry.image().partitionOf(name), create && allowed);
+            known = new DestinationState(
+                    name, registry.image().partitionOf(name), (create && allowed) || chosen.contains(name));
             DestinationState home = known;
             home.whenWidened = () -> wideningListeners.forEach(each -> each.accept(home));
             registry.add(known);

@@ -240,7 +240,8 @@ final class ClientFrameReader {
                 in.number("consumerId"),
                 in.bool("seen"),
                 in.ranges(),
-                in.remaining() > 0 && in.bool("unsolicited"));
+                in.remaining() > 0 && in.bool("unsolicited"),
+                in.remaining() > 0 && in.bool("dead"));
     }
 
     static ClientFrame fetchChunk(FieldReader in) throws MalformedFrameException {

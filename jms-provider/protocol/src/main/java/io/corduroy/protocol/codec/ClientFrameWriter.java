@@ -244,7 +244,9 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
                 .number("consumerId", command.consumerId())
                 .bool(command.seen())
                 .ranges(command.ranges());
-        if (command.unsolicited()) {
+        if (command.dead()) {
+            out.bool(command.unsolicited()).bool(true);
+        } else if (command.unsolicited()) {
             out.bool(true);
         }
     }

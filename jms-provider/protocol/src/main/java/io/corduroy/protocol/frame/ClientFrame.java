@@ -857,6 +857,8 @@ public sealed interface ClientFrame extends Frame {
      * @param unsolicited unseen deliveries are not the response to a {@link ServerFrame.Recall} on this link; since
      *     protocol version 2. Seen ones return only because their consumer closed: from version 3 they count without a
      *     delay or limit
+     * @param dead seen deliveries are treated as if they had reached the delivery limit; since version 4. An older
+     *     server gets a plain seen release
      */
     record Release(
             int partition,
@@ -865,10 +867,23 @@ public sealed interface ClientFrame extends Frame {
             int consumerId,
             boolean seen,
             List<LaneRange> ranges,
-            boolean unsolicited)
+            boolean unsolicited,
+            boolean dead)
             implements Command {
         /** No session has this ID. */
         private static final int REPORT = 0;
+
+        /** Returns deliveries that may be delivered again. */
+        public Release(
+                int partition,
+                long requestId,
+                int sessionId,
+                int consumerId,
+                boolean seen,
+                List<LaneRange> ranges,
+                boolean unsolicited) {
+            this(partition, requestId, sessionId, consumerId, seen, ranges, unsolicited, false);
+        }
 
         /** Returns seen deliveries, or responds to a recall. */
         public Release(
@@ -891,7 +906,7 @@ public sealed interface ClientFrame extends Frame {
 
         @Override
         public int sinceVersion() {
-            return unsolicited ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+            return dead ? ProtocolVersion.V4 : unsolicited ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
         }
 
         @Override
