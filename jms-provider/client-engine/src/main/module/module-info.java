@@ -5,4 +5,5 @@ module io.corduroy.client.engine {
 
     exports io.corduroy.client.engine;
     exports io.corduroy.client.engine.admin;
+    exports io.corduroy.client.engine.xa;
 }

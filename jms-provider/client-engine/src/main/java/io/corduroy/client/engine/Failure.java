@@ -37,6 +37,16 @@ public record Failure(Kind kind, ErrorCode code, String text, ErrorCode cause) {
         return refused(ErrorCode.INVALID_ARGUMENT, text);
     }
 
+    /** A rejected argument that is the name of a destination. */
+    public static Failure invalidName(String text) {
+        return new Failure(Kind.REFUSED, ErrorCode.INVALID_ARGUMENT, text, ErrorCode.DESTINATION_CONFLICT);
+    }
+
+    /** Whether {@link #invalidName} made it. */
+    public boolean isInvalidName() {
+        return equals(invalidName(text));
+    }
+
     /** A rejection with an error code. */
     public static Failure refused(ErrorCode code, String text) {
         return new Failure(Kind.REFUSED, code, text);

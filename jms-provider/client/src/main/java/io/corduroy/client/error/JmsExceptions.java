@@ -2,6 +2,7 @@ package io.corduroy.client.error;
 
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.InvalidDestinationException;
@@ -10,6 +11,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.TransactionRolledBackException;
+import java.util.Arrays;
 import java.util.List;
 
 /** Converts engine failures to JMS exceptions. The error code is the name of Corduroy's code or failure kind. */
@@ -52,6 +54,10 @@ public final class JmsExceptions {
     }
 
     public static JMSException of(Failure failure) {
+        if (failure.isInvalidName()) {
+            return new InvalidDestinationException(
+                    failure.text(), failure.code().name());
+        }
         return switch (failure.kind()) {
             case CLOSED -> new IllegalStateException(failure.text(), CLOSED);
             case CONNECTION_LOST -> new JMSException(failure.text(), CONNECTION_LOST);
@@ -63,6 +69,25 @@ public final class JmsExceptions {
                                 ofRefusal(failure),
                                 ofRefusal(new Failure(failure.kind(), failure.cause(), failure.text())));
         };
+    }
+
+    /** The reverse of {@link #of}. An exception that the client itself has raised may become an INTERNAL rejection. */
+    public static Failure failureOf(JMSException exception) {
+        Failure.Kind kind = switch (String.valueOf(exception.getErrorCode())) {
+            case CLOSED -> Failure.Kind.CLOSED;
+            case CONNECTION_LOST -> Failure.Kind.CONNECTION_LOST;
+            case OUTCOME_UNKNOWN -> Failure.Kind.OUTCOME_UNKNOWN;
+            default -> Failure.Kind.REFUSED;
+        };
+        JMSException cause = exception.getCause() instanceof JMSException underlying ? underlying : exception;
+        return new Failure(kind, codeOf(exception), String.valueOf(exception.getMessage()), codeOf(cause));
+    }
+
+    private static ErrorCode codeOf(JMSException exception) {
+        return Arrays.stream(ErrorCode.values())
+                .filter(code -> code.name().equals(exception.getErrorCode()))
+                .findAny()
+                .orElse(ErrorCode.INTERNAL);
     }
 
     private static JMSException ofRefusal(Failure failure) {

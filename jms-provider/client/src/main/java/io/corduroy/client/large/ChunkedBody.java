@@ -38,6 +38,17 @@ public record ChunkedBody(
         InputStream stream = message instanceof CorduroyBytesMessage bytes && bytes.hasStreamedBody()
                 ? bytes.openStreamedBody()
                 : null;
+        return split(encoded, stream, limits);
+    }
+
+    /** The same for an encoded message with its body in memory. */
+    public static @Nullable ChunkedBody of(ByteBuffer encoded, Limits limits) throws JMSException {
+        requireFits(encoded.remaining(), limits);
+        return split(encoded, null, limits);
+    }
+
+    private static @Nullable ChunkedBody split(ByteBuffer encoded, @Nullable InputStream stream, Limits limits)
+            throws JMSException {
         int bodyBytes = stream != null || encoded.remaining() <= limits.wholeBytes() ? 0 : bodyBytes(encoded);
         boolean whole = stream == null && bodyBytes <= limits.wholeBytes();
         int headBytes = encoded.remaining() - (whole ? 0 : bodyBytes);
@@ -103,7 +114,7 @@ public record ChunkedBody(
     }
 
     /** Empty after the last chunk. */
-    private ByteBuffer next() throws JMSException {
+    public ByteBuffer next() throws JMSException {
         if (stream == null) {
             ByteBuffer chunk = rest.slice(rest.position(), Math.min(chunkBytes, rest.remaining()));
             rest.position(rest.position() + chunk.remaining());

@@ -75,7 +75,12 @@ public final class ConnectionCore implements EngineOutbox {
     }
 
     /** The broker's size limits. */
-    public record Limits(int maxFrameBytes, long maxMessageBytes, int wholeBytes, int chunkBytes) {}
+    public record Limits(int maxFrameBytes, long maxMessageBytes, int wholeBytes, int chunkBytes) {
+        public static Limits of(ServerFrame.Welcome welcome) {
+            return new Limits(
+                    welcome.maxFrameBytes(), welcome.maxMessageBytes(), welcome.wholeBytes(), welcome.pieceBytes());
+        }
+    }
 
     private final LinkConnector connector;
     private final ClientLoop shared;
@@ -535,8 +540,7 @@ public final class ConnectionCore implements EngineOutbox {
     @Override
     public void onWelcome(int number, ServerFrame.Welcome welcome) {
         status.onConnected();
-        limits = new Limits(
-                welcome.maxFrameBytes(), welcome.maxMessageBytes(), welcome.wholeBytes(), welcome.pieceBytes());
+        limits = Limits.of(welcome);
         maxUnconfirmed = welcome.maxUnconfirmed();
         sender = JmsxProperties.Sender.of(welcome);
         Link<Frame> link = link(number);

@@ -6,7 +6,13 @@ import io.corduroy.client.message.VendorProperties;
 import io.corduroy.protocol.Times;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The scheduling properties of ActiveMQ Classic ({@code AMQ_SCHEDULED_DELAY}) and Artemis
@@ -21,6 +27,9 @@ public final class ScheduleProperties {
     private static final List<String> REPEATING =
             List.of("AMQ_SCHEDULED_CRON", "AMQ_SCHEDULED_REPEAT", "AMQ_SCHEDULED_PERIOD");
 
+    private static final List<String> ALL = Stream.concat(REPEATING.stream(), Stream.of(DELAY_MS, DELIVERY_TIME_MS))
+            .toList();
+
     private ScheduleProperties() {}
 
     /**
@@ -31,11 +40,14 @@ public final class ScheduleProperties {
      * @throws JMSException if a property is unsupported or not a number
      */
     public static long delayMs(CorduroyMessage message, long delayMs, long nowMs) throws JMSException {
-        if (!message.hasPropertiesSetHere()) {
-            return delayMs;
-        }
+        return message.hasPropertiesSetHere() ? delayMs(propertiesOf(message), delayMs, nowMs) : delayMs;
+    }
+
+    /** The same for a lookup that returns null for a missing property. */
+    public static long delayMs(Function<String, @Nullable Object> properties, long delayMs, long nowMs)
+            throws JMSException {
         for (String name : REPEATING) {
-            if (message.propertyExists(name)) {
+            if (properties.apply(name) != null) {
                 throw new JMSException(
                         name
                                 + " asks for a delivery that repeats; send the message again when it is due, by a timer of the"
@@ -44,19 +56,29 @@ public final class ScheduleProperties {
             }
         }
         long wanted = delayMs;
-        if (message.propertyExists(DELAY_MS)) {
-            wanted = Math.max(wanted, number(message, DELAY_MS));
+        if (properties.apply(DELAY_MS) != null) {
+            wanted = Math.max(wanted, number(properties.apply(DELAY_MS), DELAY_MS));
         }
-        if (message.propertyExists(DELIVERY_TIME_MS)) {
-            wanted = Math.max(wanted, Times.until(nowMs, number(message, DELIVERY_TIME_MS)));
+        if (properties.apply(DELIVERY_TIME_MS) != null) {
+            wanted = Math.max(wanted, Times.until(nowMs, number(properties.apply(DELIVERY_TIME_MS), DELIVERY_TIME_MS)));
         }
         return wanted;
     }
 
     /** The time to live from the send. With {@code AMQ_SCHEDULED_DELAY} it starts after the delay, as in ActiveMQ Classic. */
     public static long timeToLiveMs(CorduroyMessage message, long timeToLiveMs) throws JMSException {
-        boolean scheduled = timeToLiveMs > 0 && message.hasPropertiesSetHere() && message.propertyExists(DELAY_MS);
-        return scheduled ? Times.plus(timeToLiveMs, Math.max(0, number(message, DELAY_MS))) : timeToLiveMs;
+        return timeToLiveMs > 0 && message.hasPropertiesSetHere()
+                ? timeToLiveMs(propertiesOf(message), timeToLiveMs)
+                : timeToLiveMs;
+    }
+
+    /** The same for a lookup that returns null for a missing property. */
+    public static long timeToLiveMs(Function<String, @Nullable Object> properties, long timeToLiveMs)
+            throws JMSException {
+        boolean scheduled = timeToLiveMs > 0 && properties.apply(DELAY_MS) != null;
+        return scheduled
+                ? Times.plus(timeToLiveMs, Math.max(0, number(properties.apply(DELAY_MS), DELAY_MS)))
+                : timeToLiveMs;
     }
 
     /** Classic sends a scheduled message anew when its delay ends, and starts the delay at the commit. Warns where that shows. */
@@ -64,7 +86,7 @@ public final class ScheduleProperties {
             throws JMSException {
         if ((message instanceof CorduroyMessage ours && !ours.hasPropertiesSetHere())
                 || !message.propertyExists(DELAY_MS)
-                || number(message, DELAY_MS) <= 0) {
+                || number(message.getObjectProperty(DELAY_MS), DELAY_MS) <= 0) {
             return;
         }
         if (targets.stream().anyMatch(target -> !target.destinationName().kind().isQueue())) {
@@ -80,8 +102,18 @@ public final class ScheduleProperties {
         }
     }
 
-    private static long number(Message message, String name) throws JMSException {
-        Object value = message.getObjectProperty(name);
+    /** A property that is set to null is not missing. */
+    private static Function<String, @Nullable Object> propertiesOf(CorduroyMessage message) throws JMSException {
+        Map<String, Object> found = new HashMap<>();
+        for (String name : ALL) {
+            if (message.propertyExists(name)) {
+                found.put(name, Objects.requireNonNullElse(message.getObjectProperty(name), "null"));
+            }
+        }
+        return found::get;
+    }
+
+    private static long number(@Nullable Object value, String name) throws JMSException {
         try {
             return value instanceof Number number ? number.longValue() : Long.parseLong(String.valueOf(value));
         } catch (NumberFormatException e) {

@@ -1,7 +1,6 @@
 package io.corduroy.client.xa;
 
-import io.corduroy.client.engine.Nothing;
-import io.corduroy.protocol.BranchId;
+import io.corduroy.client.engine.xa.BranchCompletion;
 import io.corduroy.protocol.LaneRange;
 import jakarta.jms.JMSException;
 import java.util.List;
@@ -19,49 +18,13 @@ record BranchWork(CorduroyXASession session, int number, Map<Integer, List<LaneR
 
     private static final Logger LOG = LoggerFactory.getLogger(BranchWork.class);
 
-    /** The partitions that take part; empty if there was no work. */
-    List<Integer> partitions() throws JMSException {
-        return BranchRequests.call(
-                session.core(), (engine, completion) -> engine.branchPartitions(session.id(), number, completion));
+    void addTo(BranchCompletion branch) {
+        branch.add(new XACalls(session.core()), session.id(), number, seen, this::release);
     }
 
-    /** Durable on return. */
-    void prepare(BranchId branch, int coordinator, boolean onePhase) throws JMSException {
-        BranchRequests.<Nothing>call(
-                session.core(),
-                (engine, completion) ->
-                        engine.prepareBranch(session.id(), number, branch, coordinator, onePhase, completion));
-    }
-
-    /** The same, if further work of the branch follows. */
-    void prepareInPart(BranchId branch, int coordinator) throws JMSException {
-        BranchRequests.<Nothing>call(
-                session.core(),
-                (engine, completion) ->
-                        engine.prepareBranchInPart(session.id(), number, branch, coordinator, completion));
-    }
-
-    /** Requests over this work's connection. */
-    BranchRequests broker() {
-        return new BranchRequests(session.core());
-    }
-
-    void onCommitted(int coordinator) {
+    /** Releases the received messages that the session still holds after a rollback. */
+    private void release(Map<Integer, List<LaneRange>> held) {
         try {
-            BranchRequests.<Nothing>call(
-                    session.core(),
-                    (engine, completion) -> engine.finishCommitted(session.id(), number, coordinator, completion));
-        } catch (JMSException e) {
-            LOG.debug("XA branch committed, but a participating connection was lost: {}", e.getMessage());
-        }
-    }
-
-    /** Rolls the work back, and releases the received messages that the session still holds. */
-    void undo() {
-        try {
-            Map<Integer, List<LaneRange>> held = BranchRequests.call(
-                    session.core(),
-                    (engine, completion) -> engine.finishRolledBack(session.id(), number, seen, completion));
             held.keySet().forEach(seen::remove); // release them only once
             if (!held.isEmpty()) {
                 session.redeliver(held);

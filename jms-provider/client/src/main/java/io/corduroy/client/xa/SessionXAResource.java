@@ -1,10 +1,14 @@
 package io.corduroy.client.xa;
 
 import io.corduroy.client.BrokerResource;
+import io.corduroy.client.engine.xa.BranchCompletion;
+import io.corduroy.client.engine.xa.BranchRequests;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.session.SessionTransactions.Exit;
 import io.corduroy.protocol.BranchId;
 import jakarta.jms.JMSException;
+import java.util.ArrayList;
+import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +28,7 @@ final class SessionXAResource implements BrokerResource {
     private static final Logger LOG = LoggerFactory.getLogger(SessionXAResource.class);
 
     private final CorduroyXASession session;
+    private final XACalls calls;
     private final BranchRequests broker;
     private volatile int timeoutSeconds;
     /** The branch that the session is associated with. Guarded by this. */
@@ -37,7 +42,8 @@ final class SessionXAResource implements BrokerResource {
 
     SessionXAResource(CorduroyXASession session) {
         this.session = session;
-        this.broker = new BranchRequests(session.core());
+        this.calls = new XACalls(session.core());
+        this.broker = new BranchRequests(calls);
     }
 
     // Association
@@ -85,7 +91,7 @@ final class SessionXAResource implements BrokerResource {
     private void enterAgain(XABranch.Key key, boolean resume) throws XAException {
         XABranch branch = find(key);
         synchronized (branch) {
-            if (branch.state() != XABranch.State.OPEN) {
+            if (branch.state() != BranchCompletion.State.OPEN) {
                 throw XAErrors.of(
                         XAException.XAER_PROTO, key.id() + " is " + branch.state() + " and takes no more work");
             }
@@ -169,10 +175,7 @@ final class SessionXAResource implements BrokerResource {
 
     @Override
     public int prepare(Xid xid) throws XAException {
-        XABranch branch = find(key(xid));
-        synchronized (branch) {
-            return new BranchCompletion(broker, branch).prepare();
-        }
+        return find(key(xid)).prepare(broker);
     }
 
     @Override
@@ -180,24 +183,10 @@ final class SessionXAResource implements BrokerResource {
         XABranch.Key key = key(xid);
         XABranch branch = XABranch.find(key);
         if (branch == null) {
-            commitOfOthers(key);
-            return;
+            XAErrors.check(done -> broker.decide(key.id(), true, done));
+        } else {
+            branch.commit(broker, onePhase);
         }
-        synchronized (branch) {
-            if (onePhase) {
-                new BranchCompletion(broker, branch).commitInOnePhase();
-            } else if (branch.state() == XABranch.State.PREPARED) {
-                new BranchCompletion(broker, branch).commitPrepared();
-            } else if (branch.state() == XABranch.State.OPEN) {
-                throw XAErrors.of(XAException.XAER_PROTO, key.id() + " is not prepared");
-            } else {
-                commitOfOthers(key); // ended while this call waited
-            }
-        }
-    }
-
-    private void commitOfOthers(XABranch.Key key) throws XAException {
-        XAErrors.requireCommitted(key.id(), broker.decideAnywhere(key.id(), true));
     }
 
     @Override
@@ -205,25 +194,22 @@ final class SessionXAResource implements BrokerResource {
         XABranch.Key key = key(xid);
         XABranch branch = XABranch.find(key);
         if (branch == null) {
-            XAErrors.requireRolledBack(key.id(), broker.decideAnywhere(key.id(), false));
+            XAErrors.check(done -> broker.decide(key.id(), false, done));
             return;
         }
         branch.associated().stream().filter(each -> each != this).forEach(each -> each.leaveRolledBack(branch));
-        synchronized (branch) {
-            branch.requireNoSessions();
-            new BranchCompletion(broker, branch).rollBack();
-        }
+        branch.rollBack(broker);
     }
 
     private void onTimeout(XABranch branch) {
         synchronized (branch) {
-            if (branch.state() != XABranch.State.OPEN) {
+            if (branch.state() != BranchCompletion.State.OPEN) {
                 return;
             }
             branch.onTimedOut();
             if (branch.hasNoSessions()) {
                 LOG.warn("XA branch timed out and is rolled back: {}", branch.key.id());
-                new BranchCompletion(broker, branch).undoWork();
+                branch.undoWork();
             }
         }
     }
@@ -235,16 +221,17 @@ final class SessionXAResource implements BrokerResource {
         if ((flags & ~(TMSTARTRSCAN | TMENDRSCAN)) != 0) {
             throw XAErrors.of(XAException.XAER_INVAL, "recover with flags 0x" + Integer.toHexString(flags));
         }
-        boolean begins = (flags & TMSTARTRSCAN) != 0; // the first call returns all branches
-        return begins ? broker.list().toArray(new Xid[0]) : new Xid[0];
+        List<Xid> found = new ArrayList<>();
+        if ((flags & TMSTARTRSCAN) != 0) { // the first call returns all branches
+            XAErrors.check(done -> broker.recover(id -> found.add(new BranchXid(id)), done));
+        }
+        return found.toArray(new Xid[0]);
     }
 
     @Override
     public void forget(Xid xid) throws XAException {
         BranchId id = key(xid).id();
-        if (!broker.forget(id)) {
-            throw XAErrors.of(XAException.XAER_NOTA, "no heuristic outcome is recorded for " + id);
-        }
+        XAErrors.check(done -> broker.forget(id, done));
     }
 
     // Timeouts
@@ -267,7 +254,7 @@ final class SessionXAResource implements BrokerResource {
 
     @Override
     public long brokerIdentity() throws XAException {
-        return broker.identity();
+        return calls.identity();
     }
 
     private XABranch.Key key(@Nullable Xid xid) throws XAException {
@@ -276,7 +263,7 @@ final class SessionXAResource implements BrokerResource {
         }
         try {
             return new XABranch.Key(
-                    broker.identity(),
+                    calls.identity(),
                     new BranchId(xid.getFormatId(), xid.getGlobalTransactionId(), xid.getBranchQualifier()));
         } catch (IllegalArgumentException e) {
             throw XAErrors.of(XAException.XAER_INVAL, String.valueOf(e.getMessage()));

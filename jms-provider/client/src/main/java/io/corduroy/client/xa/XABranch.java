@@ -1,30 +1,25 @@
 package io.corduroy.client.xa;
 
+import io.corduroy.client.engine.xa.BranchCompletion;
+import io.corduroy.client.engine.xa.BranchCompletion.State;
+import io.corduroy.client.engine.xa.BranchRequests;
+import io.corduroy.client.engine.xa.XAOutcome;
 import io.corduroy.protocol.BranchId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import javax.transaction.xa.XAException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * This process's state of an XA transaction branch.
  *
- * <pre>
- *   OPEN → PREPARED → ENDED, or OPEN → ENDED
- * </pre>
- *
- * Sessions enter and leave while it is OPEN. Guarded by itself; the lock is held during requests to the broker.
+ * <p>Sessions enter and leave while it is OPEN. Guarded by itself; the lock is held during requests to the broker.
  */
 final class XABranch {
-
-    enum State {
-        OPEN,
-        PREPARED,
-        ENDED
-    }
 
     /** Identifies a branch in this process; two brokers can have the same branch ID. */
     record Key(long broker, BranchId id) {}
@@ -35,14 +30,14 @@ final class XABranch {
     private final List<BranchWork> works = new ArrayList<>();
     private final List<CorduroyXASession> suspended = new ArrayList<>();
     private final List<SessionXAResource> associated = new ArrayList<>();
-    private State state = State.OPEN;
-    private int coordinator;
+    private final BranchCompletion completion;
     private boolean rollbackOnly;
     private boolean timedOut;
     private @Nullable Future<?> timeout;
 
     XABranch(Key key) {
         this.key = key;
+        this.completion = new BranchCompletion(key.id());
     }
 
     static @Nullable XABranch find(Key key) {
@@ -56,8 +51,7 @@ final class XABranch {
     }
 
     /** Unregisters the branch and notifies its sessions. */
-    void end() {
-        state = State.ENDED;
+    private void end() {
         ALL.remove(key, this);
         if (timeout != null) {
             timeout.cancel(false);
@@ -85,6 +79,7 @@ final class XABranch {
     void leave(SessionXAResource session, BranchWork work) {
         associated.remove(session);
         works.add(work);
+        work.addTo(completion);
     }
 
     void suspend(CorduroyXASession session) {
@@ -94,10 +89,6 @@ final class XABranch {
     /** Clears a session's suspension; returns whether it was suspended. */
     boolean resume(CorduroyXASession session) {
         return suspended.remove(session);
-    }
-
-    boolean isSuspended() {
-        return !suspended.isEmpty();
     }
 
     /** Whether no session is associated with it. */
@@ -110,30 +101,66 @@ final class XABranch {
         return List.copyOf(associated);
     }
 
-    void requireNoSessions() throws XAException {
+    private void requireNoSessions() throws XAException {
         if (!hasNoSessions()) {
             throw XAErrors.of(XAException.XAER_PROTO, key.id() + " is still associated with a session; call end first");
         }
     }
 
-    List<BranchWork> works() {
-        return works;
-    }
-
     // Completion
 
-    void onPrepared(int keptBy) {
-        state = State.PREPARED;
-        coordinator = keptBy;
+    synchronized int prepare(BranchRequests broker) throws XAException {
+        requireEndable(broker);
+        return run(done -> completion.prepare(broker, done));
     }
 
-    /** The coordinating partition, once it is prepared. */
-    int coordinator() {
-        return coordinator;
+    synchronized void commit(BranchRequests broker, boolean onePhase) throws XAException {
+        if (onePhase) {
+            requireEndable(broker);
+        }
+        run(done -> completion.commit(broker, onePhase, done));
+    }
+
+    synchronized void rollBack(BranchRequests broker) throws XAException {
+        requireNoSessions();
+        run(done -> completion.rollBack(broker, done));
+    }
+
+    void undoWork() {
+        completion.undoWork(() -> {});
+    }
+
+    /** Checks that no session is associated with an open branch, and that it may be prepared or committed. */
+    private void requireEndable(BranchRequests broker) throws XAException {
+        if (state() != State.OPEN) {
+            return; // the step refuses it
+        }
+        requireNoSessions();
+        if (!suspended.isEmpty()) {
+            throw XAErrors.of(
+                    XAException.XAER_PROTO,
+                    key.id() + " has a session that has suspended its work in it; end that first");
+        }
+        if (rollbackOnly) {
+            rollBack(broker);
+            throw rollbackOnly();
+        }
+        works.forEach(
+                work -> work.session().transactions().onCommitting(key.id().toString()));
+    }
+
+    private int run(Consumer<Consumer<XAOutcome>> step) throws XAException {
+        try {
+            return XAErrors.check(step);
+        } finally {
+            if (state() == State.ENDED) {
+                end();
+            }
+        }
     }
 
     State state() {
-        return state;
+        return completion.state();
     }
 
     void setRollbackOnly() {

@@ -1,13 +1,13 @@
 package io.corduroy.client.xa;
 
-import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.BranchState;
-import jakarta.jms.JMSException;
-import jakarta.jms.ResourceAllocationException;
-import jakarta.jms.TransactionRolledBackException;
+import io.corduroy.client.engine.xa.XAOutcome;
+import io.corduroy.client.error.JmsExceptions;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import javax.transaction.xa.XAException;
 
-/** Converts branch outcomes to XA error codes. */
+/** Converts the outcomes of XA steps to exceptions. */
 final class XAErrors {
 
     private XAErrors() {}
@@ -24,37 +24,18 @@ final class XAErrors {
         return e;
     }
 
-    /** Whether the broker rejected the request, so that it certainly had no effect. */
-    static boolean isRefusal(JMSException e) {
-        String code = e.getErrorCode();
-        boolean unknown = "CONNECTION_LOST".equals(code)
-                || "OUTCOME_UNKNOWN".equals(code)
-                || "CLOSED".equals(code)
-                || "INTERRUPTED".equals(code);
-        return e instanceof TransactionRolledBackException || e instanceof ResourceAllocationException || !unknown;
-    }
-
-    static void requireCommitted(BranchId id, BranchState outcome) throws XAException {
-        switch (outcome) {
-            case COMMITTED -> {}
-            case HEURISTICALLY_COMMITTED ->
-                throw of(XAException.XA_HEURCOM, id + " was committed by an operator; forget it");
-            case HEURISTICALLY_ROLLED_BACK ->
-                throw of(XAException.XA_HEURRB, id + " was rolled back by an operator; forget it");
-            case ROLLED_BACK -> throw of(XAException.XA_HEURRB, id + " was rolled back before");
-            case UNKNOWN, PREPARED -> throw of(XAException.XAER_NOTA, id + " is not known");
+    /** Runs a step over {@link XACalls}, so that it is complete on return. Returns its code unless that is an error. */
+    static int check(Consumer<Consumer<XAOutcome>> step) throws XAException {
+        AtomicReference<XAOutcome> result = new AtomicReference<>();
+        step.accept(result::set);
+        XAOutcome outcome = Objects.requireNonNull(result.get());
+        if (!outcome.isError()) {
+            return outcome.code();
         }
-    }
-
-    static void requireRolledBack(BranchId id, BranchState outcome) throws XAException {
-        switch (outcome) {
-            case ROLLED_BACK -> {}
-            case HEURISTICALLY_COMMITTED ->
-                throw of(XAException.XA_HEURCOM, id + " was committed by an operator; forget it");
-            case HEURISTICALLY_ROLLED_BACK ->
-                throw of(XAException.XA_HEURRB, id + " was rolled back by an operator; forget it");
-            case COMMITTED -> throw of(XAException.XA_HEURCOM, id + " was committed before");
-            case UNKNOWN, PREPARED -> throw of(XAException.XAER_NOTA, id + " is not known");
+        XAException e = of(outcome.code(), outcome.text());
+        if (outcome.cause() != null) {
+            e.initCause(JmsExceptions.of(outcome.cause()));
         }
+        throw e;
     }
 }
