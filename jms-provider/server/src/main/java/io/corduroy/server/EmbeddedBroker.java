@@ -83,6 +83,11 @@ public final class EmbeddedBroker implements AutoCloseable {
         return share.shared().node().kafkaAddress();
     }
 
+    /** The {@code host:port} that the OpenWire listener is bound to; empty without {@code openwire.address}. */
+    public Optional<String> openWireAddress() {
+        return share.shared().node().openWireAddress();
+    }
+
     /** The broker's metrics, with a binder for Micrometer. */
     public NodeMetrics metrics() {
         return share.shared().node().metrics();

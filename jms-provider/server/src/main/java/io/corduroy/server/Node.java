@@ -319,7 +319,12 @@ public final class Node implements AutoCloseable {
 
     /** The advertised {@code host:port} of the Kafka listener; empty without {@code kafka.address}. */
     public Optional<String> kafkaAddress() {
-        return listeners.kafkaAddress().map(ListenAddress::toString);
+        return listeners.address(ListenerProtocol.KAFKA);
+    }
+
+    /** The {@code host:port} that the OpenWire listener is bound to; empty without {@code openwire.address}. */
+    public Optional<String> openWireAddress() {
+        return listeners.address(ListenerProtocol.OPENWIRE);
     }
 
     private void startMetrics() throws IOException {

@@ -9,9 +9,10 @@ import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.DescriptorShares;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.listener.ListenerContext;
-import io.corduroy.server.listener.ListenerService;
+import io.corduroy.server.listener.UserLinks;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Authenticators;
+import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.SocketLimit;
 import io.corduroy.transport.TcpListener;
@@ -20,19 +21,19 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Resolves a node's listen addresses, limits its clients' sockets, and finds, starts and advertises its Kafka listener. Any thread. */
+/** Resolves a node's listen addresses, limits its clients' sockets, and starts the listeners of other protocols. Any thread. */
 final class NodeListeners {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeListeners.class);
-    private static final String KAFKA = "kafka";
 
     private record Running(TcpListener listener, ListenAddress advertised) {}
 
@@ -41,7 +42,7 @@ final class NodeListeners {
     private final Topology topology;
     private final IntSupplier partitions;
     private final SocketLimit sockets;
-    private volatile Optional<Running> kafka = Optional.empty();
+    private final Map<ListenerProtocol, Running> running = new ConcurrentHashMap<>();
 
     NodeListeners(NodeConfig config, int node, Topology topology, IntSupplier partitions) {
         this.config = config;
@@ -55,14 +56,14 @@ final class NodeListeners {
         return sockets;
     }
 
-    /** Kafka clients that leak connections must not lock out the command line. */
-    private SocketLimit kafkaSockets() {
+    /** Clients of other protocols that leak connections must not lock out the command line. */
+    private SocketLimit foreignSockets() {
         return sockets.withoutLastEighth();
     }
 
     /** Whether a client port closes new connections. */
     boolean isOutOfSockets() {
-        return (kafka.isPresent() ? kafkaSockets() : sockets).isReached();
+        return (running.isEmpty() ? sockets : foreignSockets()).isReached();
     }
 
     void warnOfLowFileLimit() {
@@ -93,45 +94,49 @@ final class NodeListeners {
     void start(
             NodeLoops loops, LinkOptions options, FrontDoor acceptor, Authenticator authenticator, LongSupplier clockMs)
             throws IOException {
-        Optional<ListenAddress> address = config.get(KafkaSettings.ADDRESS);
-        if (address.isPresent()) {
+        if (config.get(KafkaSettings.ADVERTISED).isPresent()
+                && config.get(KafkaSettings.ADDRESS).isEmpty()) {
+            throw new ConfigException("kafka.advertised needs kafka.address");
+        }
+        UserLinks userLinks = new UserLinks(node, acceptor, authenticator);
+        BufferBudget buffers = HeapShares.clientBuffers(Runtime.getRuntime().maxMemory());
+        for (ListenerProtocol protocol : ListenerProtocol.configured(config)) {
             start(
-                    address.get(),
+                    protocol,
                     new ListenerContext(
                             config,
-                            loops.kafka().orElseThrow(),
+                            Objects.requireNonNull(loops.listeners().get(protocol.group)),
                             options,
                             acceptor,
                             authenticator,
                             topology,
-                            this::advertised,
+                            () -> advertised(protocol),
                             clockMs,
-                            kafkaSockets()));
-        } else if (config.get(KafkaSettings.ADVERTISED).isPresent()) {
-            throw new ConfigException("kafka.advertised needs kafka.address");
+                            foreignSockets(),
+                            userLinks,
+                            buffers));
         }
     }
 
-    private void start(ListenAddress address, ListenerContext context) throws IOException {
-        InetSocketAddress socket = resolve(KafkaSettings.ADDRESS.key(), address);
-        Optional<ListenAddress> configured = config.get(KafkaSettings.ADVERTISED);
-        String host = configured.isEmpty() && socket.getAddress().isAnyLocalAddress() ? ownHost() : address.host();
-        TcpListener listener = kafkaService().start(context, socket);
+    private void start(ListenerProtocol protocol, ListenerContext context) throws IOException {
+        ListenAddress address = config.get(protocol.address).orElseThrow();
+        InetSocketAddress socket = resolve(protocol.address.key(), address);
+        boolean redirects = protocol == ListenerProtocol.KAFKA; // other clients stay with the node that they reach
+        Optional<ListenAddress> configured = redirects ? config.get(KafkaSettings.ADVERTISED) : Optional.empty();
+        String host = redirects && configured.isEmpty() && socket.getAddress().isAnyLocalAddress()
+                ? ownHost()
+                : address.host();
+        TcpListener listener = protocol.service().start(context, socket);
         ListenAddress advertised = configured.orElse(new ListenAddress(host, listener.port()));
-        kafka = Optional.of(new Running(listener, advertised));
-        topology.advertise(KAFKA, advertised.toString());
-        LOG.info("kafka listener started: address={} advertised={}", listener.address(), advertised);
-    }
-
-    static ListenerService kafkaService() {
-        for (ListenerService service :
-                ServiceLoader.load(ListenerService.class, NodeListeners.class.getClassLoader())) {
-            if (service.protocol().equals(KAFKA)) {
-                return service;
-            }
+        running.put(protocol, new Running(listener, advertised));
+        if (redirects) {
+            topology.advertise(protocol.key(), advertised.toString());
         }
-        throw new ConfigException(
-                "kafka.address needs io.corduroy:corduroy-kafka on the class path; add it or remove the setting");
+        LOG.info(
+                "{} listener started: address={}{}",
+                protocol.key(),
+                listener.address(),
+                redirects ? " advertised=" + advertised : "");
     }
 
     /** The host to advertise for a listener on all interfaces. */
@@ -147,23 +152,24 @@ final class NodeListeners {
         }
     }
 
-    private Map<Integer, ListenAddress> advertised() {
+    private Map<Integer, ListenAddress> advertised(ListenerProtocol protocol) {
         Map<Integer, ListenAddress> addresses = new TreeMap<>();
         for (Topology.NodeInfo each : topology.nodes()) {
             if (each.online()) {
-                ListenAddress.parse(each.listeners().getOrDefault(KAFKA, ""))
+                ListenAddress.parse(each.listeners().getOrDefault(protocol.key(), ""))
                         .ifPresent(address -> addresses.put(each.node(), address));
             }
         }
         return addresses;
     }
 
-    Optional<ListenAddress> kafkaAddress() {
-        return kafka.map(Running::advertised);
+    Optional<String> address(ListenerProtocol protocol) {
+        return Optional.ofNullable(running.get(protocol))
+                .map(each -> each.advertised().toString());
     }
 
     /** Stops accepting; open connections end with the node's other connections. */
     void close() {
-        kafka.ifPresent(running -> running.listener().close());
+        running.values().forEach(each -> each.listener().close());
     }
 }

@@ -1,36 +1,39 @@
 package io.corduroy.server;
 
-import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.transport.Loop;
 import io.corduroy.transport.Loops;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * The event loops of a node.
  *
  * @param main for partitions, and for the links of native clients and other nodes
- * @param kafka for Kafka connections, whose requests cannot be parsed or decompressed in slices
+ * @param listeners by group, for the connections of other protocols, whose requests cannot be parsed or decompressed in slices
  */
-record NodeLoops(Loops main, Optional<Loops> kafka) {
+record NodeLoops(Loops main, Map<String, Loops> listeners) {
     private static final int MAX_LOOPS = 16;
     private static final int FEW_PROCESSORS = 2;
 
-    /** The Kafka loops stop first, because a connection that closes notifies its partitions. */
+    /** The listeners' loops stop first, because a connection that closes notifies its partitions. */
     static NodeLoops start(NodeConfig config, Closeables resources) {
         int count = count(config);
         Loops main = resources.own("the event loops", Loops.start("corduroy", count));
-        return new NodeLoops(
-                main,
-                config.get(KafkaSettings.ADDRESS)
-                        .map(address -> resources.own("the Kafka event loops", Loops.start("corduroy-kafka", count))));
+        Map<String, Loops> listeners = new TreeMap<>();
+        for (ListenerProtocol protocol : ListenerProtocol.configured(config)) {
+            listeners.computeIfAbsent(
+                    protocol.group,
+                    group -> resources.own("the " + group + " event loops", Loops.start("corduroy-" + group, count)));
+        }
+        return new NodeLoops(main, listeners);
     }
 
     List<Loop> all() {
-        return Stream.concat(Stream.of(main), kafka.stream())
+        return Stream.concat(Stream.of(main), listeners.values().stream())
                 .flatMap(group -> group.all().stream())
                 .toList();
     }

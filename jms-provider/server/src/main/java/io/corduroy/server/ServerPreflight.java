@@ -2,7 +2,6 @@ package io.corduroy.server;
 
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.HttpSettings;
-import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
@@ -20,9 +19,7 @@ final class ServerPreflight {
     static void requireUsable(NodeConfig config) {
         boolean usesTls =
                 NodeHttp.service(config).isPresent() && NodeHttp.tls(config).isPresent();
-        if (config.get(KafkaSettings.ADDRESS).isPresent()) {
-            NodeListeners.kafkaService();
-        }
+        ListenerProtocol.configured(config).forEach(ListenerProtocol::service);
         if (usesTls || config.get(Settings.TLS_ENABLED)) {
             try {
                 TlsSettings.of(config).checkListening();
@@ -40,8 +37,13 @@ final class ServerPreflight {
             return Optional.of(String.valueOf(e.getMessage()));
         }
         return unbindable(Settings.LISTEN_ADDRESS.key(), config.get(Settings.LISTEN_ADDRESS))
-                .or(() -> config.get(KafkaSettings.ADDRESS)
-                        .flatMap(address -> unbindable(KafkaSettings.ADDRESS.key(), address)))
+                .or(() -> ListenerProtocol.configured(config).stream()
+                        .flatMap(protocol ->
+                                unbindable(
+                                        protocol.address.key(),
+                                        config.get(protocol.address).orElseThrow())
+                                        .stream())
+                        .findFirst())
                 .or(() -> config.get(HttpSettings.ADDRESS)
                         .flatMap(address -> unbindable(HttpSettings.ADDRESS.key(), address)));
     }

@@ -19,6 +19,7 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.listener.ListenerContext;
+import io.corduroy.server.listener.UserLinks;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.ClientPort;
@@ -179,7 +180,9 @@ class KafkaConnectionTest {
                 new Topology(1, "", () -> image, Optional.empty()),
                 Map::of,
                 System::currentTimeMillis,
-                SocketLimit.none());
+                SocketLimit.none(),
+                new UserLinks(1, acceptor, Authenticator.ANYBODY),
+                new BufferBudget(BUDGET_BYTES, BUDGET_BYTES));
     }
 
     /** Responds only to Attach. */

@@ -1,72 +1,54 @@
 package io.corduroy.server.admin;
 
-import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.EngineConfig;
-import io.corduroy.client.engine.EngineOutbox;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.Times;
-import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.transport.Cancellable;
+import io.corduroy.server.listener.EngineHost;
 import io.corduroy.transport.Loop;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
-/** A client engine that the node runs itself, on one loop. Its addresses are node numbers. */
-final class InternalClient implements EngineOutbox {
+/** A client engine that the node runs for itself, with every right. On one loop. */
+final class InternalClient extends EngineHost {
     /** How long a partition may be without a reachable leader before requests fail. */
     private static final int RECONNECT_TIMEOUT_MS = 15_000;
 
-    final ClientEngine engine;
     private final Loop loop;
-    private final Dialer dialer;
-    private final Map<Integer, Channel> links = new HashMap<>();
     private final List<Completion<Nothing>> waiting = new ArrayList<>();
     private Consumer<Delivery> deliveries = delivery -> {};
     private Consumer<Failure> consumerLost = failure -> {};
-    private Optional<Cancellable> timer = Optional.empty();
     private IntConsumer browsed = consumerId -> {};
     private boolean open;
     private boolean ended;
 
-    /** Connects to a node; returns the channel to it. */
-    interface Dialer {
-        Channel dial(int node, Channel client);
-    }
-
     InternalClient(int node, long id, Loop loop, Dialer dialer) {
+        super(
+                new EngineConfig(
+                        ClientInstanceId.internal(id),
+                        List.of(String.valueOf(node)),
+                        "",
+                        "",
+                        "",
+                        0,
+                        false,
+                        "node " + node,
+                        1,
+                        RECONNECT_TIMEOUT_MS,
+                        50,
+                        1_000),
+                loop,
+                dialer);
         this.loop = loop;
-        this.dialer = dialer;
-        EngineConfig config = new EngineConfig(
-                ClientInstanceId.internal(id),
-                List.of(String.valueOf(node)),
-                "",
-                "",
-                "",
-                0,
-                false,
-                "node " + node,
-                1,
-                RECONNECT_TIMEOUT_MS,
-                50,
-                1_000);
-        engine = new ClientEngine(config, this, new SplittableRandom(id));
     }
 
     /** Connects on first use. */
@@ -113,65 +95,14 @@ final class InternalClient implements EngineOutbox {
 
     /** The engine must not be called from within its own call. */
     private void later(Runnable step) {
+        loop.execute(() -> run(step));
+    }
+
+    @Override
+    protected void onBug(RuntimeException bug) {
         loop.execute(() -> {
-            step.run();
-            engine.onTurnEnd();
-        });
-    }
-
-    private long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(loop.nowNs());
-    }
-
-    @Override
-    public void connect(int link, String address) {
-        links.put(link, dialer.dial(Integer.parseInt(address), new Channel() {
-            @Override
-            public void send(Frame frame) {
-                if (frame instanceof ServerFrame received && links.containsKey(link)) {
-                    engine.onFrame(link, received, nowMs());
-                    engine.onTurnEnd();
-                }
-            }
-
-            @Override
-            public void close(String reason) {
-                if (links.remove(link) != null) {
-                    engine.onLinkClosed(link, reason, nowMs());
-                }
-            }
-        }));
-        later(() -> engine.onLinkOpened(link));
-    }
-
-    @Override
-    public void send(int link, ClientFrame frame) {
-        Channel channel = links.get(link);
-        if (channel != null) {
-            channel.send(frame);
-        }
-    }
-
-    @Override
-    public void close(int link, String reason) {
-        Channel channel = links.remove(link);
-        if (channel != null) {
-            channel.close(reason);
-        }
-    }
-
-    @Override
-    public void closeAfter(int link, ClientFrame lastFrame) {
-        send(link, lastFrame);
-        close(link, "the client is closed");
-    }
-
-    @Override
-    public void wakeAt(long timeMs) {
-        timer.ifPresent(Cancellable::cancel);
-        timer = timeMs == Long.MAX_VALUE
-                ? Optional.empty()
-                : Optional.of(loop.schedule(Times.until(nowMs(), timeMs), () -> engine.onTimer(nowMs())));
+            throw bug;
+        }); // the loop reports it
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.corduroy.protocol.operation.OperationCall;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.QueryHandlers;
+import io.corduroy.server.listener.LocalLink;
 import io.corduroy.transport.Loop;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
@@ -102,8 +103,8 @@ public final class InternalClients implements Forwarder {
     }
 
     private static Tunnels tunnels(Loop loop, FrontDoor acceptor, Cluster cluster) {
-        Tunnels tunnels =
-                new Tunnels(loop, cluster::sendTunnelNote, client -> InternalLink.connect(loop, acceptor, client));
+        Tunnels tunnels = new Tunnels(
+                loop, cluster::sendTunnelNote, client -> LocalLink.connect(loop, acceptor.acceptInternal(), client));
         cluster.whenTunnelNote((from, note) -> {
             if (note.remaining() < Tunnels.HEAD_BYTES) {
                 throw new IllegalArgumentException("truncated tunnel message");
@@ -267,7 +268,7 @@ public final class InternalClients implements Forwarder {
                 ids.getAsLong(),
                 loop,
                 (to, client) -> to == node
-                        ? InternalLink.connect(loop, acceptor, client)
+                        ? LocalLink.connect(loop, acceptor.acceptInternal(), client)
                         : tunnels.orElseThrow().connect(to, ids.getAsLong(), client));
     }
 

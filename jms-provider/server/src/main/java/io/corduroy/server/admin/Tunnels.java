@@ -2,6 +2,7 @@ package io.corduroy.server.admin;
 
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.server.listener.Channel;
 import io.corduroy.transport.Loop;
 import io.corduroy.transport.MalformedFrameException;
 import java.io.ByteArrayOutputStream;

@@ -479,6 +479,8 @@ public final class Settings {
             KafkaSettings.MAX_REQUEST_SIZE,
             KafkaSettings.DEFAULT_PARTITIONS,
             KafkaSettings.INITIAL_REBALANCE_DELAY,
+            GatewaySettings.OPENWIRE_ADDRESS,
+            GatewaySettings.MAX_MESSAGE_SIZE,
             MirrorSettings.KEEP,
             MirrorSettings.INTERVAL,
             MirrorSettings.METRICS_ADDRESS,

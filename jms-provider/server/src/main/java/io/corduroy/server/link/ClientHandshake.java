@@ -34,6 +34,7 @@ final class ClientHandshake {
     private final LinkContext context;
     private final ClientRegistry registry;
     private final ClientFrame.Hello hello;
+    private final String user;
     private long lifetimeMs;
 
     ClientHandshake(ServerLink owner, LinkContext context, ClientRegistry registry, ClientFrame.Hello hello) {
@@ -42,6 +43,7 @@ final class ClientHandshake {
         this.context = context;
         this.registry = registry;
         this.hello = hello;
+        this.user = owner.gateway().map(GatewayClient::user).orElse(hello.user());
     }
 
     void start() {
@@ -65,31 +67,39 @@ final class ClientHandshake {
             owner.refuseNow(ErrorCode.NOT_LEADER, elsewhere.get());
             return;
         }
+        int level = context.cluster().level();
+        if (owner.gateway().isPresent() && !owner.isTcp() && !Feature.GATEWAY.isAt(level)) {
+            ErrorCode code = level == 0 ? ErrorCode.NOT_LEADER : ErrorCode.UNSUPPORTED_VERSION; // 0: not known yet
+            owner.refuseNow(
+                    code,
+                    Feature.GATEWAY.required("the " + owner.gateway().get().protocol() + " listener"));
+            return;
+        }
         authenticate()
                 .exceptionally(failure -> {
-                    LOG.error("the authenticator failed: peer={}", link.peer(), failure);
+                    LOG.error("the authenticator failed: peer={}", owner.peer(), failure);
                     return Authentication.REJECTED;
                 })
                 .thenAccept(result -> owner.onLoop(() -> onAuthenticated(version.getAsInt(), result)));
     }
 
     private Optional<String> fence() {
-        return hello.product().equals(MirrorRequest.PRODUCT)
+        return owner.gateway().isEmpty() && hello.product().equals(MirrorRequest.PRODUCT)
                 ? Optional.empty()
                 : registry.mirrors.flatMap(gateway -> gateway.fence().rejection());
     }
 
     private CompletionStage<Authentication> authenticate() {
-        Optional<CompletionStage<Authentication>> own =
-                link instanceof AuthenticatingLink bridge ? bridge.authentication() : Optional.empty();
+        Optional<CompletionStage<Authentication>> own = link instanceof AuthenticatingLink bridge
+                ? bridge.authentication()
+                : owner.gateway().map(client -> client.authentication().get());
         return own.orElseGet(() -> context.authenticator()
-                .identify(
-                        new Authenticator.Login(hello.user(), hello.password(), link.peer(), link.peerCertificate())));
+                .identify(new Authenticator.Login(user, hello.password(), owner.peer(), link.peerCertificate())));
     }
 
     private void onAuthenticated(int version, Authentication result) {
         if (result.verdict() == Authenticator.Verdict.REJECTED) {
-            owner.audit(AuditLog.Outcome.DENIED, AccessTokens.masked(hello.user()), "authentication failed");
+            owner.audit(AuditLog.Outcome.DENIED, AccessTokens.masked(user), "authentication failed");
         }
         if (!owner.isAdmitting()) {
             return; // the link closed meanwhile
@@ -105,7 +115,7 @@ final class ClientHandshake {
             owner.refuseNow(
                     ErrorCode.AUTHENTICATION_FAILED,
                     result.reasonOr(
-                            hello.user().isEmpty() && link.peerCertificate().isEmpty()
+                            user.isEmpty() && link.peerCertificate().isEmpty()
                                     ? "the client gave no user name and no client certificate, and anonymous access is disabled"
                                     : "wrong user name or password, or anonymous access is disabled"));
             return;
@@ -116,12 +126,12 @@ final class ClientHandshake {
         ClientLogin client = new ClientLogin(
                 hello.instance(),
                 hello.clientId(),
-                identity.isAnonymous() ? hello.user() : identity.user(),
+                identity.isAnonymous() ? user : identity.user(),
                 identity.user(),
                 identity.isAnonymous() ? context.authenticator().vouches() : context.userIdRequired(),
                 hello.resumable(),
                 hello.product(),
-                link.peer(),
+                owner.peer(),
                 version,
                 identity.groups());
         enter(client);
@@ -182,7 +192,7 @@ final class ClientHandshake {
         return new ServerFrame.Welcome(
                 version,
                 context.node(),
-                context.image().get().forVersion(version),
+                owner.addressed(context.image().get()).forVersion(version),
                 context.codec().maxFrameBytes(),
                 context.maxMessageBytes(),
                 context.wholeBytes(),

@@ -64,7 +64,7 @@ public final class FrontDoor {
         LinkContext internal = new LinkContext(
                 context.node(),
                 context.codec(),
-                () -> byNodeNumber(context.image().get()),
+                context.image(),
                 context.elsewhere(),
                 context.cluster(),
                 context.partitions(),
@@ -88,7 +88,7 @@ public final class FrontDoor {
         return queries;
     }
 
-    private static MetadataImage byNodeNumber(MetadataImage image) {
+    static MetadataImage byNodeNumber(MetadataImage image) {
         return new MetadataImage(
                 image.version(),
                 image.partitions().stream()
@@ -110,6 +110,11 @@ public final class FrontDoor {
     /** The handler of a link within this process: payloads are the client's own and never change. */
     public LinkHandler<Frame> acceptInVm(Link<Frame> link) {
         return new ServerLink(context, registry, counters, ServerLink.Kind.IN_VM, admin, clockMs);
+    }
+
+    /** The handler of an engine that this node runs for a client of another protocol. It addresses nodes by their numbers. */
+    public LinkHandler<Frame> acceptGateway(GatewayClient client) {
+        return new ServerLink(context, registry, counters, ServerLink.Kind.IN_VM, admin, clockMs).actFor(client);
     }
 
     /** Whether a link's handler has stopped reading because of its user's rate limit. On the link's loop only. */
@@ -135,7 +140,7 @@ public final class FrontDoor {
     /** Sends a new metadata image to all connected clients. */
     public void tell(MetadataImage image) {
         registry.links().forEach(link -> link.tell(image));
-        internalRegistry.links().forEach(link -> link.tell(byNodeNumber(image)));
+        internalRegistry.links().forEach(link -> link.tell(image));
     }
 
     /** The number of open links, including unauthenticated ones. */

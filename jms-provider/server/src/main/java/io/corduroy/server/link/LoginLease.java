@@ -116,9 +116,10 @@ final class LoginLease {
 
     private void outdate(String reason) {
         if (owner.isOpen()) {
-            boolean knowsCode =
-                    WireFeature.TOKEN_RENEWAL.isIn(owner.login().orElseThrow().protocolVersion());
-            owner.refuseNow(knowsCode ? ErrorCode.TOKEN_OUTDATED : ErrorCode.AUTHENTICATION_FAILED, reason);
+            boolean canRenew = owner.gateway().isEmpty()
+                    && WireFeature.TOKEN_RENEWAL.isIn(
+                            owner.login().orElseThrow().protocolVersion());
+            owner.refuseNow(canRenew ? ErrorCode.TOKEN_OUTDATED : ErrorCode.AUTHENTICATION_FAILED, reason);
         }
     }
 }

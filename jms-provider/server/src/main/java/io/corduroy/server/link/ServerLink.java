@@ -73,6 +73,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     // Set once: link and pauses by onOpen, before this object is published; login before it is registered.
     private volatile @Nullable Link<Frame> link;
     private volatile @Nullable ClientLogin login;
+    private volatile Optional<GatewayClient> gateway = Optional.empty();
     private @Nullable ReadingPauses pauses;
     private @Nullable PartitionAttachments attachments;
     private @Nullable UserQuota user;
@@ -95,6 +96,12 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         this.clockMs = clockMs;
         this.openedMs = clockMs.getAsLong();
         this.lease = new LoginLease(this, context.authenticator());
+    }
+
+    /** Makes this the link of a gateway's engine, before the handshake. */
+    ServerLink actFor(GatewayClient client) {
+        gateway = Optional.of(client);
+        return this;
     }
 
     // Transport events
@@ -120,7 +127,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             if (state == State.AWAITING_HELLO) {
                 String reason = "it is the oldest of more than " + ClientRegistry.MAX_SILENT_LINKS
                         + " connections that have not begun to log in";
-                counters.refusals.refused(link().peer(), CloseReason.Kind.HANDSHAKE_TIMEOUT, reason);
+                counters.refusals.refused(peer(), CloseReason.Kind.HANDSHAKE_TIMEOUT, reason);
                 link().close(reason);
             }
         });
@@ -164,7 +171,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         if (reason.kind() != CloseReason.Kind.READ_IDLE && reason.kind() != CloseReason.Kind.HANDSHAKE_TIMEOUT) {
             refuseNow(ErrorCode.PROTOCOL, reason.text());
         } else if (reason.kind() == CloseReason.Kind.HANDSHAKE_TIMEOUT) {
-            counters.refusals.refused(from.peer(), reason.kind(), reason.text());
+            counters.refusals.refused(peer(), reason.kind(), reason.text());
         }
     }
 
@@ -180,12 +187,12 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         whenGone.forEach(Runnable::run);
         whenGone.clear();
         if (wasClient && reason.equals(CloseReason.CHANNEL_CLOSED)) {
-            logConnection("client closed its channel to reconnect: client={} peer={}", describe(), from.peer());
+            logConnection("client closed its channel to reconnect: client={} peer={}", describe(), peer());
         } else if (wasClient) {
             counters.lost.increment();
-            logConnection("connection lost: client={} peer={} reason={}", describe(), from.peer(), reason);
+            logConnection("connection lost: client={} peer={} reason={}", describe(), peer(), reason);
         } else {
-            LOG.debug("connection closed: client={} peer={} reason={}", describe(), from.peer(), reason);
+            LOG.debug("connection closed: client={} peer={} reason={}", describe(), peer(), reason);
         }
     }
 
@@ -220,7 +227,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     }
 
     void audit(AuditLog.Outcome outcome, String user, String detail) {
-        AuditLog.record(outcome, user, "CLIENT " + link().peer(), "connect", detail);
+        AuditLog.record(outcome, user, "CLIENT " + peer(), "connect", detail);
     }
 
     /** Completes the handshake. */
@@ -234,10 +241,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         open.send(welcome);
         clockSentNs = open.loop().nowNs();
         logConnection(
-                "client connected: client={} peer={} product={}",
-                describe(),
-                open.peer(),
-                Printable.line(client.product()));
+                "client connected: client={} peer={} product={}", describe(), peer(), Printable.line(client.product()));
         pauses().remove(ReadingPauses.ADMISSION);
     }
 
@@ -318,7 +322,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         }
         state = State.LEAVING;
         pauses().add(ReadingPauses.FAREWELL);
-        logConnection("client disconnected: client={} peer={}", describe(), link().peer());
+        logConnection("client disconnected: client={} peer={}", describe(), peer());
         Objects.requireNonNull(attachments).leave();
     }
 
@@ -345,10 +349,24 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     void tell(MetadataImage image) {
         onLoop(() -> {
             if (state == State.OPEN) {
-                link().send(new ServerFrame.Image(
-                        image.forVersion(Objects.requireNonNull(login).protocolVersion())));
+                link().send(new ServerFrame.Image(addressed(image)
+                        .forVersion(Objects.requireNonNull(login).protocolVersion())));
             }
         });
+    }
+
+    /** Engines that run in a node address nodes by their numbers. */
+    MetadataImage addressed(MetadataImage image) {
+        return isInternal() || gateway.isPresent() ? FrontDoor.byNodeNumber(image) : image;
+    }
+
+    Optional<GatewayClient> gateway() {
+        return gateway;
+    }
+
+    /** The application's address. */
+    String peer() {
+        return gateway.map(GatewayClient::peer).orElseGet(link()::peer);
     }
 
     Permissions permissions() {
@@ -372,8 +390,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     }
 
     boolean isOfMirror() {
-        return login().filter(client -> client.product().equals(MirrorRequest.PRODUCT))
-                .isPresent();
+        return gateway.isEmpty()
+                && login().filter(client -> client.product().equals(MirrorRequest.PRODUCT))
+                        .isPresent();
     }
 
     boolean isUser(String user) {
@@ -409,12 +428,12 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     /** A shutdown or a missing leader is the node's state, which has log lines of its own. */
     private void logRefusal(ErrorCode code, String reason) {
         if (isInternal() || code == ErrorCode.SHUTTING_DOWN || code == ErrorCode.NOT_LEADER) {
-            LOG.debug("connection ended: peer={} code={} reason={}", link().peer(), code, Printable.line(reason));
+            LOG.debug("connection ended: peer={} code={} reason={}", peer(), code, Printable.line(reason));
         } else if (code == ErrorCode.TOKEN_OUTDATED) { // routine for an idle Kafka connection
-            LOG.info("connection ended: client={} peer={} reason={}", describe(), link().peer(), reason);
+            LOG.info("connection ended: client={} peer={} reason={}", describe(), peer(), reason);
         } else {
             String client = login == null ? "" : " (client " + describe() + ")";
-            counters.refusals.refused(link().peer(), code, Printable.line(reason) + client);
+            counters.refusals.refused(peer(), code, Printable.line(reason) + client);
         }
     }
 

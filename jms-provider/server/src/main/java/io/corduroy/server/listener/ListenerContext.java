@@ -5,6 +5,7 @@ import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.login.Authenticator;
+import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loops;
 import io.corduroy.transport.SocketLimit;
@@ -15,11 +16,12 @@ import java.util.function.Supplier;
 /**
  * What a listener needs from its node.
  *
- * @param loops for this protocol's connections only; no partition runs on them
+ * @param loops for Kafka's connections, or for all of the gateway's; no partition runs on them
  * @param linkOptions those of the native listener, including TLS
- * @param advertised the addresses of this protocol's listeners on the live nodes, by node ID
+ * @param advertised the addresses of this protocol's listeners on the live nodes, by node ID; Kafka only
  * @param clockMs the wall clock of the node's partitions
  * @param sockets the listener's share of the file descriptors
+ * @param buffers shared by all protocols of the gateway
  */
 public record ListenerContext(
         NodeConfig config,
@@ -30,4 +32,6 @@ public record ListenerContext(
         Topology topology,
         Supplier<Map<Integer, ListenAddress>> advertised,
         LongSupplier clockMs,
-        SocketLimit sockets) {}
+        SocketLimit sockets,
+        UserLinks userLinks,
+        BufferBudget buffers) {}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.server.listener.Channel;
 import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.Loop;
 import java.nio.ByteBuffer;

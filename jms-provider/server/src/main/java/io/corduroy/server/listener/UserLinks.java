@@ -1,0 +1,41 @@
+package io.corduroy.server.listener;
+
+import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.GatewayClient;
+import io.corduroy.server.login.Authenticator;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.Loop;
+
+/** Connects the engines of gateway clients to nodes, each with the rights and limits of its user. Any thread. */
+public final class UserLinks {
+    private final int node;
+    private final FrontDoor acceptor;
+    private final Authenticator authenticator;
+
+    public UserLinks(int node, FrontDoor acceptor, Authenticator authenticator) {
+        this.node = node;
+        this.acceptor = acceptor;
+        this.authenticator = authenticator;
+    }
+
+    /** This node's number, which is the only address that an engine is configured with. */
+    public int node() {
+        return node;
+    }
+
+    /**
+     * The dialer for one client's engine, which runs on the socket's loop and has no credentials of its own. Call it on that loop.
+     *
+     * @param user empty for the socket's certificate, or anonymous access
+     * @param password may be an access token; the engine fails when it expires
+     */
+    public EngineHost.Dialer dialerFor(Link<?> socket, String protocol, String user, String password) {
+        Loop loop = socket.loop();
+        SingleLogin login = new SingleLogin(
+                authenticator,
+                new Authenticator.Login(user, password, socket.peer(), socket.peerCertificate()),
+                loop::nowNs);
+        GatewayClient client = new GatewayClient(protocol, socket.peer(), user, login::authenticate);
+        return (to, engine) -> LocalLink.connect(loop, acceptor.acceptGateway(client), engine);
+    }
+}
