@@ -5,5 +5,6 @@ module io.corduroy.client.engine {
 
     exports io.corduroy.client.engine;
     exports io.corduroy.client.engine.admin;
+    exports io.corduroy.client.engine.routing;
     exports io.corduroy.client.engine.xa;
 }

@@ -1,6 +1,6 @@
 package io.corduroy.client;
 
-import io.corduroy.client.naming.DestinationNames;
+import io.corduroy.client.engine.routing.NameText;
 import io.corduroy.client.naming.JndiReferences;
 import io.corduroy.protocol.DestinationName;
 import jakarta.jms.Queue;
@@ -18,7 +18,7 @@ public class CorduroyQueue extends CorduroyDestination implements Queue, Referen
      * @throws IllegalArgumentException if the name is empty or too long
      */
     public CorduroyQueue(String name) {
-        this(DestinationNames.queue(name));
+        this(NameText.queue(name));
     }
 
     CorduroyQueue(DestinationName name) {
@@ -33,6 +33,6 @@ public class CorduroyQueue extends CorduroyDestination implements Queue, Referen
     /** Returns a JNDI reference to this queue. */
     @Override
     public Reference getReference() {
-        return JndiReferences.toDestination(CorduroyQueue.class, DestinationNames.text(destinationName()));
+        return JndiReferences.toDestination(CorduroyQueue.class, NameText.text(destinationName()));
     }
 }

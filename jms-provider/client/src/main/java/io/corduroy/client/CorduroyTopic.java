@@ -1,6 +1,6 @@
 package io.corduroy.client;
 
-import io.corduroy.client.naming.DestinationNames;
+import io.corduroy.client.engine.routing.NameText;
 import io.corduroy.client.naming.JndiReferences;
 import io.corduroy.protocol.DestinationName;
 import jakarta.jms.Topic;
@@ -18,7 +18,7 @@ public class CorduroyTopic extends CorduroyDestination implements Topic, Referen
      * @throws IllegalArgumentException if the name is empty or too long
      */
     public CorduroyTopic(String name) {
-        this(DestinationNames.topic(name));
+        this(NameText.topic(name));
     }
 
     CorduroyTopic(DestinationName name) {
@@ -33,6 +33,6 @@ public class CorduroyTopic extends CorduroyDestination implements Topic, Referen
     /** Returns a JNDI reference to this topic. */
     @Override
     public Reference getReference() {
-        return JndiReferences.toDestination(CorduroyTopic.class, DestinationNames.text(destinationName()));
+        return JndiReferences.toDestination(CorduroyTopic.class, NameText.text(destinationName()));
     }
 }

@@ -96,6 +96,9 @@ class PurityTest {
             return !base.getSimpleName().equals("Timer")
                     && !base.getSimpleName().equals("Date");
         }
+        if (in.equals("java.net")) {
+            return base.getSimpleName().equals("URLDecoder");
+        }
         if (in.equals("java.security")) {
             return base.getSimpleName().equals("MessageDigest")
                     || base.getSimpleName().endsWith("Exception");

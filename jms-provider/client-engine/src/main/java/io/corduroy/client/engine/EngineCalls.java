@@ -1,6 +1,7 @@
 package io.corduroy.client.engine;
 
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -19,6 +20,16 @@ public interface EngineCalls {
     /** Reads what the engine knows without asking the broker. */
     default <T> void read(Function<ClientEngine, T> getter, Completion<T> completion) {
         call((engine, reply) -> reply.onDone(getter.apply(engine)), completion);
+    }
+
+    /** Runs a command that has no response. */
+    default void run(Consumer<ClientEngine> command, Completion<Nothing> completion) {
+        call(
+                (engine, reply) -> {
+                    command.accept(engine);
+                    reply.onDone(Nothing.NOTHING);
+                },
+                completion);
     }
 
     /** For callers on the engine's thread. Never blocks. */

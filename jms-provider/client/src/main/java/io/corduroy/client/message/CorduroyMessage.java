@@ -7,8 +7,8 @@ import io.corduroy.client.compression.CompressedBody;
 import io.corduroy.client.config.JmsxProperties;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.SendRequest;
+import io.corduroy.client.engine.routing.NameText;
 import io.corduroy.client.error.JmsExceptions;
-import io.corduroy.client.naming.DestinationNames;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.Times;
@@ -120,7 +120,7 @@ public class CorduroyMessage implements Message {
         String topic = wildcard ? origin.destination() : "";
         setHeaders(
                 origin.identity().isPresent() ? origin.identity().get() : delivery,
-                topic.isEmpty() ? from : CorduroyDestination.of(DestinationNames.topic(topic)),
+                topic.isEmpty() ? from : CorduroyDestination.of(NameText.topic(topic)),
                 delivery.sentPersistent(),
                 delivery.sentPriority());
         setTimes(delivery.timestampMs(), delivery.expirationMs(), delivery.deliveryTimeMs());

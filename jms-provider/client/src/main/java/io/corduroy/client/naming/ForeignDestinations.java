@@ -1,5 +1,6 @@
 package io.corduroy.client.naming;
 
+import io.corduroy.client.engine.routing.NameText;
 import io.corduroy.protocol.DestinationName;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
@@ -26,7 +27,7 @@ public final class ForeignDestinations {
         String name = foreign instanceof Queue queue ? queue.getQueueName() : ((Topic) foreign).getTopicName();
         DestinationNames.requireName(name, "destination");
         String text = name + classicOptions(foreign);
-        return foreign instanceof Queue ? DestinationNames.queue(text) : DestinationNames.topic(text);
+        return foreign instanceof Queue ? NameText.queue(text) : NameText.topic(text);
     }
 
     /** Classic removes options such as {@code ?consumer.exclusive=true} from the name, and the JMS API cannot read them. */

@@ -1,4 +1,4 @@
-/** Interprets destination names in the syntax of ActiveMQ Classic and Artemis. Internal. */
+/** Runs the engine's interpretation of destination names on the application's thread. Internal. */
 @NullMarked
 package io.corduroy.client.routing;
 

@@ -7,10 +7,10 @@ import io.corduroy.client.engine.Gap;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.client.engine.SeenHistories;
+import io.corduroy.client.engine.routing.NameText;
 import io.corduroy.client.link.ClientLoops;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.LinkConnector;
-import io.corduroy.client.naming.DestinationNames;
 import io.corduroy.client.oauth.TokenCache;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
@@ -143,8 +143,8 @@ final class BrokerClient implements ConnectionCore.Observer {
 
     /** The name prefix for a new connection's temporary destinations. */
     String nextTemporaryPrefix() {
-        return ClientEngine.temporaryPrefix(instance) + DestinationNames.TEMPORARY_MARK
-                + lastConnection.incrementAndGet() + "-";
+        return ClientEngine.temporaryPrefix(instance) + NameText.TEMPORARY_MARK + lastConnection.incrementAndGet()
+                + "-";
     }
 
     int nextSessionId() {

@@ -4,8 +4,9 @@ import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;
+import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.client.link.ConnectionCore;
-import io.corduroy.client.routing.ConsumerTarget;
+import io.corduroy.client.routing.NameResolver;
 import io.corduroy.protocol.DestinationName;
 import jakarta.jms.JMSException;
 import jakarta.jms.ServerSessionPool;
@@ -33,7 +34,7 @@ final class ConnectionConsumers {
     CorduroyConnectionConsumer open(
             CorduroyDestination destination, ConsumerTarget target, @Nullable ServerSessionPool pool, int maxMessages)
             throws JMSException {
-        target.requireSubscription("a connection consumer");
+        NameResolver.requireSubscription(target, "a connection consumer");
         if (pool == null) {
             throw new JMSException("a connection consumer needs a ServerSessionPool");
         }
@@ -42,7 +43,7 @@ final class ConnectionConsumers {
         }
         int consumerId = connection.nextConsumerId();
         int sessionId = connection.nextSessionId();
-        ConsumerSpec spec = target.spec(consumerId, sessionId, options);
+        ConsumerSpec spec = target.spec(consumerId, sessionId, options.prefetchBytes(), options.redelivery());
         CorduroyConnectionConsumer consumer =
                 new CorduroyConnectionConsumer(connection, core, options, destination, pool, maxMessages, spec);
         byId.put(consumerId, consumer);

@@ -9,12 +9,12 @@ import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.CloseLatch;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.message.ObjectAllowList;
-import io.corduroy.client.routing.ConsumerTarget;
 import io.corduroy.client.routing.NameResolver;
 import io.corduroy.client.spi.MessagingDomain;
 import io.corduroy.client.spi.TemporaryFactory;
@@ -122,7 +122,7 @@ public class CorduroyConnection extends ConnectionOverloads implements AdminConn
     }
 
     CorduroyDestination consumable(CorduroyDestination given, ConsumerTarget target) throws JMSException {
-        return consumable(target.destinationOr(given));
+        return consumable(NameResolver.destinationOf(target, given));
     }
 
     boolean owns(ConsumerSpec consumer) {

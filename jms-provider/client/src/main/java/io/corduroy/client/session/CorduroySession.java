@@ -3,6 +3,7 @@ package io.corduroy.client.session;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.routing.NameText;
 import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.CloseLatch;
 import io.corduroy.client.link.ConnectionCore;
@@ -387,7 +388,7 @@ public class CorduroySession extends SessionOverloads {
         requireOpen();
         domain.require(MessagingDomain.QUEUES, "create queues");
         DestinationNames.requireName(name, "queue");
-        return (Queue) CorduroyDestination.of(DestinationNames.queue(name));
+        return (Queue) CorduroyDestination.of(NameText.queue(name));
     }
 
     @Override
@@ -395,7 +396,7 @@ public class CorduroySession extends SessionOverloads {
         requireOpen();
         domain.require(MessagingDomain.TOPICS, "create topics");
         DestinationNames.requireName(name, "topic");
-        return (Topic) CorduroyDestination.of(DestinationNames.topic(name));
+        return (Topic) CorduroyDestination.of(NameText.topic(name));
     }
 
     @Override

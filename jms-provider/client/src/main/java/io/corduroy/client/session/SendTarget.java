@@ -2,9 +2,8 @@ package io.corduroy.client.session;
 
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.engine.Route;
-import io.corduroy.client.routing.NameResolver;
+import io.corduroy.client.engine.routing.Names;
 import io.corduroy.protocol.DestinationName;
-import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +26,10 @@ final class SendTarget {
     /** The route is valid until the session removes another one. */
     long routeRemovals;
 
-    SendTarget(CorduroyDestination written, List<CorduroyDestination> members) throws JMSException {
+    SendTarget(CorduroyDestination written, List<CorduroyDestination> members) {
         this.written = written;
         this.members = members;
         this.name = members.get(0).destinationName();
-        this.chosenShare = NameResolver.partitionOf(written, members.get(0));
+        this.chosenShare = Names.partitionOf(written.destinationName(), name);
     }
 }

@@ -3,8 +3,9 @@ package io.corduroy.client.session;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.ConsumerSpec;
+import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.client.link.ConnectionCore;
-import io.corduroy.client.routing.ConsumerTarget;
+import io.corduroy.client.routing.NameResolver;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import jakarta.jms.Destination;
@@ -38,9 +39,10 @@ record SessionConsumers(
 
     private CorduroyConsumer openOnce(CorduroyDestination ours, ConsumerTarget target) throws JMSException {
         if (session instanceof XASession) {
-            target.requireSubscription("an XA session");
+            NameResolver.requireSubscription(target, "an XA session");
         }
-        ConsumerSpec spec = target.spec(connection.nextConsumerId(), sessionId, options);
+        ConsumerSpec spec =
+                target.spec(connection.nextConsumerId(), sessionId, options.prefetchBytes(), options.redelivery());
         CorduroyConsumer consumer = new CorduroyConsumer(session, spec.consumerId(), ours, target);
         core.openConsumer(spec, consumer.queue);
         deliveries.add(consumer);
@@ -49,7 +51,7 @@ record SessionConsumers(
 
     CorduroyBrowser browse(CorduroyDestination given, @Nullable String selector, Mode mode) throws JMSException {
         ConsumerTarget target = connection.names().forBrowser(given, selector);
-        CorduroyDestination of = target.destinationOr(given);
+        CorduroyDestination of = NameResolver.destinationOf(target, given);
         session.find(of);
         // A final line break can end a comment.
         String text = target.selector().contains("--")

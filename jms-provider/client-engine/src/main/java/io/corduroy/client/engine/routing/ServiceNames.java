@@ -1,14 +1,13 @@
-package io.corduroy.client.routing;
+package io.corduroy.client.engine.routing;
 
-import io.corduroy.client.config.ClientOptions;
-import io.corduroy.client.config.RoutingMode;
+import static io.corduroy.client.engine.routing.NameProblems.checking;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Iteration;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
-import jakarta.jms.InvalidDestinationException;
-import jakarta.jms.JMSException;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -16,7 +15,6 @@ import java.util.regex.Pattern;
  * application waits for ever. Thread-safe.
  */
 final class ServiceNames {
-    private static final int MAX_CACHED = 1_000;
 
     private record Service(Pattern names, String advice) {
         Service(String regex, String advice) {
@@ -52,43 +50,58 @@ final class ServiceNames {
                     "gets no copies of a queue's messages; send to a composite destination instead"));
 
     private final BrokerCatalog catalog;
-    private final ClientOptions options;
-    private final Set<DestinationName> checked = ConcurrentHashMap.newKeySet();
+    private final NameRules rules;
+    private final NameCache<DestinationName, Boolean> checked;
 
-    ServiceNames(BrokerCatalog catalog, ClientOptions options) {
+    ServiceNames(BrokerCatalog catalog, NameRules rules) {
         this.catalog = catalog;
-        this.options = options;
+        this.rules = rules;
+        this.checked = new NameCache<>(rules.maxCached());
     }
 
-    /** Refuses a service that is missing here, or warns if names are literal or the destination exists. Called for every send. */
-    void check(DestinationName name) throws JMSException {
-        if (options.routing() == RoutingMode.OFF
-                || !(name.name().contains("ActiveMQ.") || name.name().contains("activemq."))
-                || checked.contains(name)) {
+    /** Whether {@link #check} has anything to do. Called for every send. */
+    boolean needsCheck(DestinationName name) {
+        return !rules.silent()
+                && (name.name().contains("ActiveMQ.") || name.name().contains("activemq."))
+                && checked.get(name) == null;
+    }
+
+    /** Refuses a service that is missing here, or warns if names are literal or the destination exists. */
+    void check(DestinationName name, Completion<?> failed, Runnable next) {
+        if (!needsCheck(name)) {
+            next.run();
             return;
         }
-        for (DestinationName member : membersOf(name)) {
-            for (Service service : MISSING) {
-                if (!service.has(member)) {
-                    continue;
-                }
-                if (options.routing() == RoutingMode.ON && !catalog.exists(member)) {
-                    throw NameProblems.unsupported(name, service.advice());
-                }
-                NameProblems.warn(member, "is an ordinary destination: " + service.advice());
+        Iteration.forEach(
+                membersOf(name), (member, nextMember) -> checkMember(name, member, failed, nextMember), () -> {
+                    checked.add(name, true);
+                    next.run();
+                });
+    }
+
+    private void checkMember(DestinationName name, DestinationName member, Completion<?> failed, Runnable next) {
+        Optional<String> advice = MISSING.stream()
+                .filter(service -> service.has(member))
+                .map(Service::advice)
+                .findFirst();
+        Completion<Boolean> isOrdinary = checking(failed, ordinary -> {
+            if (!ordinary) {
+                throw NameProblems.unsupported(name, advice.orElseThrow());
             }
-        }
-        if (checked.size() < MAX_CACHED) {
-            checked.add(name);
+            advice.ifPresent(text -> NameProblems.warn(member, "is an ordinary destination: " + text));
+            next.run();
+        });
+        if (advice.isPresent() && rules.interprets()) {
+            catalog.exists(member, isOrdinary);
+        } else {
+            isOrdinary.onDone(true);
         }
     }
 
-    /** Also warns about a destination that only a setting fills, because the client cannot see all settings. */
-    void checkSource(DestinationName name) throws JMSException {
-        check(name);
-        String deadLetters = options.redelivery().get(DestinationSetting.DEAD_LETTER_QUEUE.key());
-        for (DestinationName member :
-                options.routing() == RoutingMode.OFF ? List.<DestinationName>of() : membersOf(name)) {
+    /** Warns about a source that only a setting fills, because the client cannot see all settings. */
+    void warnIfUnfilled(DestinationName name) {
+        String deadLetters = rules.redelivery().get(DestinationSetting.DEAD_LETTER_QUEUE.key());
+        for (DestinationName member : rules.silent() ? List.<DestinationName>of() : membersOf(name)) {
             UNFILLED.stream()
                     .filter(service -> service.has(member) && !member.name().equals(deadLetters))
                     .forEach(service -> NameProblems.warn(member, service.advice()));
@@ -98,7 +111,7 @@ final class ServiceNames {
     private static List<DestinationName> membersOf(DestinationName name) {
         try {
             return ForeignName.isForeign(name) ? ForeignName.parse(name).members() : List.of(name);
-        } catch (InvalidDestinationException e) {
+        } catch (InvalidNameException e) {
             return List.of(); // reported when the name is interpreted
         }
     }

@@ -1,8 +1,7 @@
-package io.corduroy.client.routing;
+package io.corduroy.client.engine.routing;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
-import jakarta.jms.InvalidDestinationException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -16,7 +15,7 @@ record NameOptions(Map<String, String> values) {
     private static final String NO_LOCAL = "consumer.noLocal";
     private static final String SELECTOR = "consumer.selector";
 
-    static NameOptions parse(DestinationName name, String query) throws InvalidDestinationException {
+    static NameOptions parse(DestinationName name, String query) throws InvalidNameException {
         Map<String, String> values = new HashMap<>();
         for (String option : query.split("&", -1)) {
             if (option.isEmpty()) {

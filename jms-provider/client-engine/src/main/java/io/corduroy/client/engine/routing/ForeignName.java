@@ -1,11 +1,9 @@
-package io.corduroy.client.routing;
+package io.corduroy.client.engine.routing;
 
-import io.corduroy.client.naming.DestinationNames;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
-import jakarta.jms.InvalidDestinationException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +45,7 @@ record ForeignName(DestinationName written, List<DestinationName> members, Strin
         return name.kind() == DestinationName.Kind.QUEUE ? VirtualQueue.of(name.name()) : Optional.empty();
     }
 
-    static ForeignName parse(DestinationName written) throws InvalidDestinationException {
+    static ForeignName parse(DestinationName written) throws InvalidNameException {
         String[] parts = written.name().trim().split("\\?", 2);
         NameOptions options = NameOptions.parse(written, parts.length == 2 ? parts[1] : "");
         if (parts[0].contains("::")) {
@@ -70,12 +68,21 @@ record ForeignName(DestinationName written, List<DestinationName> members, Strin
         return new ForeignName(written, List.copyOf(members), "", options);
     }
 
-    private static DestinationName member(DestinationName written, String text) throws InvalidDestinationException {
+    private static DestinationName member(DestinationName written, String text) throws InvalidNameException {
         if (text.startsWith("temp-queue://") || text.startsWith("temp-topic://") || text.endsWith("://")) {
             throw NameProblems.unsupported(written, "a member is NAME, queue://NAME or topic://NAME");
         }
         boolean queue = text.startsWith("queue://") || (written.kind().isQueue() && !text.startsWith("topic://"));
-        return queue ? DestinationNames.queue(text) : DestinationNames.topic(text);
+        return queue ? NameText.queue(text) : NameText.topic(text);
+    }
+
+    static Optional<DestinationName> sourceOf(DestinationName name) {
+        try {
+            ForeignName parsed = parse(name);
+            return Optional.of(parsed.address().isEmpty() ? parsed.source() : parsed.addressTopic());
+        } catch (InvalidNameException e) {
+            return Optional.empty(); // it can only be literal
+        }
     }
 
     DestinationName first() {
@@ -83,7 +90,7 @@ record ForeignName(DestinationName written, List<DestinationName> members, Strin
     }
 
     /** The one destination that a consumer reads: a wildcard topic for a pattern or a list of topics. */
-    DestinationName source() throws InvalidDestinationException {
+    DestinationName source() throws InvalidNameException {
         if (members.stream()
                 .anyMatch(member -> member.kind().isQueue() != written.kind().isQueue())) {
             throw NameProblems.unsupported(
@@ -102,11 +109,11 @@ record ForeignName(DestinationName written, List<DestinationName> members, Strin
     }
 
     /** The address as a topic. */
-    DestinationName addressTopic() throws InvalidDestinationException {
-        return TopicPattern.hasWildcard(address) ? wildcardTopic(address) : DestinationNames.topic(address);
+    DestinationName addressTopic() throws InvalidNameException {
+        return TopicPattern.hasWildcard(address) ? wildcardTopic(address) : NameText.topic(address);
     }
 
-    private DestinationName wildcardTopic(String pattern) throws InvalidDestinationException {
+    private DestinationName wildcardTopic(String pattern) throws InvalidNameException {
         try {
             return TopicPattern.parse(pattern).topic();
         } catch (InvalidArgumentException e) {

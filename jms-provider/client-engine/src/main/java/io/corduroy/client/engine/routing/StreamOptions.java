@@ -1,9 +1,8 @@
-package io.corduroy.client.routing;
+package io.corduroy.client.engine.routing;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.stream.StreamStart;
-import jakarta.jms.InvalidDestinationException;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -27,13 +26,13 @@ final class StreamOptions {
     }
 
     /** The stream to send to. A start position is allowed, so that one administered topic serves producers and consumers. */
-    static DestinationName forProducer(DestinationName name) throws InvalidDestinationException {
-        parse(name); // rejects unknown options
+    static DestinationName forProducer(DestinationName name) throws InvalidNameException {
+        partitionIn(name); // rejects invalid options
         return streamOf(name);
     }
 
     /** The partition that a producer has named. */
-    static OptionalInt partitionIn(DestinationName name) throws InvalidDestinationException {
+    static OptionalInt partitionIn(DestinationName name) throws InvalidNameException {
         String text = parse(name).get(StreamStart.PARTITION_OPTION);
         if (text != null && !text.matches("[0-9]{1,9}")) {
             throw NameProblems.unsupported(name, "stream.partition must be a number from 0");
@@ -46,7 +45,7 @@ final class StreamOptions {
                 name.kind(), name.name().substring(0, name.name().indexOf(MARK)));
     }
 
-    private static Map<String, String> parse(DestinationName name) throws InvalidDestinationException {
+    private static Map<String, String> parse(DestinationName name) throws InvalidNameException {
         Map<String, String> options = new TreeMap<>();
         for (String option :
                 name.name().substring(name.name().indexOf(MARK) + 1).split("&", -1)) {
@@ -61,7 +60,7 @@ final class StreamOptions {
         return options;
     }
 
-    static ConsumerTarget applyTo(ConsumerTarget requested) throws InvalidDestinationException {
+    static ConsumerTarget applyTo(ConsumerTarget requested) throws InvalidNameException {
         DestinationName name = requested.name();
         Map<String, String> options = parse(name);
         options.putIfAbsent(StreamStart.OPTION, "latest");

@@ -1,15 +1,14 @@
-package io.corduroy.client.routing;
+package io.corduroy.client.engine.routing;
 
-import io.corduroy.client.CorduroyDestination;
-import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.ConsumerSpec;
+import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.routing.TopicPattern;
-import jakarta.jms.InvalidDestinationException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a consumer reads, and how.
@@ -26,30 +25,31 @@ public record ConsumerTarget(
         int prefetch,
         Map<String, String> streamOptions) {
 
-    ConsumerTarget(
+    /** A target without a start position. */
+    public ConsumerTarget(
             DestinationName name, SubscriptionSpec subscription, String selector, boolean exclusive, int prefetch) {
         this(name, subscription, selector, exclusive, prefetch, Map.of());
     }
 
-    /** Refuses a consumer that reads by offset, where its position would have to take part in the broker's transactions. */
-    public void requireSubscription(String where) throws InvalidDestinationException {
-        if (!streamOptions.isEmpty() && !subscription.kind().isDurable()) {
-            throw NameProblems.unsupported(name, "a start position requires a durable subscription in " + where);
-        }
+    /** The refusal of a consumer that reads by offset, where its position would have to take part in the broker's transactions. */
+    public Optional<Failure> refusalIn(String where) {
+        return streamOptions.isEmpty() || subscription.kind().isDurable()
+                ? Optional.empty()
+                : Optional.of(
+                        NameProblems.unsupported(name, "a start position requires a durable subscription in " + where)
+                                .failure());
     }
-    /** The destination that the application sees: its own object if the name is literal. */
-    public CorduroyDestination destinationOr(CorduroyDestination given) {
-        if (given.destinationName().equals(name)) {
-            return given;
-        }
-        return CorduroyDestination.of(TopicPattern.of(name)
+
+    /** The name that applications see: the pattern of a wildcard topic. */
+    public DestinationName visibleName() {
+        return TopicPattern.of(name)
                 .map(pattern -> new DestinationName(name.kind(), pattern.toString()))
-                .orElse(name));
+                .orElse(name);
     }
 
     /** The request to the engine. */
-    public ConsumerSpec spec(int consumerId, int sessionId, ClientOptions options) {
-        Map<String, String> settings = new LinkedHashMap<>(options.redelivery());
+    public ConsumerSpec spec(int consumerId, int sessionId, int prefetchBytes, Map<String, String> redelivery) {
+        Map<String, String> settings = new LinkedHashMap<>(redelivery);
         settings.putAll(streamOptions);
         return new ConsumerSpec(
                 consumerId,
@@ -59,7 +59,7 @@ public record ConsumerTarget(
                 selector,
                 exclusive && name.kind().isQueue() ? Mode.EXCLUSIVE : Mode.SHARED,
                 prefetch,
-                options.prefetchBytes(),
+                prefetchBytes,
                 settings);
     }
 

@@ -1,0 +1,158 @@
+package io.corduroy.client.engine.routing;
+
+import io.corduroy.client.engine.ClientEngine;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.EngineCalls;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Iteration;
+import io.corduroy.client.engine.admin.AdminClient;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.WireFeature;
+import io.corduroy.protocol.routing.TopicPattern;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/** Looks up what the broker stores. It uses listings, which need no right and create nothing. */
+final class BrokerCatalog {
+    private final EngineCalls calls;
+
+    /** A named subscription on one partition. */
+    record Stored(DestinationName topic, SubscriptionSpec.Kind kind, boolean active) {}
+
+    BrokerCatalog(EngineCalls calls) {
+        this.calls = calls;
+    }
+
+    void exists(DestinationName name, Completion<Boolean> completion) {
+        AdminVerb verb = name.kind().isQueue() ? AdminVerb.QUEUE_LIST : AdminVerb.TOPIC_LIST;
+        calls.<Integer>read(
+                engine -> engine.partitionOfName(name.name()),
+                completion.after(home -> list(
+                        home,
+                        verb,
+                        AdminColumn.NAME,
+                        name.name(),
+                        completion.after(rows -> completion.onDone(!rows.isEmpty())))));
+    }
+
+    /** Fails if a topic is missing or the user has no right on it, which a listing cannot tell apart. */
+    void requireTopic(DestinationName topic, Completion<List<Map<String, String>>> completion) {
+        Map<String, String> arguments = Map.of(AdminArgument.NAME.key(), topic.name());
+        repeating(
+                (engine, reply) -> engine.admin(
+                        engine.partitionOfName(topic.name()), AdminVerb.TOPIC_STAT.key(), arguments, reply),
+                completion);
+    }
+
+    /** The durable subscriptions with the client ID and name of a given one, on any topic. */
+    void durables(SubscriptionSpec spec, Completion<List<Stored>> completion) {
+        List<Stored> found = new ArrayList<>();
+        BiConsumer<Integer, Runnable> search = (partition, next) -> list(
+                partition,
+                AdminVerb.SUBSCRIPTION_LIST,
+                AdminColumn.SUBSCRIPTION,
+                spec.name(),
+                completion.after(rows -> {
+                    rows.stream()
+                            .filter(row -> cell(row, AdminColumn.KIND).endsWith("durable")
+                                    && cell(row, AdminColumn.CLIENT_ID).equals(spec.clientId()))
+                            .forEach(row -> found.add(stored(row)));
+                    next.run();
+                }));
+        calls.<List<Integer>>read(
+                ClientEngine::partitions,
+                completion.after(all -> Iteration.forEach(all, search, () -> completion.onDone(found))));
+    }
+
+    private static Stored stored(Map<String, String> row) {
+        return new Stored(
+                new DestinationName(DestinationName.Kind.TOPIC, cell(row, AdminColumn.TOPIC)),
+                cell(row, AdminColumn.KIND).startsWith("shared")
+                        ? SubscriptionSpec.Kind.SHARED_DURABLE
+                        : SubscriptionSpec.Kind.UNSHARED_DURABLE,
+                !cell(row, AdminColumn.CONSUMERS).equals("0"));
+    }
+
+    void selectorOf(DestinationName topic, SubscriptionSpec shared, Completion<String> completion) {
+        Map<String, String> arguments = Map.of(
+                AdminArgument.TOPIC.key(), topic.name(),
+                AdminArgument.SUBSCRIPTION.key(), shared.name(),
+                AdminArgument.CLIENT_ID.key(), shared.clientId(),
+                AdminArgument.SHARED.key(), "true");
+        repeating(
+                (engine, reply) -> AdminClient.execute(engine, AdminVerb.SUBSCRIPTION_STAT, arguments, reply),
+                completion.after(
+                        rows -> completion.onDone(rows.isEmpty() ? "" : cell(rows.get(0), AdminColumn.SELECTOR))));
+    }
+
+    /** An older server would take the reserved names literally. */
+    void requireRouting(DestinationName name, Completion<?> failed, Runnable next) {
+        supports(WireFeature.ROUTING, failed.after(supported -> {
+            if (supported) {
+                next.run();
+            } else {
+                failed.onFailed(
+                        Failure.refused(
+                                ErrorCode.UNSUPPORTED_VERSION,
+                                name
+                                        + " needs a server with cluster level 2; upgrade it, or set routing=false for a literal name"));
+            }
+        }));
+    }
+
+    void supports(WireFeature feature, Completion<Boolean> completion) {
+        Iteration.repeat(again -> calls.<Integer>read(ClientEngine::protocolVersion, completion.after(version -> {
+            if (version != 0) {
+                completion.onDone(feature.isIn(version));
+            } else { // a listing waits for the reconnect
+                list(
+                        1,
+                        AdminVerb.TOPIC_LIST,
+                        AdminColumn.NAME,
+                        TopicPattern.PREFIX,
+                        completion.after(rows -> again.run()));
+            }
+        })));
+    }
+
+    private void list(
+            int partition,
+            AdminVerb verb,
+            AdminColumn column,
+            String name,
+            Completion<List<Map<String, String>>> completion) {
+        int star = name.indexOf('*');
+        Map<String, String> arguments = Map.of(
+                AdminArgument.PATTERN.key(),
+                star < 0 ? name : name.substring(0, star) + name.substring(name.lastIndexOf('*')));
+        repeating(
+                (engine, reply) -> engine.admin(partition, verb.key(), arguments, reply),
+                completion.after(rows -> completion.onDone(rows.stream()
+                        .filter(row -> cell(row, column).equals(name))
+                        .toList())));
+    }
+
+    /** The engine does not repeat administrative requests after a failover. */
+    private void repeating(
+            BiConsumer<ClientEngine, Completion<List<Map<String, String>>>> read,
+            Completion<List<Map<String, String>>> completion) {
+        Iteration.repeat(again -> calls.callInterruptibly(read, Completion.of(completion::onDone, failure -> {
+            if (failure.kind() == Failure.Kind.OUTCOME_UNKNOWN) {
+                again.run();
+            } else {
+                completion.onFailed(failure);
+            }
+        })));
+    }
+
+    private static String cell(Map<String, String> row, AdminColumn column) {
+        return row.getOrDefault(column.key(), "");
+    }
+}

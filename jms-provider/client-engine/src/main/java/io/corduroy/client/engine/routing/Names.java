@@ -1,0 +1,203 @@
+package io.corduroy.client.engine.routing;
+
+import io.corduroy.client.engine.ClientEngine;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.EngineCalls;
+import io.corduroy.client.engine.admin.AdminClient;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.WireFeature;
+import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.routing.VirtualQueue;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
+
+/**
+ * Decides what a connection's destination names mean. A destination or durable subscription that is stored under the
+ * literal name takes precedence, so that its messages stay reachable.
+ *
+ * <p>A plain or cached name is resolved before the call returns, and can overtake one that needs the broker. Thread-safe if its
+ * {@link EngineCalls} are.
+ */
+public final class Names {
+    private final EngineCalls calls;
+    private final NameRules rules;
+    private final BrokerCatalog catalog;
+    private final LiteralNames literals;
+    private final VirtualBindings bindings;
+    private final ServiceNames services;
+    private final ProducerNames producers;
+    private final ConsumerNames consumers;
+    private final NameCache<DestinationName, List<DestinationName>> producerTargets;
+
+    /** The suppliers give unused IDs, for binding the queues of virtual topics. */
+    public Names(EngineCalls calls, NameRules rules, IntSupplier sessionIds, IntSupplier consumerIds) {
+        this.calls = calls;
+        this.rules = rules;
+        this.catalog = new BrokerCatalog(calls);
+        this.literals = new LiteralNames(catalog, rules);
+        this.bindings = new VirtualBindings(calls, catalog, sessionIds, consumerIds);
+        this.services = new ServiceNames(catalog, rules);
+        QualifiedNames qualified = new QualifiedNames(catalog);
+        this.producers = new ProducerNames(catalog, literals, qualified, bindings);
+        this.consumers = new ConsumerNames(catalog, literals, qualified, rules);
+        this.producerTargets = new NameCache<>(rules.maxCached());
+    }
+
+    /** Validates and interprets the names of a server's remote client, on the engine's thread. */
+    public static Names interpreting(ClientEngine engine, IntSupplier sessionIds, IntSupplier consumerIds) {
+        return new Names(EngineCalls.direct(engine), NameRules.OF_GATEWAY, sessionIds, consumerIds);
+    }
+
+    /** Whether a send to a valid name goes to that name, with nothing to look up. */
+    public boolean isPlain(DestinationName name) {
+        return !services.needsCheck(name) && !needsResolving(name);
+    }
+
+    private boolean needsResolving(DestinationName name) {
+        return StreamOptions.areIn(name) || literals.interprets(name);
+    }
+
+    /** Yields the destinations that a send goes to, at least one. */
+    public void targetsOf(DestinationName written, Completion<List<DestinationName>> completion) {
+        try {
+            rules.validate(written);
+        } catch (InvalidNameException e) {
+            completion.onFailed(e.failure());
+            return;
+        }
+        services.check(written, completion, () -> {
+            List<DestinationName> known = needsResolving(written) ? producerTargets.get(written) : List.of(written);
+            if (known != null) {
+                completion.onDone(known);
+                return;
+            }
+            producers.resolve(written, completion.after(targets -> {
+                producerTargets.add(written, targets);
+                completion.onDone(targets);
+            }));
+        });
+    }
+
+    /** The partition that a producer's destination names, given a target that {@link #targetsOf} yielded for it. */
+    public static OptionalInt partitionOf(DestinationName written, DestinationName target) {
+        try {
+            return !written.equals(target) && StreamOptions.areIn(written)
+                    ? StreamOptions.partitionIn(written)
+                    : OptionalInt.empty();
+        } catch (InvalidNameException e) {
+            throw new IllegalArgumentException(written + " has no targets", e);
+        }
+    }
+
+    /**
+     * Resolves a consumer's destination and opens the consumer.
+     *
+     * @param opener may be called again after it has failed
+     */
+    public <T> void openConsumer(
+            ConsumerTarget requested, BiConsumer<ConsumerTarget, Completion<T>> opener, Completion<T> completion) {
+        Completion<ConsumerTarget> resolved = completion.after(
+                target -> checkOrder(requested.name(), completion, () -> open(requested, target, opener, completion)));
+        checkSource(requested, completion, () -> consumers.forConsumer(requested, resolved));
+    }
+
+    /** Resolves a browser's destination and selector. */
+    public void forBrowser(ConsumerTarget requested, Completion<ConsumerTarget> completion) {
+        checkSource(requested, completion, () -> consumers.forBrowser(requested, completion));
+    }
+
+    private void checkSource(ConsumerTarget requested, Completion<?> failed, Runnable next) {
+        try {
+            rules.validate(requested);
+        } catch (InvalidNameException e) {
+            failed.onFailed(e.failure());
+            return;
+        }
+        services.warnIfUnfilled(requested.name());
+        services.check(requested.name(), failed, next);
+    }
+
+    private void checkOrder(DestinationName name, Completion<?> failed, Runnable next) {
+        if (!Boolean.parseBoolean(rules.redelivery().get(DestinationSetting.REDELIVERY_BLOCKING.key()))) {
+            next.run();
+            return;
+        }
+        catalog.supports(WireFeature.ORDERED_REDELIVERY, failed.after(ordered -> {
+            if (!ordered) {
+                NameProblems.warn(
+                        name,
+                        "delivers later messages during a redelivery delay; upgrade the server to keep the order");
+            }
+            next.run();
+        }));
+    }
+
+    private <T> void open(
+            ConsumerTarget requested,
+            ConsumerTarget target,
+            BiConsumer<ConsumerTarget, Completion<T>> opener,
+            Completion<T> completion) {
+        BiConsumer<ConsumerTarget, Completion<T>> reopener =
+                (each, opened) -> Reopening.run(calls, each.name(), reply -> opener.accept(each, reply), opened);
+        if (TopicPattern.isWildcardTopic(target.name())) {
+            Completion<T> opened = orLiterally(requested, reopener, completion);
+            catalog.requireRouting(requested.name(), opened, () -> reopener.accept(target, opened));
+        } else if (rules.interprets()) {
+            bindings.ensure(target.name(), completion, () -> reopener.accept(target, completion));
+        } else {
+            reopener.accept(target, completion);
+        }
+    }
+
+    /** A non-durable subscriber that may not use a pattern gets the topic that is stored under the pattern's name. */
+    private <T> Completion<T> orLiterally(
+            ConsumerTarget requested, BiConsumer<ConsumerTarget, Completion<T>> opener, Completion<T> completion) {
+        return Completion.of(completion::onDone, failure -> {
+            if (requested.subscription().kind().isDurable() || !VirtualBindings.isLasting(failure)) {
+                completion.onFailed(failure);
+                return;
+            }
+            literals.isStored(requested.name(), completion.after(stored -> {
+                if (stored) {
+                    opener.accept(requested, completion);
+                } else {
+                    completion.onFailed(failure);
+                }
+            }));
+        });
+    }
+
+    /** Runs an administrative request. A subscription's topic may be a pattern, and a new consumer queue is bound. */
+    public void administer(
+            AdminVerb verb, Map<String, String> given, Completion<List<Map<String, String>>> completion) {
+        Completion<List<Map<String, String>>> executed = completion.after(rows -> {
+            Optional<VirtualQueue> virtual = VirtualQueue.of(given.getOrDefault(AdminArgument.NAME.key(), ""));
+            if (verb == AdminVerb.QUEUE_CREATE
+                    && virtual.isPresent()
+                    && literals.interprets(virtual.get().queue())) {
+                bindings.ensure(virtual.get().queue(), completion, () -> completion.onDone(rows));
+            } else {
+                completion.onDone(rows);
+            }
+        });
+        String key = AdminArgument.TOPIC.key();
+        DestinationName topic = new DestinationName(DestinationName.Kind.TOPIC, given.getOrDefault(key, ""));
+        Map<String, String> arguments = new LinkedHashMap<>(given);
+        literals.isLiteral(topic, completion.after(literal -> {
+            if (!literal) {
+                ForeignName.sourceOf(topic)
+                        .filter(TopicPattern::isWildcardTopic)
+                        .ifPresent(wildcard -> arguments.put(key, wildcard.name()));
+            }
+            calls.callInterruptibly((engine, reply) -> AdminClient.execute(engine, verb, arguments, reply), executed);
+        }));
+    }
+}
