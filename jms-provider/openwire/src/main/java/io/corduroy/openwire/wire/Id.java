@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 /** An identifier that a client chose. It proves no ownership: look it up within its connection only. */
 public sealed interface Id {
     /** Stays the same when a failover client reconnects. */
-    record ConnectionId(String value) implements Id {}
+    record ConnectionId(String value) implements Id {
+        /** Room for a host name and some numbers. Each session, producer and consumer keeps a copy. */
+        public static final int MAX_CHARS = 512;
+    }
 
     /** Session -1 exists without being opened; it has the advisory consumer and connection consumers. */
     record SessionId(String connectionId, long value) implements Id {}

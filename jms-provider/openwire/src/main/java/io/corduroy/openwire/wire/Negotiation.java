@@ -2,6 +2,7 @@ package io.corduroy.openwire.wire;
 
 import io.corduroy.transport.MalformedFrameException;
 import java.util.Objects;
+import javax.transaction.xa.XAException;
 
 /**
  * What both sides derive from their two {@link Command.WireFormatInfo} frames.
@@ -67,7 +68,13 @@ public record Negotiation(int version, int maxInactivityMs, int initialDelayMs, 
             type = Objects.requireNonNull(type.getSuperclass());
         }
         String name = jakartaExceptions ? type.getName() : type.getName().replace(JAKARTA, "javax.jms.");
-        return new Failure(name, Objects.requireNonNullElse(exception.getMessage(), ""));
+        String text = Objects.requireNonNullElse(exception.getMessage(), "");
+        // The wire has no field for an XA error code; clients look for it at the end of the text.
+        return new Failure(
+                name,
+                exception instanceof XAException xa && xa.errorCode != 0
+                        ? text + " xaErrorCode:" + xa.errorCode
+                        : text);
     }
 
     private static int shorter(long ownMs, long clientMs) {

@@ -32,7 +32,15 @@ public final class Primitives {
     private static final int BIG_STRING = 13;
 
     /** A map or list whose structure has been checked. It stays encoded, so its elements cost no objects. */
-    public record Nested(boolean isMap, ByteBuffer encoded) {}
+    public record Nested(boolean isMap, ByteBuffer encoded) {
+        /** A copy with the type byte, which {@link Primitives#read} reads back. */
+        public byte[] toBytes() {
+            return ByteBuffer.allocate(1 + encoded.remaining())
+                    .put((byte) (isMap ? MAP : LIST))
+                    .put(encoded.duplicate())
+                    .array();
+        }
+    }
 
     private Primitives() {}
 

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the optional and nested fields of commands. Each field has fixed types, so nothing nests without limit. */
 final class Structures {
-    /** A connection ID is a host name and some numbers. The adapter keeps one for each session, producer and consumer. */
-    private static final int MAX_CONNECTION_ID_CHARS = 512;
 
     private static final int MAX_XID_PART_BYTES = 1024;
     private static final Destination.Kind[] DESTINATIONS = Destination.Kind.values();
@@ -144,9 +142,9 @@ final class Structures {
             throw wrongType(type, "object ID");
         }
         String connection = required(string(), "connection ID");
-        if (connection.length() > MAX_CONNECTION_ID_CHARS) {
+        if (connection.length() > ConnectionId.MAX_CHARS) {
             throw new MalformedFrameException(
-                    "a connection ID has more than " + MAX_CONNECTION_ID_CHARS + " characters");
+                    "a connection ID has more than " + ConnectionId.MAX_CHARS + " characters");
         }
         return switch (type) {
             case Types.CONNECTION_ID -> new ConnectionId(connection);

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message in either direction. Its buffers are on the heap, and neither their bytes nor their positions may change.
+ * A message in either direction. Neither the bytes nor the positions of its buffers may change.
  *
  * @param expirationMs 0 for never
  * @param timestampMs 0 if the producer disabled timestamps
