@@ -48,10 +48,17 @@ record Branches(Commits commits, Registry registry, ResourceOpener opener, Ackno
         registry.session(sessionId).leaveBranch(work);
     }
 
-    List<Integer> partitions(int sessionId, int work) {
-        return registry.session(sessionId).branchWork(work).map(TransactionState::parts).orElse(List.of()).stream()
+    void partitions(int sessionId, int work, Completion<List<Integer>> completion) {
+        Optional<TransactionState> tx = registry.session(sessionId).branchWork(work);
+        List<Integer> partitions = tx.map(TransactionState::parts).orElse(List.of()).stream()
                 .map(part -> part.partition)
                 .toList();
+        Optional<Failure> cause = tx.flatMap(TransactionState::rollbackCause);
+        if (partitions.isEmpty() && cause.isPresent()) { // it would pass for read-only
+            completion.onFailed(cause.get());
+        } else {
+            completion.onDone(partitions);
+        }
     }
 
     // Completion

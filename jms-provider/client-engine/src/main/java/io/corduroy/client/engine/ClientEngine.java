@@ -415,10 +415,10 @@ public final class ClientEngine extends ConnectionEngine {
         }
     }
 
-    /** Reports the log partitions that take part in the work. */
+    /** Reports the log partitions that take part in the work. Fails if there are none and it is rollback-only. */
     public void branchPartitions(int sessionId, int work, Completion<List<Integer>> completion) {
         if (!life.failsAtOnce(completion)) {
-            completion.onDone(branches.partitions(sessionId, work));
+            branches.partitions(sessionId, work, completion);
         }
     }
 
