@@ -5,6 +5,7 @@ import static io.corduroy.broker.TestClient.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.command.FrameRules;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
@@ -215,6 +216,47 @@ class AuthorizationTest {
         assertThat(ada.takeTexts()).containsExactly("reply");
         ada.done(ada.admin("queue.delete", delete));
         assertDenied(eve, new ClientFrame.OpenDestination(1, 99, name, true));
+    }
+
+    @Test
+    void aChosenTemporaryNameIsFreeOnlyWhenItsConnectionHasEnded() {
+        TestClient first = user("ada");
+        TestClient second = user("ada");
+        DestinationName name = new DestinationName(DestinationName.Kind.TEMPORARY_QUEUE, "ID:host-1234-1:1:1");
+        ClientFrame.Command create = new ClientFrame.OpenDestination(1, 99, name, true);
+
+        first.tell(create);
+        assertThat(second.failed(create).code()).isEqualTo(ErrorCode.IN_USE);
+        partition.disconnect(first, false);
+        assertThat(user("eve").failed(create).code()).isEqualTo(ErrorCode.IN_USE);
+        assertThat(second.failed(create).code()).isEqualTo(ErrorCode.IN_USE);
+
+        partition.advance(600_000);
+        int queue = second.open(name);
+        second.consume(1, queue, 1);
+        assertDenied(
+                second,
+                new ClientFrame.OpenDestination(1, 99, new DestinationName(name.kind(), first.id + "-1"), true));
+    }
+
+    @Test
+    void withoutRulesTooOnlyTheOwnerConsumesOrDeletesItsTemporaryQueue() {
+        TestPartition open = new TestPartition();
+        TestClient owner = TestClient.attached(open);
+        TestClient other = TestClient.attached(open);
+        int lasting = owner.open(TestClient.ORDERS);
+        DestinationName name = new DestinationName(DestinationName.Kind.TEMPORARY_QUEUE, "orders");
+        int queue = owner.open(name);
+        Map<String, String> delete = Map.of("name", "orders", "force", "true", AdminRequest.OWN_TEMPORARY, "true");
+
+        assertThat(other.failed(other.consumer(1, 1, queue, "", 1)).code()).isEqualTo(ErrorCode.NOT_AUTHORIZED);
+        other.failed(other.admin("queue.delete", delete));
+        owner.done(owner.admin("queue.delete", delete));
+        int next = other.open(name);
+        assertThat(owner.failed(owner.admin("queue.delete", delete)).code()).isEqualTo(ErrorCode.DESTINATION_UNKNOWN);
+
+        assertThat(other.open(name)).isEqualTo(next).isNotEqualTo(queue);
+        assertThat(other.open(TestClient.ORDERS)).isEqualTo(lasting);
     }
 
     @Test

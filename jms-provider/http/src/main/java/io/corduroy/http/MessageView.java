@@ -7,6 +7,7 @@ import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.protocol.message.ValueReader;
 import jakarta.jms.JMSException;
@@ -57,11 +58,12 @@ final class MessageView {
     private MessageView() {}
 
     static String idOf(Delivery delivery) {
-        return delivery.origin()
-                .identity()
-                .orElseGet(
-                        () -> new MessageIdentity(delivery.logId(), delivery.producer(), delivery.producerSequence()))
-                .toString();
+        return ForeignHeader.messageIdOf(EncodedMessage.of(delivery.message()))
+                .orElseGet(() -> delivery.origin()
+                        .identity()
+                        .orElseGet(() ->
+                                new MessageIdentity(delivery.logId(), delivery.producer(), delivery.producerSequence()))
+                        .toString());
     }
 
     static Map<String, Object> of(Delivery delivery, ByteBuffer bodyStart) {

@@ -134,10 +134,7 @@ public enum AdminArgument {
             }
             case POINT -> require(ReplayPoint.parse(value).isPresent(), value, ReplayPoint.FORMS);
             case MESSAGE_ID ->
-                require(
-                        MessageIdentity.parse(value).isPresent(),
-                        value,
-                        "a JMSMessageID such as ID:5f3a91c0d2e4b687-12-340");
+                require(MessageIdentity.isMessageId(value), value, "a JMSMessageID such as ID:5f3a91c0d2e4b687-12-340");
             case DESTINATION ->
                 require(
                         !value.isEmpty() && value.length() <= DestinationName.MAX_NAME_LENGTH,

@@ -16,6 +16,9 @@ public record MessageIdentity(long logId, long producer, long sequence) {
     private static final Pattern FORMAT =
             Pattern.compile("ID:([0-9a-f]{16})-(0|[1-9][0-9]{0,18})-(0|[1-9][0-9]{0,18})");
 
+    // ActiveMQ Classic lets applications replace the prefix, and ends with session, producer and sequence.
+    private static final Pattern ANY_PROVIDER = Pattern.compile("^ID:[^:-]*+[:-]|(:[0-9]{1,19}){3}$");
+
     /**
      * Reads a JMSMessageID of this provider.
      *
@@ -35,6 +38,11 @@ public record MessageIdentity(long logId, long producer, long sequence) {
         } catch (NumberFormatException e) {
             return Optional.empty(); // 19 digits can overflow a long
         }
+    }
+
+    /** Whether a text can be a JMSMessageID of any provider. */
+    public static boolean isMessageId(String text) {
+        return ANY_PROVIDER.matcher(text).find();
     }
 
     /** The JMSMessageID: {@code ID:<log id, 16 hexadecimal digits>-<producer>-<sequence>}. */

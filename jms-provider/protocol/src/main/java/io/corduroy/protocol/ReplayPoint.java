@@ -8,7 +8,7 @@ import java.util.OptionalLong;
  *
  * @param kind how it is given
  * @param value milliseconds since 1970 for a time, milliseconds for an age, or the offset; otherwise 0
- * @param message the message, if it is given by one
+ * @param message the message, if it is given by an ID that this provider has assigned
  */
 public record ReplayPoint(Kind kind, long value, Optional<MessageIdentity> message) {
     /** The accepted forms, for help and errors. */
@@ -34,8 +34,8 @@ public record ReplayPoint(Kind kind, long value, Optional<MessageIdentity> messa
         if (text.equals("earliest")) {
             return of(Kind.EARLIEST, 0);
         }
-        if (text.startsWith("ID:")) {
-            return MessageIdentity.parse(text).map(id -> new ReplayPoint(Kind.MESSAGE, 0, Optional.of(id)));
+        if (MessageIdentity.isMessageId(text)) {
+            return Optional.of(new ReplayPoint(Kind.MESSAGE, 0, MessageIdentity.parse(text)));
         }
         if (text.matches("[0-9]{1,18}")) {
             return of(Kind.OFFSET, Long.parseLong(text));

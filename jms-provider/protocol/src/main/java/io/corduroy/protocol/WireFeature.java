@@ -28,6 +28,10 @@ public enum WireFeature {
     ROW_PAGES(3),
     SERVER_HEARTBEAT(3),
     HISTORIES(4),
+    /** The client removes the foreign header from a message that it forwards. */
+    FOREIGN_HEADERS(4),
+    /** The server checks who owns a temporary destination, whose name a client may therefore choose. */
+    CHOSEN_TEMPORARIES(4),
     /** Opens and closes are answered before their records are committed. */
     EARLY_RESPONSES(4),
     /** The server keeps a socket without channels on request. */

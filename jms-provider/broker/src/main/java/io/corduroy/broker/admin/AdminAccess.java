@@ -11,6 +11,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Authorizes and audits the administrative requests that clients send straight to a partition. */
 final class AdminAccess {
@@ -41,9 +42,17 @@ final class AdminAccess {
         if (state.destination(new DestinationName(queue ? Kind.QUEUE : Kind.TOPIC, name)) != null) {
             return false; // the request would delete this one
         }
-        Destination temporary =
-                state.destination(new DestinationName(queue ? Kind.TEMPORARY_QUEUE : Kind.TEMPORARY_TOPIC, name));
+        Destination temporary = temporaryDeletedBy(state, request);
         // A deletion that is repeated after a reconnect finds nothing.
         return temporary == null ? name.startsWith(client.instance.toString()) : client.access.owns(temporary);
+    }
+
+    /** Null unless the request is a deletion, and a temporary destination has its name. */
+    static @Nullable Destination temporaryDeletedBy(PartitionState state, AdminRequest request) {
+        boolean queue = request.verb() == AdminVerb.QUEUE_DELETE;
+        Kind kind = queue ? Kind.TEMPORARY_QUEUE : Kind.TEMPORARY_TOPIC;
+        return queue || request.verb() == AdminVerb.TOPIC_DELETE
+                ? state.destination(new DestinationName(kind, request.required(AdminArgument.NAME)))
+                : null;
     }
 }

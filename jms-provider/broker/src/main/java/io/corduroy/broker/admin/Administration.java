@@ -131,7 +131,12 @@ public final class Administration {
             Map<String, String> arguments = new LinkedHashMap<>(command.arguments());
             ShareAddress address = ShareAddress.takeFrom(arguments);
             AdminRequest request = AdminVerb.named(command.verb()).parse(arguments);
-            Optional<String> denial = AdminAccess.denial(state, client, request, journal.nowMs());
+            if (address.ownTemporary() && !client.access.owns(AdminAccess.temporaryDeletedBy(state, request))) {
+                throw new Refused(ErrorCode.DESTINATION_UNKNOWN, "this connection has no such temporary destination");
+            }
+            Optional<String> denial = address.ownTemporary()
+                    ? Optional.empty()
+                    : AdminAccess.denial(state, client, request, journal.nowMs());
             if (denial.isPresent()) {
                 throw new Refused(ErrorCode.NOT_AUTHORIZED, denial.get());
             }

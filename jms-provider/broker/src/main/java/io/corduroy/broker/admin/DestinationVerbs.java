@@ -224,6 +224,10 @@ final class DestinationVerbs {
     }
 
     void delete(AdminCall call) throws Refused {
+        if (call.address().ownTemporary()) {
+            deleteNow(call);
+            return;
+        }
         DestinationName share = nameIn(call, AdminArgument.NAME);
         if (call.request().flag(AdminArgument.FORCE)) {
             fence.onForcedDeletion(share);
@@ -323,7 +327,7 @@ final class DestinationVerbs {
         DestinationName temporary = new DestinationName(
                 queue ? DestinationName.Kind.TEMPORARY_QUEUE : DestinationName.Kind.TEMPORARY_TOPIC, name);
         Destination found = state.destination(lasting);
-        found = found == null ? state.destination(temporary) : found;
+        found = found == null || call.address().ownTemporary() ? state.destination(temporary) : found;
         if (found == null || (isAddressed(call, argument) && !call.address().matches(found))) {
             throw new Refused(ErrorCode.DESTINATION_UNKNOWN, lasting + " does not exist");
         }

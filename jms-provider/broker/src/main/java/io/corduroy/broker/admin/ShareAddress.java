@@ -2,6 +2,7 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.broker.state.Destination;
 import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.ShareLayout;
 import java.util.Map;
@@ -12,14 +13,18 @@ import java.util.Map;
  * @param given whether the request names a share
  * @param layoutId if not empty, the share must belong to this layout
  * @param owner the user of a subscription that is copied to a new share, or empty
+ * @param ownTemporary see {@link AdminRequest#OWN_TEMPORARY}
  */
-record ShareAddress(boolean given, int share, String layoutId, String owner) {
+record ShareAddress(boolean given, int share, String layoutId, String owner, boolean ownTemporary) {
+    ShareAddress(boolean given, int share, String layoutId, String owner) {
+        this(given, share, layoutId, owner, false);
+    }
 
     /** Removes the address from the arguments of a request. */
     static ShareAddress takeFrom(Map<String, String> arguments) throws InvalidArgumentException {
         String text = arguments.remove(ShareLayout.SHARE_ARGUMENT);
         if (text == null) {
-            return new ShareAddress(false, 0, "", "");
+            return new ShareAddress(false, 0, "", "", arguments.remove(AdminRequest.OWN_TEMPORARY) != null);
         }
         if (!text.matches("[0-9]{1,3}(@[0-9a-f]*)?")) {
             throw new InvalidArgumentException("invalid queue or stream partition \"" + text + '"');

@@ -6,6 +6,9 @@ import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.Right;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.WireFeature;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +50,27 @@ public final class ClientAccess {
                 && client.client != null
                 && destination.name().kind().isTemporary()
                 && destination.owner() == client.client.number();
+    }
+
+    /** Whether this connection may give a temporary destination a name: never one with another connection's ID. */
+    public boolean mayName(DestinationName name) {
+        return hasOwnPrefix(name) || (choosesNames() && !ClientInstanceId.isPrefixOf(name.name()));
+    }
+
+    /** Whether a destination is another connection's temporary one. Older clients check that themselves. */
+    public boolean isOthersTemporary(Destination destination) {
+        return destination.name().kind().isTemporary()
+                && choosesNames()
+                && !owns(destination)
+                && !hasOwnPrefix(destination.name());
+    }
+
+    private boolean choosesNames() {
+        return WireFeature.CHOSEN_TEMPORARIES.isIn(client.link.protocolVersion()) && !client.instance.isInternal();
+    }
+
+    private boolean hasOwnPrefix(DestinationName name) {
+        return name.name().startsWith(client.instance.toString());
     }
 
     /** Whether the owner is this user or is unset. */

@@ -60,6 +60,9 @@ public record DestinationOpener(
         }
         AttachedClient.LinkSide link = client.link;
         Destination found = context.state().destination(name);
+        if (found != null && refusesTaken(client, link, command, found)) {
+            return;
+        }
         if (link.early
                 && found != null
                 && !found.isAbandoned()
@@ -83,7 +86,8 @@ public record DestinationOpener(
             return;
         }
         Runnable retry = () -> respond(client, link, command);
-        if (moves.holdsOpen(link, destination, retry)
+        if (refusesTaken(client, link, command, destination)
+                || moves.holdsOpen(link, destination, retry)
                 || relay.holdsOpen(link, command.requestId(), destination, retry)) {
             return;
         }
@@ -101,6 +105,19 @@ public record DestinationOpener(
                                 placement.isHome(name) && !Placement.isRelayedFor(destination, link.protocolVersion())
                                         ? destination.settingsForClients()
                                         : Map.of())));
+    }
+
+    private static boolean refusesTaken(
+            AttachedClient client,
+            AttachedClient.LinkSide link,
+            ClientFrame.OpenDestination command,
+            Destination found) {
+        boolean taken =
+                command.create() && client.access.isOthersTemporary(found) && client.access.mayName(found.name());
+        if (taken) {
+            link.failed(command.requestId(), ErrorCode.IN_USE, found.name() + " belongs to another connection");
+        }
+        return taken;
     }
 
     private void create(AttachedClient client, ClientFrame.OpenDestination command, Map<String, String> settings)

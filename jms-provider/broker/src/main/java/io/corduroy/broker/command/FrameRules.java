@@ -166,7 +166,7 @@ public final class FrameRules {
             return share(client, name, command.settings());
         }
         boolean temporary = name.kind().isTemporary();
-        if (command.create() && temporary && !name.name().startsWith(client.instance.toString())) {
+        if (command.create() && temporary && !client.access.mayName(name)) {
             return user(client).deny("the name of a temporary destination must start with the connection's ID");
         }
         return command.create() && (temporary || config.autoCreate())

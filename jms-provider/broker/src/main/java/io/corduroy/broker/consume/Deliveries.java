@@ -316,7 +316,9 @@ public final class Deliveries {
             // Only the first slice responds to a recall: a later recall gets a response of its own.
             boolean[] endsRecall = {!command.unsolicited() && !isRepeatedByVersion1(client) && consumer.isRecalled()};
             RangeSlices.ofRequest(client.work, command.ranges(), consumer::nextHeld, slice -> {
-                if (command.seen()) {
+                if (command.seen() && command.dead()) {
+                    releaseDead(consumer, slice);
+                } else if (command.seen()) {
                     releaseSeen(consumer, slice, command.unsolicited());
                 } else {
                     releaseUnseen(consumer, slice, endsRecall[0]);
@@ -352,6 +354,22 @@ public final class Deliveries {
                 consumer,
                 heldOf(consumer, ranges),
                 unsolicited ? policy.withoutDelay().withoutLimit() : policy);
+    }
+
+    /** Nothing returns to the subscription, so nothing is recalled. */
+    private void releaseDead(Consumer consumer, List<LaneRange> ranges) {
+        consumer.onSeen(ranges);
+        SubscriptionDelivery delivery = consumer.delivery();
+        List<LaneRange> held = heldOf(consumer, ranges);
+        if (delivery == null || held.isEmpty() || delivery.subscription().isDeleted()) {
+            return;
+        }
+        if (redelivery.deadLetter(delivery.subscription(), consumer.redelivery(), held)) {
+            held.forEach(range -> release(delivery, range, consumer.sessionName()));
+            delivery.forgetIfIdle(consumer);
+        } else {
+            returnCounted(consumer, held, consumer.redelivery().forRejectedDeadLetters());
+        }
     }
 
     private void releaseUnseen(Consumer consumer, List<LaneRange> ranges, boolean respondsToRecall) {

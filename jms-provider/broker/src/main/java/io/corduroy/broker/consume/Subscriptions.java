@@ -91,6 +91,10 @@ public final class Subscriptions {
         if (command.mode().isBrowser() || command.credit() < 0) {
             throw Refused.invalid("mode " + command.mode() + " with credit " + command.credit() + " is not supported");
         }
+        if (client.access.isOthersTemporary(destination)) {
+            throw new Refused(
+                    ErrorCode.NOT_AUTHORIZED, "temporary " + destination.name() + " belongs to another connection");
+        }
         Selector selector = parse(command.selector(), destination);
         requireStorable(spec, selector);
         ConsumerOptions options = new ConsumerOptions(command.redelivery());

@@ -59,6 +59,11 @@ public final class RedeliveryPolicy {
         return with(DestinationSetting.MAX_DELIVERIES, "unlimited");
     }
 
+    /** A dead letter that its consumer rejects stays in its queue. Without a delay it would circle at full speed. */
+    public RedeliveryPolicy forRejectedDeadLetters() {
+        return with(DestinationSetting.REDELIVERY_DELAY, "1m").with(DestinationSetting.REDELIVERY_MAX_DELAY, "1m");
+    }
+
     private RedeliveryPolicy with(DestinationSetting setting, String value) {
         Map<String, String> changed = new TreeMap<>(changes);
         changed.put(setting.key(), value);

@@ -37,6 +37,7 @@ public enum Feature {
     VENDOR_SELECTORS(
             4,
             "a stored selector with syntax beyond the specification, such as %, a comment, joined strings or JMSReplyTo,"),
+    FOREIGN_IDS(4, "a sender's own JMSMessageID"),
     CORRELATION_BYTES(4, "selecting by correlation bytes"),
     OWN_USER_IDS(4, "a sender's own JMSXUserID"),
     PACKED_KAFKA_STATE(4, "compact state of Kafka clients"),

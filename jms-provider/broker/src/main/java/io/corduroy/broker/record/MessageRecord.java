@@ -4,9 +4,11 @@ import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.frame.ClientFrame.Send;
+import io.corduroy.protocol.message.ForeignHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and writes MESSAGE records. An instance is reused, to avoid an allocation per message. */
 public final class MessageRecord {
@@ -37,6 +39,8 @@ public final class MessageRecord {
     private String groupId = "";
     private int chunks;
     private boolean hasDuplicateId;
+    private boolean foreignRead;
+    private @Nullable ForeignHeader foreign;
     private Origin origin = Origin.HERE;
     private ByteBuffer message = NOTHING;
     private int recordBytes;
@@ -150,6 +154,7 @@ public final class MessageRecord {
         hasDuplicateId = (extras & DUPLICATE_ID) != 0;
         origin = (extras & FORWARDED) != 0 ? readOrigin(record) : Origin.HERE;
         message = record;
+        foreignRead = false;
     }
 
     private static Origin readOrigin(ByteBuffer in) {
@@ -167,7 +172,21 @@ public final class MessageRecord {
         return origin;
     }
 
-    /** The JMSMessageID, for a record in the log of the given ID. */
+    /** Decoded on first use. */
+    public Optional<ForeignHeader> foreignHeader() {
+        if (!foreignRead) {
+            foreignRead = true;
+            foreign = ForeignHeader.of(message).orElse(null);
+        }
+        return Optional.ofNullable(foreign);
+    }
+
+    /** The sender's own JMSMessageID. */
+    public Optional<String> senderId() {
+        return foreignHeader().map(ForeignHeader::messageId).filter(id -> !id.isEmpty());
+    }
+
+    /** The JMSMessageID unless there is a {@link #senderId}, for a record in the log of the given ID. */
     public MessageIdentity identity(long logId) {
         return origin.identity().orElseGet(() -> new MessageIdentity(logId, producer, sequence));
     }

@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the records of a JMSMessageID on this partition, and the current or recently removed entries for them. */
 final class MessageSearch {
@@ -29,7 +30,11 @@ final class MessageSearch {
     boolean truncated;
 
     private final LogWork work;
-    private final MessageIdentity id;
+    private final String id;
+
+    /** Null for a sender's own ID. */
+    final @Nullable MessageIdentity identity;
+
     private final ArrayDeque<LaneEntry> cursors = new ArrayDeque<>();
     private final ArrayDeque<Destination> destinations = new ArrayDeque<>();
 
@@ -41,7 +46,8 @@ final class MessageSearch {
      */
     record Copy(long position, int index, boolean relocated, long writtenMs, long storedMs, MessageRecord message) {}
 
-    MessageSearch(LogWork work, MessageIdentity id) {
+    MessageSearch(LogWork work, String id) {
+        this.identity = MessageIdentity.parse(id).orElse(null);
         this.work = work;
         this.id = id;
     }
@@ -105,7 +111,9 @@ final class MessageSearch {
         }
         MessageRecord message = new MessageRecord();
         message.read(record.slice(), storedMs);
-        if (message.identity(work.state.logId()).equals(id)) {
+        if (identity == null
+                ? id.equals(message.senderId().orElse(""))
+                : identity.equals(message.identity(work.state.logId()))) {
             // Only the header is kept, so that the batch can be evicted.
             byte[] head = new byte[record.remaining() - message.message().remaining()];
             record.get(head);

@@ -15,7 +15,6 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.SegmentInfo;
-import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.ReplayPoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,15 +23,15 @@ import java.util.List;
 final class MessageTrace {
     private final LogWork work;
     private final PartitionState state;
-    private final MessageIdentity id;
+
     private final Response response;
     private final MessageSearch search;
     private final TraceEvents events;
 
-    MessageTrace(LogWork work, MessageIdentity id, Response response) {
+    MessageTrace(LogWork work, String id, Response response) {
         this.work = work;
         this.state = work.state;
-        this.id = id;
+
         this.response = response;
         this.search = new MessageSearch(work, id);
         this.events = new TraceEvents(work.port.partition());
@@ -41,12 +40,16 @@ final class MessageTrace {
     void start() {
         List<Destination> all = new ArrayList<>();
         state.destinations().forEach(all::add);
-        search.find(all, id.logId() == state.logId(), this::readSettlements);
+        search.find(all, search.identity == null || wasIssuedHere(), this::readSettlements);
+    }
+
+    private boolean wasIssuedHere() {
+        return search.identity != null && search.identity.logId() == state.logId();
     }
 
     private void readSettlements() {
         if (search.copies.isEmpty()) {
-            if (id.logId() == state.logId()) {
+            if (wasIssuedHere()) {
                 events.add(
                         "unknown",
                         "no record of this message was found: it was consumed and its log segment deleted, or it was never stored"

@@ -82,8 +82,7 @@ final class ReplayRequest {
         // A record that discards retained messages may be appended but not yet applied.
         afterApplied(() -> defect().ifPresentOrElse(
                         text -> fail(ErrorCode.INVALID_ARGUMENT, text),
-                        () -> start.find(
-                                ReplayPoint.parse(point.orElse("earliest")).orElseThrow(), this::onFound)));
+                        () -> start.find(point.orElse("earliest"), this::onFound)));
     }
 
     private void afterApplied(Runnable step) {

@@ -9,7 +9,6 @@ import io.corduroy.log.PartitionLog;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.MessageIdentity;
 import java.util.function.Consumer;
 
 /** Rewind, fork and trace on the leader of a partition. */
@@ -34,8 +33,7 @@ public final class ReplayService {
 
     /** Responds with the events of a message on this partition. */
     public void trace(AdminRequest request, Response response) {
-        MessageIdentity id = MessageIdentity.parse(request.required(AdminArgument.MESSAGE_ID))
-                .orElseThrow();
+        String id = request.required(AdminArgument.MESSAGE_ID);
         admit(response, counted -> work.journal.whenApplied(new MessageTrace(work, id, counted)::start));
     }
 

@@ -8,7 +8,6 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.ReplayPoint;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -43,14 +42,15 @@ final class StartSearch {
         this.failure = failure;
     }
 
-    void find(ReplayPoint point, Runnable then) {
+    void find(String text, Runnable then) {
+        ReplayPoint point = ReplayPoint.parse(text).orElseThrow();
         Arrays.setAll(from, lane -> destination.laneIfPresent(lane) == null ? -1 : 0);
         switch (point.kind()) {
             case EARLIEST -> then.run();
             case TIME -> findTime(point.value(), then);
             case AGE -> findTime(work.journal.nowMs() - point.value(), then);
             case OFFSET -> findOffset(point.value(), then);
-            case MESSAGE -> findMessage(point.message().orElseThrow(), then);
+            case MESSAGE -> findMessage(text, then);
         }
     }
 
@@ -116,7 +116,7 @@ final class StartSearch {
                 + ReplayPoint.textOf(Math.max(startMs, work.journal.nowMs()));
     }
 
-    private void findMessage(MessageIdentity id, Runnable then) {
+    private void findMessage(String id, Runnable then) {
         MessageSearch search = new MessageSearch(work, id);
         search.find(List.of(destination), true, () -> {
             LaneEntry entry = search.entries.stream()

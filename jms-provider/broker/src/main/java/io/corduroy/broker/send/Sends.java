@@ -36,6 +36,7 @@ import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.message.MessageKey;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.Optional;
@@ -209,6 +210,13 @@ public final class Sends {
             onSend(client, send.withoutOrigin());
             return;
         }
+        ForeignHeader foreign =
+                send.isForwarded() ? null : ForeignHeader.of(send.message()).orElse(null);
+        if (foreign != null && !WireFeature.FOREIGN_HEADERS.isIn(client.link.protocolVersion())) {
+            // An older client forwards the bytes that it has received, but this is a new message.
+            onSend(client, send.withMessage(EncodedMessage.withoutOpaque(send.message())));
+            return;
+        }
         Producer producer = state.producer(send.producer());
         if (producer == null || producer.client() != client.client) {
             reject(client, send, ErrorCode.PRODUCER_UNKNOWN, "producer " + send.producer() + " is not open here");
@@ -242,6 +250,13 @@ public final class Sends {
             onDuplicate(client, progress, send, destination, name);
             return;
         }
+        String resendId = name == null && foreign != null && foreign.detectsResends() && send.transaction() == 0
+                ? foreign.messageId()
+                : null;
+        if (resendId != null && state.isResent(destination, resendId)) {
+            onDuplicate(client, progress, send, destination, resendId);
+            return;
+        }
         // Like a move within the partition, a forwarded message is not subject to the queue's limits.
         Overflow overflow =
                 send.isForwarded() ? null : blocked.overflow(progress, destination, large.bytesOf(progress, send));
@@ -268,7 +283,7 @@ public final class Sends {
                         || quotas.rejectsWithin(destination, send.message().remaining(), Producer.MAX_UNCONFIRMED))) {
             client.link.send(new ServerFrame.NearLimit(partition, send.producer(), send.sequence()));
         }
-        if (name != null) {
+        if (name != null || resendId != null) {
             duplicateIds.beforeAppend();
         }
         try {

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 final class DuplicateDetector {
     final DuplicateWindow durable = new DuplicateWindow();
     private final DuplicateWindow transientWindow = new DuplicateWindow();
+    final ResendDetector resends = new ResendDetector();
 
     /** How many IDs the leader's heap holds; 0 until it has recorded that, from cluster level 4. */
     int limit;
@@ -18,6 +19,7 @@ final class DuplicateDetector {
     void applyLimit(ByteBuffer in) {
         limit = Varints.getInt(in);
         durable.setLimit(limit);
+        resends.setLimit(limit);
     }
 
     /** Whether an ID has been seen, so that the send need not be appended. */

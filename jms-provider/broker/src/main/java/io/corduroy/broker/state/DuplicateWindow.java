@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * The most recent duplicate IDs of each destination, bounded by the destination's setting and by a total. Above the
  * total, the least recently updated destination loses its oldest IDs. Once a limit is set, each destination keeps half of
- * an equal share.
+ * an equal share. {@link ResendDetector} uses producers in place of destinations.
  */
 final class DuplicateWindow {
     /** About 7 MB. */
@@ -19,6 +19,7 @@ final class DuplicateWindow {
 
     private int maxTotal;
     private boolean keepsShares;
+    private int maxKeys = Integer.MAX_VALUE;
 
     /** By destination, least recently updated first. */
     private final Map<Integer, IdRing> byDestination = new LinkedHashMap<>();
@@ -44,6 +45,12 @@ final class DuplicateWindow {
         keepsShares = true;
     }
 
+    /** Also limits the destinations, to one for so many IDs. The least recently updated one is forgotten. */
+    void setLimit(int limit, int idsPerKey) {
+        setLimit(limit);
+        maxKeys = 1 + maxTotal / idsPerKey;
+    }
+
     boolean contains(int destination, DuplicateId id) {
         IdRing ids = byDestination.get(destination);
         return ids != null && ids.contains(id);
@@ -66,6 +73,9 @@ final class DuplicateWindow {
         count++;
         while (ids.size() > most) {
             dropOldest(ids);
+        }
+        while (byDestination.size() > maxKeys) {
+            forget(byDestination.keySet().iterator().next());
         }
         if (keepsShares && count > maxTotal) {
             dropAboveShares();

@@ -5,6 +5,7 @@ import io.corduroy.broker.record.PieceRecord;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.message.DuplicateDetection;
+import io.corduroy.protocol.message.ForeignHeader;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -126,10 +127,19 @@ final class MessageApplier {
         return name == null ? null : DuplicateId.of(name);
     }
 
+    private boolean isResent(Destination destination, int lane) {
+        ForeignHeader header = message.foreignHeader().orElse(null);
+        return header != null
+                && header.detectsResends()
+                && destination.settings().duplicateIds() > 0
+                && !message.origin().isElsewhere()
+                && !duplicates.resends.accept(destination, lane, header.messageId());
+    }
+
     /** Enqueues or schedules the current message, unless it is a duplicate. */
     private void arrive(Destination destination, int lane, long position, int index, Client sender, long logId) {
         DuplicateId id = duplicateId();
-        if (id != null && !duplicates.accept(destination, lane, id)) {
+        if (id == null ? isResent(destination, lane) : !duplicates.accept(destination, lane, id)) {
             return;
         }
         int recordBytes = message.recordBytes();

@@ -524,6 +524,11 @@ public final class PartitionState {
         return duplicates.isKnown(destination, id);
     }
 
+    /** Whether a destination has recently received a message with this ID of the sender's own. */
+    public boolean isResent(Destination destination, String messageId) {
+        return destination.settings().duplicateIds() > 0 && duplicates.resends.isKnown(destination, messageId);
+    }
+
     /** How many duplicate IDs all destinations remember. */
     public int duplicateIdCount() {
         return duplicates.count();

@@ -27,12 +27,14 @@ public final class SelectorView implements MessageView {
     private int encodedHeaderBytes;
     private Origin origin = Origin.HERE;
     private boolean showsCorrelationBytes = true;
+    private boolean showsForeignIds = true;
 
     public SelectorView() {}
 
-    /** For a view whose verdicts are replicated state: below cluster level 4, a correlation ID set as bytes is NULL. */
+    /** For a view whose verdicts are replicated state: it shows only what every node of that level sees. */
     SelectorView atLevel(int level) {
         showsCorrelationBytes = Feature.CORRELATION_BYTES.isAt(level);
+        showsForeignIds = Feature.FOREIGN_IDS.isAt(level);
         return this;
     }
 
@@ -102,7 +104,10 @@ public final class SelectorView implements MessageView {
                 case "JMSPriority" -> record.priority();
                 case "JMSTimestamp" -> record.timestampMs();
                 case "JMSExpiration" -> record.expirationMs();
-                case "JMSMessageID" -> record.identity(logId).toString();
+                case "JMSMessageID" ->
+                    record.senderId()
+                            .filter(id -> showsForeignIds)
+                            .orElseGet(() -> record.identity(logId).toString());
                 case "JMSCorrelationID" -> correlationId();
                 case "JMSReplyTo" ->
                     encoded.replyTo().map(SelectorView::address).orElse(null);

@@ -98,7 +98,10 @@ public final class StateReader {
             case ItemType.CHUNKS -> chunks(in);
             case ItemType.RETAINED_FROM -> currentLane().restoreRetainedFrom(Varints.get(in));
             case ItemType.RETAINED -> retained(in);
-            case ItemType.DUPLICATES -> duplicates(in);
+            case ItemType.DUPLICATES ->
+                duplicates(
+                        state.duplicates.durable, destinationOf(Varints.get(in)).id(), in);
+            case ItemType.RESEND_IDS -> duplicates(state.duplicates.resends.durable, Varints.getInt(in), in);
             case ItemType.SEND_DUPLICATE_ID -> namedSend(in);
             case ItemType.BRANCH -> state.preparations.applyBranchPrepared(in, () -> false);
             case ItemType.BRANCH_PART -> state.preparations.applyBranchPrepared(in, () -> true);
@@ -391,11 +394,10 @@ public final class StateReader {
         transaction.durableSends().setDuplicateId(send, new DuplicateId(in.getLong(), in.getLong()));
     }
 
-    private void duplicates(ByteBuffer in) {
-        Destination of = destinationOf(Varints.get(in));
+    private void duplicates(DuplicateWindow window, int key, ByteBuffer in) {
         int count = bounded(in, Varints.getInt(in));
         for (int i = 0; i < count; i++) {
-            state.duplicates.durable.add(of.id(), new DuplicateId(in.getLong(), in.getLong()), Integer.MAX_VALUE);
+            window.add(key, new DuplicateId(in.getLong(), in.getLong()), Integer.MAX_VALUE);
         }
     }
 

@@ -73,7 +73,8 @@ final class StateWriter extends ItemWriter {
         state.preparations.branches().forEachOutcome(this::outcome);
         schedule();
         state.largeMessages(false).forEach(this::large);
-        state.duplicates.durable.forEach(this::duplicates);
+        state.duplicates.durable.forEach((destination, ids) -> duplicates(ItemType.DUPLICATES, destination, ids));
+        state.duplicates.resends.durable.forEach((producer, ids) -> duplicates(ItemType.RESEND_IDS, producer, ids));
         if (state.duplicates.limit > 0) {
             item(ItemType.DUPLICATE_ID_LIMIT, state.duplicates.limit);
         }
@@ -318,14 +319,14 @@ final class StateWriter extends ItemWriter {
         partitions.forEach(partition -> Varints.put(out, partition));
     }
 
-    private void duplicates(int destination, Set<DuplicateId> ids) {
+    private void duplicates(int type, int key, Set<DuplicateId> ids) {
         int left = ids.size();
         int room = 0;
         for (DuplicateId id : ids) {
             if (room == 0) {
                 room = Math.min(left, DUPLICATES_PER_ITEM);
-                begin(ItemType.DUPLICATES, 2 * Long.BYTES * room);
-                Varints.put(out, destination);
+                begin(type, 2 * Long.BYTES * room);
+                Varints.put(out, key);
                 Varints.put(out, room);
             }
             out.putLong(id.high()).putLong(id.low());

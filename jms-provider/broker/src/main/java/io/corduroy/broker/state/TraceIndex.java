@@ -25,6 +25,7 @@ public final class TraceIndex {
     private static final int LANE_BYTES_PER_ZONE = 512;
     private static final int ROWS_PER_ITEM = 1_024;
     private static final int TRANSACTIONS = 0;
+    private static final int FIRST_FOREIGN_MESSAGES = 1;
     /** The first messages of all producers share keys, or a producer per message would take a zone per message. */
     private static final int FIRST_MESSAGES = 16;
 
@@ -52,6 +53,14 @@ public final class TraceIndex {
         return zones.find(keyOf(id.logId(), id.producer(), id.sequence()), numberOf(id.producer(), id.sequence()));
     }
 
+    /** Where the records of a JMSMessageID may be, which is either ours or a sender's own. */
+    public List<Span> ofMessage(String id) {
+        SenderId foreign = SenderId.of(id);
+        return MessageIdentity.parse(id)
+                .map(this::ofMessage)
+                .orElseGet(() -> zones.find(keyOf(foreign), foreign.sequence()));
+    }
+
     /** Where a subscription's records about an entry may be. */
     public List<Span> ofEntry(int subscription, int lane, long sequence) {
         return zones.find(hash(subscription, lane), sequence);
@@ -64,6 +73,10 @@ public final class TraceIndex {
 
     private static int keyOf(long logId, long producer, long sequence) {
         return hash(logId, sequence < FIRST_MESSAGES ? -1 - sequence : producer);
+    }
+
+    private static int keyOf(SenderId id) {
+        return id.sequence() < FIRST_MESSAGES ? FIRST_FOREIGN_MESSAGES : id.producer();
     }
 
     private static long numberOf(long producer, long sequence) {
@@ -87,6 +100,10 @@ public final class TraceIndex {
         long sequence = forwarded == null ? message.sequence() : forwarded.sequence();
         long number = numberOf(producer, sequence);
         zones.add(keyOf(forwarded == null ? logId : forwarded.logId(), producer, sequence), number, number, position);
+        SenderId foreign = message.senderId().map(SenderId::of).orElse(null);
+        if (foreign != null) {
+            zones.add(keyOf(foreign), foreign.sequence(), foreign.sequence(), position);
+        }
     }
 
     void onMessages(KafkaBatchRecord record, long logId) {

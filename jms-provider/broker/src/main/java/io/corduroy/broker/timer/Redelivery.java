@@ -142,6 +142,17 @@ public final class Redelivery {
         });
     }
 
+    /** Dead-letters taken messages; returns false, without a change, if they are in their dead-letter queue already. */
+    public boolean deadLetter(Subscription subscription, RedeliveryPolicy policy, List<LaneRange> ranges) {
+        String target = policy.over(subscription.destination().settings()).deadLetterQueue();
+        if (removals.isThereAlready(target, subscription)) {
+            return false;
+        }
+        dispatcher.of(subscription).onReleasing(ranges, null);
+        removals.remove(MoveReason.DELIVERIES_USED_UP, target, subscription, ranges);
+        return true;
+    }
+
     private void makeAvailable(Subscription subscription, List<LaneRange> ranges) {
         for (LaneRange range : ranges) {
             for (long s = range.firstSequence(); s <= range.lastSequence() && !subscription.isDeleted(); s++) {

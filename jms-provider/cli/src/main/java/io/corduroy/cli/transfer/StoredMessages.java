@@ -9,6 +9,7 @@ import io.corduroy.client.message.ProviderHeaders;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.ForeignHeader;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -46,7 +47,10 @@ public final class StoredMessages {
                     streams
                             ? DECODER.decodeLarge(record.message(), headers, spool)
                             : DECODER.decode(ByteBuffer.wrap(spool.open().readAllBytes()), headers));
-            copy.kafka = view.opaque().map(StoredMessages::arrayOf).orElse(null);
+            copy.kafka = view.opaque()
+                    .filter(field -> ForeignHeader.of(view).isEmpty())
+                    .map(StoredMessages::arrayOf)
+                    .orElse(null);
             copy.delayedUntilMs = record.deliveryDelayMs() == 0 ? 0 : record.deliveryTimeMs();
             return copy;
         } finally {

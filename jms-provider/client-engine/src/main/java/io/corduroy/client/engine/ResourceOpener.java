@@ -1,7 +1,9 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.Request.Repetition;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ShareLayout;
@@ -9,6 +11,7 @@ import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,9 @@ final class ResourceOpener {
 
     /** This connection's temporary destinations whose names lack its prefix. Looked up only. */
     private final Set<DestinationName> chosen = new HashSet<>();
+
+    /** Deletions of such names that may still be repeated, with the creations that wait for them. Looked up only. */
+    private final Map<DestinationName, List<Completion<Nothing>>> deleting = new HashMap<>();
 
     ResourceOpener(
             String temporaryPrefix, Uplink uplink, PendingRequests requests, Registry registry, Resumption resumption) {
@@ -82,8 +88,23 @@ final class ResourceOpener {
             completion.onFailed(Failure.refused(ErrorCode.INVALID_ARGUMENT, name + " is not a temporary destination"));
             return;
         }
+        if (name.name().startsWith(temporaryPrefix)) {
+            openDestination(name, true, completion);
+            return;
+        }
+        if (ClientInstanceId.isPrefixOf(name.name())) {
+            completion.onFailed(Failure.refused(
+                    ErrorCode.INVALID_ARGUMENT,
+                    name + " starts with a UUID; such names are reserved for Corduroy's client"));
+            return;
+        }
         DestinationState known = registry.findHome(name);
         Runnable retry = () -> createTemporary(name, completion);
+        List<Completion<Nothing>> afterDeletion = deleting.get(name);
+        if (afterDeletion != null) {
+            afterDeletion.add(completion.after(deleted -> retry.run()));
+            return;
+        }
         if (known != null && !known.create && known.state == DestinationState.State.OPENING) {
             known.waiting.add(Completion.of(partition -> retry.run(), failure -> {
                 if (failure.code() == ErrorCode.DESTINATION_UNKNOWN) {
@@ -109,7 +130,10 @@ final class ResourceOpener {
     }
 
     void deleteTemporary(DestinationName name, int partition, Completion<Nothing> completion) {
-        AdminVerb verb = name.kind().isQueue() ? AdminVerb.QUEUE_DELETE : AdminVerb.TOPIC_DELETE;
+        if (!name.name().startsWith(temporaryPrefix)) {
+            deleteChosen(name, partition, completion);
+            return;
+        }
         boolean[] completed = {false};
         Consumer<Runnable> once = outcome -> {
             if (!completed[0]) {
@@ -125,17 +149,54 @@ final class ResourceOpener {
                                 ? deleted
                                 : () -> completion.onFailed(failure)));
         registry.forget(name);
-        chosen.remove(name);
         // Repeating is safe because the name is never reused.
-        submit(
-                partition,
-                Repetition.REPEATED,
-                id -> new ClientFrame.Admin(
-                        partition, id, verb.key(), new TreeMap<>(Map.of("name", name.name(), "force", "true"))),
-                first);
+        submitDeletion(name, partition, Map.of(), first);
         if (respondsEarly(partition)) {
             whenExecuted(partition, first);
         }
+    }
+
+    /** The name may be a lasting destination's too, and another client's by the time the request is repeated. */
+    private void deleteChosen(DestinationName name, int partition, Completion<Nothing> completion) {
+        List<Completion<Nothing>> earlier = deleting.get(name);
+        if (earlier != null) {
+            earlier.add(completion.after(deleted -> deleteChosen(name, partition, completion)));
+            return;
+        }
+        DestinationState known = registry.findHome(name);
+        if (known != null && known.state == DestinationState.State.OPENING) {
+            known.waiting.add(completion.after(opened -> deleteChosen(name, partition, completion)));
+            return;
+        }
+        List<Completion<Nothing>> waiting = new ArrayList<>(List.of(completion));
+        deleting.put(name, waiting);
+        chosen.remove(name);
+        registry.forget(name);
+        Runnable deleted = () -> waiting.forEach(each -> each.onDone(Nothing.NOTHING));
+        Completion<Nothing> all = Completion.of(done -> deleted.run(), failure -> {
+            if (failure.code() == ErrorCode.DESTINATION_UNKNOWN) {
+                deleted.run();
+            } else {
+                waiting.forEach(each -> each.onFailed(failure));
+            }
+        });
+        submitDeletion(
+                name,
+                partition,
+                Map.of(AdminRequest.OWN_TEMPORARY, "true"),
+                all.precededBy(() -> deleting.remove(name)));
+    }
+
+    private void submitDeletion(
+            DestinationName name, int partition, Map<String, String> extra, Completion<Nothing> completion) {
+        AdminVerb verb = name.kind().isQueue() ? AdminVerb.QUEUE_DELETE : AdminVerb.TOPIC_DELETE;
+        Map<String, String> arguments = new TreeMap<>(Map.of("name", name.name(), "force", "true"));
+        arguments.putAll(extra);
+        submit(
+                partition,
+                Repetition.REPEATED,
+                id -> new ClientFrame.Admin(partition, id, verb.key(), arguments),
+                completion);
     }
 
     void openDestination(DestinationName name, boolean create, Completion<Integer> completion) {

@@ -14,6 +14,7 @@ import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
@@ -56,6 +57,7 @@ public class CorduroyMessage implements Message {
 
     // Set by the provider, and carried beside the encoding
     private @Nullable Object messageId; // a String, or a MessageIdentity or Delivery that is formatted on demand
+    private @Nullable String senderId; // of a message received from another protocol; hides messageId
     private @Nullable Destination destination;
     private boolean persistent = true;
     private byte priority = DEFAULT_PRIORITY;
@@ -80,7 +82,9 @@ public class CorduroyMessage implements Message {
 
     /** Initializes a new message from a delivery. */
     final void receive(ByteBuffer message, EncodedMessage view, Acknowledger session, long newLongestBodyBytes) {
-        encoded = message;
+        ForeignHeader foreign = ForeignHeader.of(message).orElse(null);
+        senderId = foreign == null || foreign.messageId().isEmpty() ? null : foreign.messageId();
+        encoded = foreign == null ? message : null; // forwarding encodes it again, without that header
         longestBodyBytes = newLongestBodyBytes;
         undecodedHeaders = view;
         undecodedBody = view;
@@ -108,6 +112,7 @@ public class CorduroyMessage implements Message {
     /** Sets the provider's header fields for a send. */
     public final void onSent(SendRequest send, MessageIdentity id, Destination to) {
         long nowMs = send.timestampMs();
+        senderId = null;
         setHeaders(id, to, send.persistent(), send.priority());
         setTimes(nowMs, Times.expirationMs(nowMs, send.timeToLiveMs()), nowMs + send.deliveryDelayMs());
         setDelivery(0, Origin.HERE);
@@ -517,6 +522,9 @@ public class CorduroyMessage implements Message {
 
     @Override
     public final @Nullable String getJMSMessageID() {
+        if (senderId != null) {
+            return senderId;
+        }
         Object id = messageId instanceof Delivery delivery
                 ? new MessageIdentity(delivery.logId(), delivery.producer(), delivery.producerSequence())
                 : messageId;
@@ -529,6 +537,7 @@ public class CorduroyMessage implements Message {
 
     @Override
     public final void setJMSMessageID(@Nullable String id) {
+        senderId = null;
         messageId = id;
     }
 

@@ -42,7 +42,7 @@ function removalButtons(name, what, scope) {
 function inspect(kind, name, message) {
   const facts = pairs => h('dl', {class: 'facts'}, pairs.map(([key, value]) => [h('dt', {}, key), h('dd', {}, value)]));
   const properties = (message.properties ?? []).map(each => [each.name, [each.value, ' ', h('small', {}, each.type)]]);
-  const onlyThis = () => ({fixed: {selector: `JMSMessageID = '${message.id}'`, limit: 1}});
+  const onlyThis = () => ({fixed: {selector: `JMSMessageID = '${message.id.replaceAll("'", "''")}'`, limit: 1}});
   openDialog('Message',
     h('div', {class: 'bar'}, button('Close', closeDialogs), link('trace', {id: message.id}, 'Trace'),
       kind === 'queue' && removalButtons(name, 'this message', onlyThis)),

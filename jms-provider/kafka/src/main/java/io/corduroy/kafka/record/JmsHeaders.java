@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class JmsHeaders {
 
     static final String CORRELATION_ID = "JMSCorrelationID";
+    static final String MESSAGE_ID = "JMSMessageID";
     static final String REPLY_TO = "JMSReplyTo";
     static final String TYPE = "JMSType";
     static final String GROUP_SEQ = "JMSXGroupSeq";

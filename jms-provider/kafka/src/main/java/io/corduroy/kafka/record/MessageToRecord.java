@@ -4,6 +4,7 @@ import io.corduroy.client.compression.Algorithm;
 import io.corduroy.client.compression.CompressedBody;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.ForeignHeader;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -54,6 +55,7 @@ final class MessageToRecord {
         List<Header> headers = new ArrayList<>();
         BiConsumer<String, @Nullable Object> add = (name, value) -> headers.add(JmsHeaders.of(name, value));
         message.forEachProperty(add);
+        ForeignHeader.messageIdOf(message).ifPresent(id -> add.accept(JmsHeaders.MESSAGE_ID, id));
         message.correlationId().ifPresent(id -> add.accept(JmsHeaders.CORRELATION_ID, id));
         message.correlationIdBytes().ifPresent(id -> headers.add(new RecordHeader(JmsHeaders.CORRELATION_ID, id)));
         message.type().ifPresent(type -> add.accept(JmsHeaders.TYPE, type));

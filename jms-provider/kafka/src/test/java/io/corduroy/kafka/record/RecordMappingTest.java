@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.message.MessageBatch;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
@@ -159,6 +160,18 @@ class RecordMappingTest {
         assertThat(record.headers()).contains(JmsHeaders.of("JMSReplyTo", "temp-queue://r"));
         assertThat(stored.next()).isTrue();
         assertThat(EncodedMessage.withoutOpaque(stored.message())).isEqualTo(original);
+    }
+
+    @Test
+    void aForeignHeaderShowsOnlyAsTheMessageId() {
+        ByteBuffer header = new ForeignHeader("ID:h-1:1:1:1", true, UTF_8.encode("data")).encode();
+
+        SimpleRecord record = fetch(MessageEncoder.encode(
+                new MessageFields().text("x").property("p", "v").opaque(header)));
+
+        assertThat(record.key()).isNull();
+        assertThat(record.headers())
+                .containsExactly(JmsHeaders.of("p", "v"), JmsHeaders.of("JMSMessageID", "ID:h-1:1:1:1"));
     }
 
     @Test

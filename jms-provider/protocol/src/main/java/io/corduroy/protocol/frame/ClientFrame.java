@@ -496,6 +496,27 @@ public sealed interface ClientFrame extends Frame {
             return isForwarded() || isCopy();
         }
 
+        /** The same send with other bytes. */
+        public Send withMessage(ByteBuffer bytes) {
+            return new Send(
+                    partition,
+                    producer,
+                    sequence,
+                    destinationId,
+                    transaction,
+                    persistent,
+                    repeated,
+                    priority,
+                    timestampMs,
+                    timeToLiveMs,
+                    deliveryDelayMs,
+                    groupId,
+                    pieces,
+                    origin,
+                    bytes,
+                    fireAndForget);
+        }
+
         /** The same send with a JMSMessageID of its own, and not fire-and-forget. */
         public Send withoutOrigin() {
             return new Send(

@@ -39,6 +39,18 @@ public record ForeignHeader(String messageId, boolean deduplicated, ByteBuffer d
         }
     }
 
+    /** As {@link #of(EncodedMessage)}, at almost no cost for most messages without one. */
+    public static Optional<ForeignHeader> of(ByteBuffer message) {
+        // The flag of the opaque field is not in the first byte of the varint.
+        boolean hasMoreFlags = message.hasRemaining() && message.get(message.position()) < 0;
+        return hasMoreFlags ? of(EncodedMessage.of(message)) : Optional.empty();
+    }
+
+    /** Whether a second message with this header is a repetition of the first. */
+    public boolean detectsResends() {
+        return deduplicated && !messageId.isEmpty();
+    }
+
     /** The sender's own JMSMessageID, if the message has one. */
     public static Optional<String> messageIdOf(EncodedMessage message) {
         return of(message).map(ForeignHeader::messageId).filter(id -> !id.isEmpty());

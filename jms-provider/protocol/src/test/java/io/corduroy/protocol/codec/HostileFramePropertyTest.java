@@ -123,7 +123,7 @@ class HostileFramePropertyTest {
                 assertThat(codec.decode(out.toBuffer())).isEqualTo(frame);
             } else if (frame instanceof ClientFrame.Acknowledge acknowledge && !acknowledge.patient()) {
                 assertThat(codec.decode(out.toBuffer())).isEqualTo(frame); // its default, written
-            } else if ((frame instanceof ClientFrame.Release release && !release.unsolicited())
+            } else if ((frame instanceof ClientFrame.Release release && !release.dead())
                     || (frame instanceof ClientFrame.PrepareBranch prepare && !prepare.partial())) {
                 assertThat(codec.decode(out.toBuffer())).isEqualTo(frame);
             } else if (frame instanceof ClientFrame.Unsubscribe unsubscribe

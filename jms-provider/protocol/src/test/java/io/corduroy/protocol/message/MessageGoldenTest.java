@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class MessageGoldenTest {
+    private static final ForeignHeader FOREIGN = new ForeignHeader("ID:h-1:1:1:1", true, bytes(1, 9));
 
     static List<Arguments> messages() {
         List<Arguments> all = new ArrayList<>();
@@ -35,6 +36,7 @@ class MessageGoldenTest {
         all.add(Arguments.of("object", new MessageFields().body(BodyType.OBJECT, bytes(0xac, 0xed, 0, 5, 0x70))));
         all.add(Arguments.of("every-field", everyField()));
         all.add(Arguments.of("opaque", keyed().opaque(bytes(7, 8))));
+        all.add(Arguments.of("foreign-header", keyed().opaque(FOREIGN.encode())));
         return all;
     }
 
@@ -63,6 +65,22 @@ class MessageGoldenTest {
         assertThat(EncodedMessage.of(with).opaque()).contains(bytes(7, 8));
         assertThat(EncodedMessage.withoutOpaque(with)).isEqualTo(without);
         assertThat(EncodedMessage.withoutOpaque(without)).isSameAs(without);
+    }
+
+    @Test
+    void readsOnlyAWholeForeignHeader() {
+        ByteBuffer field = FOREIGN.encode();
+        ByteBuffer kafka =
+                new ValueWriter().writeValue(MessageKey.KAFKA).writeValue(null).toBuffer();
+
+        assertThat(ForeignHeader.of(MessageEncoder.encode(new MessageFields().opaque(field))))
+                .contains(FOREIGN);
+        assertThat(ForeignHeader.of(MessageEncoder.encode(keyed().opaque(kafka))))
+                .isEmpty();
+        for (int length = 0; length < field.remaining(); length++) {
+            assertThat(ForeignHeader.of(MessageEncoder.encode(keyed().opaque(field.slice(0, length)))))
+                    .isEmpty();
+        }
     }
 
     private static MessageFields keyed() {

@@ -36,6 +36,8 @@ final class ConsumerFrameInputs {
                 input("Receipt", "a flood without acknowledgments", ConsumerFrameInputs::receipts),
                 input("Release CloseConsumer", "the most ranges", ConsumerFrameInputs::releases)
                         .spoilingServer(),
+                input("Release", "the most dead letters", ConsumerFrameInputs::deadLetters)
+                        .spoilingServer(),
                 input("Release OpenConsumer", "a scattered rollback beside competitors", ConsumerFrameInputs::rollbacks)
                         .spoilingServer(),
                 input("Drain Suspend", "floods", ConsumerFrameInputs::drains),
@@ -93,6 +95,18 @@ final class ConsumerFrameInputs {
                                     ? new ClientFrame.Receipt(
                                             1, 1, LANE, order.get(i).firstSequence())
                                     : acknowledge(0, List.of(EVERYTHING)))
+                    .is("Done")
+                    .toString();
+        }
+    }
+
+    private static String deadLetters(Target target) throws Exception {
+        try (FramePeer peer = new FramePeer(target)) {
+            hold(peer, "poisoned");
+            peer.ask(new ClientFrame.Release(1, ID, 1, 1, true, scattered(0, 2, MAX_RANGES), false, true))
+                    .is("Done");
+            return peer.ask(new ClientFrame.Release(
+                            1, ID, 1, 1, true, Collections.nCopies(MAX_RANGES, EVERYTHING), false, true))
                     .is("Done")
                     .toString();
         }

@@ -105,7 +105,8 @@ import io.corduroy.broker.lane.LaneImage;
  * <pre>
  * 72 PACKED_GROUP   as GROUP_GENERATION, owner:8 blocks { topic:s length, an OffsetBlock }; instead of GROUP
  * 73 PRODUCER_ROW   producerId:8 streamHash:8 owner:8 usedMs firstMs length, the entries of a ProducerRow; oldest first
- * 76 DUPLICATE_ID_LIMIT as its record; follows all DUPLICATES
+ * 75 RESEND_IDS   as DUPLICATES, with the hash of a sender's producer in place of the destination
+ * 76 DUPLICATE_ID_LIMIT as its record; follows all DUPLICATES and RESEND_IDS
  * 77 SKIPPED_CLIENTS    first end
  * 78 SKIPPED_PRODUCERS  first end
  * </pre>
@@ -167,6 +168,7 @@ public final class ItemType {
     public static final int GROUP = 71;
     public static final int PACKED_GROUP = 72;
     public static final int PRODUCER_ROW = 73;
+    public static final int RESEND_IDS = 75;
     public static final int DUPLICATE_ID_LIMIT = 76;
     public static final int SKIPPED_CLIENTS = 77;
     public static final int SKIPPED_PRODUCERS = 78;

@@ -18,7 +18,7 @@ final class TraceRows {
     /** Events by time, then the rows without one. Each partition's order is kept, even if its leaders' clocks differed. */
     static List<Map<String, String>> merge(List<Map<String, String>> rows) {
         if (rows.isEmpty()) {
-            return List.of(unknown("no partition of this server or cluster issued this ID"));
+            return List.of(unknown("no partition of this server or cluster issued this ID or has a record of it"));
         }
         Map<String, String> latest = new HashMap<>();
         Map<String, List<Map<String, String>>> byTime =
