@@ -17,7 +17,8 @@ public enum Target {
     URL,
     IMPORT_FILE,
     KAFKA_REQUEST,
-    KAFKA_BATCH;
+    KAFKA_BATCH,
+    OPENWIRE;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -55,6 +56,7 @@ public enum Target {
             case IMPORT_FILE -> Parsers.importFile(input);
             case KAFKA_REQUEST -> KafkaParsers.request(input);
             case KAFKA_BATCH -> KafkaParsers.batch(input);
+            case OPENWIRE -> OpenWireParsers.frame(input);
         };
     }
 }
