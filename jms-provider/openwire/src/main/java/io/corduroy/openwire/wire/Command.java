@@ -195,6 +195,9 @@ public sealed interface Command {
     /** A known command that this broker refuses. Its other fields are not validated. */
     record Unsupported(int commandId, boolean responseRequired, String name) implements Command {}
 
+    /** Stands for a large command until it has its response. Never on the wire. */
+    record Awaited(int commandId, boolean responseRequired) implements Command {}
+
     // From brokers
 
     /** Follows the negotiation. Clients compare broker IDs for {@code isSameRM}. */

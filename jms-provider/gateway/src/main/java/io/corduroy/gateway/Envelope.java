@@ -1,0 +1,78 @@
+package io.corduroy.gateway;
+
+import io.corduroy.client.engine.Route;
+import io.corduroy.client.engine.SendRequest;
+import io.corduroy.client.send.ScheduleProperties;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.Times;
+import io.corduroy.protocol.codec.FrameCheck;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.MessageEncoder;
+import io.corduroy.protocol.message.SenderProperties;
+import jakarta.jms.JMSException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/** A checked and encoded message, with the headers that a send carries beside it. */
+record Envelope(
+        DestinationName destination,
+        ByteBuffer encoded,
+        String groupId,
+        boolean persistent,
+        int priority,
+        long timestampMs,
+        long timeToLiveMs,
+        long delayMs) {
+
+    /** The broker counts times from the timestamp, which comes from the client's clock. */
+    static Envelope of(OutboundMessage message, ServerFrame.Welcome welcome, long nowMs) throws JMSException {
+        if (welcome.userIdRequired() && !welcome.user().isEmpty()) {
+            message.fields.property(SenderProperties.USER_ID, welcome.user());
+        }
+        long delayMs =
+                ScheduleProperties.delayMs(message.scheduling::get, Times.until(nowMs, message.deliveryTimeMs), nowMs);
+        long timestampMs = message.timestampMs > 0 ? message.timestampMs : nowMs;
+        long lifeMs = 0;
+        if (message.expirationMs > 0) {
+            timestampMs = Math.min(timestampMs, message.expirationMs - 1);
+            lifeMs = ScheduleProperties.timeToLiveMs(message.scheduling::get, message.expirationMs - timestampMs);
+        }
+        if (delayMs > 0) {
+            delayMs = Math.max(1, Times.until(timestampMs, Times.plus(nowMs, delayMs)));
+        }
+        ByteBuffer encoded = MessageEncoder.encode(message.fields);
+        String groupId = EncodedMessage.of(encoded).groupId().orElse("");
+        Optional<String> problem = FrameCheck.problemOfText("JMSXGroupID", groupId);
+        if (problem.isPresent()) {
+            throw new JMSException(problem.get());
+        }
+        return new Envelope(
+                message.destination,
+                encoded,
+                groupId,
+                message.persistent,
+                Math.max(0, Math.min(9, message.priority)),
+                timestampMs,
+                lifeMs,
+                delayMs);
+    }
+
+    SendRequest request(
+            int sessionId, Route.Target target, long sequence, boolean transacted, int chunks, ByteBuffer head) {
+        return new SendRequest(
+                sessionId,
+                target.destination(),
+                target.partition(),
+                sequence,
+                transacted,
+                persistent,
+                priority,
+                timestampMs,
+                timeToLiveMs,
+                delayMs,
+                groupId,
+                chunks,
+                head);
+    }
+}

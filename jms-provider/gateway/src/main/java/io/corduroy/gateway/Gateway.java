@@ -1,0 +1,68 @@
+package io.corduroy.gateway;
+
+import io.corduroy.server.config.GatewaySettings;
+import io.corduroy.server.config.Settings;
+import io.corduroy.server.listener.ListenerContext;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** What the connections of one listener share. Any thread. */
+public final class Gateway {
+    /** Converting a message takes several copies of it. */
+    private static final int HEAP_PER_MESSAGE = 16;
+
+    /** An eighth of the heap, at about 512 bytes each. */
+    private static final int HEAP_PER_HANDLE = 4_096;
+
+    final ListenerContext context;
+    final String protocol;
+    private final long heapBytes = Runtime.getRuntime().maxMemory();
+    private final int maxMessageBytes;
+    private final AtomicLong assemblingBytes = new AtomicLong();
+    private final AtomicLong handles = new AtomicLong();
+
+    public Gateway(ListenerContext context, String protocol) {
+        this.context = context;
+        this.protocol = protocol;
+        this.maxMessageBytes =
+                (int) Math.min(context.config().get(GatewaySettings.MAX_MESSAGE_SIZE), heapBytes / HEAP_PER_MESSAGE);
+    }
+
+    /** The largest uncompressed message in either direction. */
+    public int maxMessageBytes() {
+        return maxMessageBytes;
+    }
+
+    /** The node's wall clock. */
+    public long nowMs() {
+        return context.clockMs().getAsLong();
+    }
+
+    /** How long the cluster keeps the resources of a connection whose node has failed. */
+    public long graceMs() {
+        return context.config().get(Settings.GRACE_PERIOD);
+    }
+
+    /** Whether connections should drop the state that they can do without. */
+    public boolean isCrowded() {
+        return handles.get() > heapBytes / HEAP_PER_HANDLE / 2;
+    }
+
+    /** Reserves memory for a large body on its way to a client. */
+    boolean tryAssemble(long bytes) {
+        long total = assemblingBytes.addAndGet(bytes);
+        if (total > bytes && total > heapBytes / HEAP_PER_MESSAGE) {
+            endAssembly(bytes);
+            return false;
+        }
+        return true;
+    }
+
+    void endAssembly(long bytes) {
+        assemblingBytes.addAndGet(-bytes);
+    }
+
+    /** Counts unsettled messages and other small state; returns false if there is too much. */
+    boolean addHandles(long count) {
+        return handles.addAndGet(count) <= heapBytes / HEAP_PER_HANDLE;
+    }
+}

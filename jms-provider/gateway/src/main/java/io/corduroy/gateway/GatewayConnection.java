@@ -1,0 +1,228 @@
+package io.corduroy.gateway;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.routing.ConsumerTarget;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.transport.Cancellable;
+import io.corduroy.transport.Link;
+import jakarta.jms.JMSException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * One client's connection, with its user's rights and limits. It reaches every destination and hides leader changes.
+ *
+ * <p>Call it, and what it opens, on the socket's loop. Nothing blocks, and calls take effect in order. While too many are
+ * unfinished, it pauses the socket's reading.
+ */
+public final class GatewayConnection {
+    /** How long the sends of a closing connection wait for room before they are stored beyond the limit. */
+    private static final int BLOCKED_AT_CLOSE_MS = 1_000;
+
+    private static final int CLOSE_TIMEOUT_MS = 30_000;
+    private static final int RETRY_MS = 250;
+
+    /** Events of the whole connection. */
+    public interface Listener {
+        /** The connection cannot continue. Tell the client, and close the socket. */
+        void onFailed(Failure failure);
+
+        /** Non-durable subscriptions or temporary queues may have missed messages in a leader change. */
+        void onGap(JMSException description);
+    }
+
+    private final GatewayEngine host;
+    private final Set<DestinationName> temporaries = new HashSet<>();
+    private final List<Completion<Nothing>> closers = new ArrayList<>(0);
+    private long patientUntilMs = Long.MIN_VALUE;
+    private boolean closed;
+
+    public GatewayConnection(Gateway gateway, Link<?> socket, Login login, Listener listener) {
+        host = new GatewayEngine(gateway, socket, login, listener);
+    }
+
+    /** Logs in. Until that has succeeded, only {@link #close} may be called. */
+    public void open(Completion<Nothing> completion) {
+        host.steps.await(completion, opened -> {
+            host.engine.startOnDemand();
+            host.engine.open(host.nowMs(), opened);
+        });
+    }
+
+    /** The authenticated user; empty for none. */
+    public String user() {
+        return host.welcome().user();
+    }
+
+    /** The client comes from a failed node, so its subscriptions and temporary destinations may be in use for a while. */
+    public void awaitPredecessor() {
+        patientUntilMs = host.nowMs() + 2 * host.gateway.graceMs();
+    }
+
+    public boolean isAwaitingPredecessor() {
+        return host.nowMs() < patientUntilMs;
+    }
+
+    private <T> void patiently(Completion<T> completion, Consumer<Completion<T>> attempt) {
+        attempt.accept(Completion.of(completion::onDone, failure -> {
+            boolean inUse = failure.code() == ErrorCode.IN_USE || failure.code() == ErrorCode.SUBSCRIPTION_CONFLICT;
+            if (inUse && !host.closing && isAwaitingPredecessor()) {
+                host.schedule(RETRY_MS, () -> patiently(completion, attempt));
+            } else {
+                completion.onFailed(failure);
+            }
+        }));
+    }
+
+    /**
+     * Opens a sender.
+     *
+     * @param key chooses the queue partition; senders with equal keys use the same one, on any node
+     */
+    public Sender sender(int key) {
+        return new Sender(host, key);
+    }
+
+    /** Checks that a destination exists, and creates it if that is allowed. */
+    public void resolve(DestinationName written, Completion<Nothing> completion) {
+        host.steps.await(
+                completion,
+                done -> host.names.targetsOf(
+                        written,
+                        done.after(members -> host.engine.openDestination(
+                                members.get(0), true, done.after(partition -> done.onDone(Nothing.NOTHING))))));
+    }
+
+    /** Opens a receiver without credit. It may be used at once, and closes itself if it fails to open. */
+    public Receiver receiver(
+            ConsumerTarget source, boolean browses, Receiver.Listener listener, Completion<Nothing> completion) {
+        Receiver receiver = new Receiver(host, browses, listener);
+        Completion<Nothing> outcome = Completion.of(completion::onDone, failure -> {
+            receiver.close(List.of(), Outcome.UNSEEN, Completion.ignored());
+            completion.onFailed(failure);
+        });
+        host.steps.await(outcome, opened -> patiently(opened, attempt -> receiver.open(source, attempt)));
+        return receiver;
+    }
+
+    public Transaction transaction() {
+        return new Transaction(host);
+    }
+
+    /** Creates this connection's table of XA branches. */
+    public XaBranches branches() {
+        return new XaBranches(host);
+    }
+
+    /** Creates a temporary destination that ends with this connection. */
+    public void createTemporary(DestinationName name, Completion<Nothing> completion) {
+        host.steps.<Integer>await(
+                completion.after(partition -> {
+                    temporaries.add(name);
+                    completion.onDone(Nothing.NOTHING);
+                }),
+                created -> patiently(created, attempt -> host.engine.createTemporary(name, attempt)));
+    }
+
+    /** Whether this connection has created a temporary destination, and not deleted it. */
+    public boolean owns(DestinationName name) {
+        return temporaries.contains(name);
+    }
+
+    public void deleteTemporary(DestinationName name, Completion<Nothing> completion) {
+        host.steps.await(completion, deleted -> {
+            if (temporaries.remove(name)) {
+                host.onDestinationDeleted(name);
+                host.engine.deleteTemporary(name, deleted);
+            } else {
+                deleted.onFailed(
+                        Failure.refused(ErrorCode.DESTINATION_UNKNOWN, "this connection has no temporary " + name));
+            }
+        });
+    }
+
+    /** Deletes a durable subscription. */
+    public void unsubscribe(SubscriptionSpec subscription, Completion<Nothing> completion) {
+        host.steps.await(completion, done -> host.engine.unsubscribe(subscription, done));
+    }
+
+    /** Runs an action after the earlier calls have taken effect. Their sends may still be unconfirmed. */
+    public void afterCalls(Runnable action) {
+        host.steps.run(action);
+    }
+
+    /** Counts an adapter's own small objects against the memory limit, or releases them if negative. */
+    public void addHandles(int count) {
+        host.addHandles(count);
+    }
+
+    /** Call when the socket has become writable. */
+    public void onWritable() {
+        List.copyOf(host.receivers.values()).forEach(Receiver::wake);
+    }
+
+    /**
+     * Ends the connection after its sends and acknowledgments are confirmed. Unprepared transactions roll back. The broker
+     * treats receivers that are still open as crashed.
+     */
+    public void close(Completion<Nothing> completion) {
+        if (closed) {
+            host.whenDisconnected(() -> completion.onDone(Nothing.NOTHING));
+            return;
+        }
+        closers.add(completion);
+        if (host.closing) {
+            return;
+        }
+        host.beginClosing();
+        Cancellable timeout = host.schedule(CLOSE_TIMEOUT_MS, () -> end(false));
+        host.run(this::limitBlocking);
+        host.steps.run(() -> {
+            limitBlocking();
+            host.engine.onTurnEnd();
+            for (SessionPool.Session session : host.receivingSessions.all) {
+                host.backlog.add(0);
+                host.engine.whenAcknowledged(session.id(), () -> host.backlog.remove(0));
+            }
+            host.backlog.whenEmpty(() -> host.run(() -> {
+                timeout.cancel();
+                end(true);
+            }));
+        });
+    }
+
+    private void limitBlocking() {
+        host.sendingSessions.all.forEach(session -> host.engine.limitBlocking(session.id(), BLOCKED_AT_CLOSE_MS));
+    }
+
+    private void end(boolean confirmed) {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        host.receivers.values().forEach(Receiver::discard);
+        host.receivers.clear();
+        host.engine.close();
+        host.whenDisconnected(() -> onEnded(confirmed));
+    }
+
+    private void onEnded(boolean confirmed) {
+        for (Completion<Nothing> closer : closers) {
+            if (confirmed) {
+                closer.onDone(Nothing.NOTHING);
+            } else {
+                closer.onFailed(new Failure(
+                        Failure.Kind.OUTCOME_UNKNOWN,
+                        ErrorCode.INTERNAL,
+                        "sends or acknowledgments were unconfirmed when the connection closed"));
+            }
+        }
+    }
+}

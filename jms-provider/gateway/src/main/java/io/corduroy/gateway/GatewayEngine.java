@@ -1,0 +1,217 @@
+package io.corduroy.gateway;
+
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.engine.EngineConfig;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Gap;
+import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.engine.routing.Names;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.server.listener.EngineHost;
+import io.corduroy.transport.Cancellable;
+import io.corduroy.transport.Link;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A connection's engine. Passes its events to the senders and receivers. */
+final class GatewayEngine extends EngineHost {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayEngine.class);
+
+    /** After this the client is disconnected, so that it can try a node that is not cut off. */
+    private static final int RECONNECT_TIMEOUT_MS = 30_000;
+
+    /** A connection with fewer is not closed for what others hold. */
+    private static final int FREE_HANDLES = 2_000;
+
+    final Gateway gateway;
+    final Link<?> socket;
+    final Backlog backlog;
+    final Steps steps;
+    final Names names;
+    final SessionPool sendingSessions;
+    final SessionPool receivingSessions;
+    final Map<Integer, Receiver> receivers = new LinkedHashMap<>();
+    final Set<Sender> senders = new HashSet<>();
+    private final GatewayConnection.Listener listener;
+    private ServerFrame.@Nullable Welcome welcome;
+    private int lastSessionId;
+    private int lastConsumerId;
+    private long handles;
+
+    /** Whether the client gets no more messages or errors. */
+    boolean closing;
+
+    GatewayEngine(Gateway gateway, Link<?> socket, Login login, GatewayConnection.Listener listener) {
+        super(
+                configOf(gateway, login),
+                socket.loop(),
+                gateway.context.userLinks().dialerFor(socket, gateway.protocol, login.user(), login.password()));
+        this.gateway = gateway;
+        this.socket = socket;
+        this.listener = listener;
+        backlog = new Backlog(socket, gateway.context.buffers());
+        steps = new Steps(this, backlog);
+        IntSupplier sessionIds = () -> ++lastSessionId;
+        names = Names.interpreting(engine, sessionIds, this::nextConsumerId);
+        sendingSessions = new SessionPool(engine, sessionIds);
+        receivingSessions = new SessionPool(engine, sessionIds);
+    }
+
+    private static EngineConfig configOf(Gateway gateway, Login login) {
+        UUID random = UUID.randomUUID();
+        return new EngineConfig(
+                new ClientInstanceId(random.getMostSignificantBits(), random.getLeastSignificantBits()),
+                List.of(String.valueOf(gateway.context.userLinks().node())),
+                login.clientId(),
+                "",
+                "",
+                0,
+                true,
+                login.product(),
+                1,
+                RECONNECT_TIMEOUT_MS,
+                20,
+                500);
+    }
+
+    int nextConsumerId() {
+        return ++lastConsumerId;
+    }
+
+    ServerFrame.Welcome welcome() {
+        return Objects.requireNonNull(welcome, "the login has not succeeded");
+    }
+
+    Cancellable schedule(long delayMs, Runnable task) {
+        return socket.loop().schedule(delayMs, () -> run(task));
+    }
+
+    void addHandles(int count) {
+        if (closing) {
+            return;
+        }
+        handles += count;
+        if (!gateway.addHandles(count) && count > 0 && handles > FREE_HANDLES) {
+            onConnectionFailed(Failure.refused(
+                    ErrorCode.RESOURCE_EXHAUSTED,
+                    "this connection has too many unacknowledged messages or open resources for the server's heap;"
+                            + " acknowledge sooner, lower the prefetch, or close what is unused"));
+        }
+    }
+
+    void beginClosing() {
+        closing = true;
+        gateway.addHandles(-handles);
+        handles = 0;
+    }
+
+    @Override
+    public void onWelcome(int link, ServerFrame.Welcome newest) {
+        welcome = newest;
+    }
+
+    @Override
+    public boolean deliver(Delivery delivery) {
+        Receiver receiver = receivers.get(delivery.consumerId());
+        return receiver != null && receiver.offer(delivery);
+    }
+
+    /** What was written to the socket cannot be taken back. */
+    @Override
+    public List<LaneRange> revoke(int consumerId, Predicate<Delivery> which) {
+        Receiver receiver = receivers.get(consumerId);
+        if (receiver != null && receiver.holdsAny(which)) {
+            onConnectionFailed(
+                    Failure.refused(
+                            ErrorCode.NOT_LEADER,
+                            "this node was cut off for longer than delivery.grace-period, and unacknowledged messages may have gone to other consumers; reconnect"));
+        }
+        return recall(consumerId, which);
+    }
+
+    @Override
+    public List<LaneRange> drop(int consumerId, Predicate<Delivery> which) {
+        return recall(consumerId, which);
+    }
+
+    @Override
+    public List<LaneRange> recall(int consumerId, Predicate<Delivery> which) {
+        Receiver receiver = receivers.get(consumerId);
+        return receiver == null ? List.of() : receiver.recall(which);
+    }
+
+    @Override
+    public void onBrowsed(int consumerId) {
+        tell(consumerId, Receiver::onBrowsed);
+    }
+
+    @Override
+    public void onConsumerClosed(int consumerId, Failure failure) {
+        tell(consumerId, receiver -> receiver.onClosedByBroker(failure));
+    }
+
+    private void tell(int consumerId, Consumer<Receiver> event) {
+        run(() -> Optional.ofNullable(receivers.get(consumerId)).ifPresent(event));
+    }
+
+    @Override
+    public void onDestinationDeleted(DestinationName name) {
+        senders.forEach(sender -> sender.routes.invalidate(name));
+    }
+
+    @Override
+    public boolean forgetRoutes(int partition) {
+        senders.forEach(sender -> sender.routes.invalidateTopicsOn(partition));
+        return true;
+    }
+
+    @Override
+    public void onGap(Gap gap) {
+        List<DestinationName> affected = new ArrayList<>(gap.temporaryQueues());
+        gap.subscribers().forEach(subscriber -> affected.add(subscriber.destination()));
+        run(() -> listener.onGap(JmsExceptions.ofGap(affected, gap.cause())));
+    }
+
+    @Override
+    public void onConnectionFailed(Failure failure) {
+        run(() -> {
+            if (!closing) {
+                listener.onFailed(failure);
+            }
+        });
+    }
+
+    @Override
+    protected void onBug(RuntimeException bug) {
+        LOG.error("{} connection failed: peer={}", gateway.protocol, socket.peer(), bug);
+        socket.close("internal error");
+        abort("internal error");
+    }
+
+    @Override
+    public void onProducerOpened(int sessionId, int partition, ProducerIdentity identity) {}
+
+    @Override
+    public void onInterrupted(String why) {}
+
+    @Override
+    public void onReconnected() {}
+}

@@ -1,0 +1,452 @@
+package io.corduroy.gateway;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.ConsumerSpec;
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.routing.ConsumerTarget;
+import io.corduroy.client.large.BodyDownload;
+import io.corduroy.gateway.Unsettled.State;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.Times;
+import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
+import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.MalformedMessageException;
+import io.corduroy.server.text.Printable;
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A consumer or browser. It passes messages on while the client has credit and the socket has room. */
+public final class Receiver {
+    private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
+    private static final int MAX_IN_TRANSIT = 1_024;
+    private static final int MAX_IN_TRANSIT_BYTES = 1 << 20;
+    private static final int HANDLES = 8;
+
+    /** A receiver's events. */
+    public interface Listener {
+        /**
+         * Writes a message to the socket, which uses one credit. A browser's messages need no settlement.
+         *
+         * @throws JMSException if the protocol cannot carry it; it is then settled as failed
+         */
+        void onMessage(InboundMessage message, Unsettled handle) throws JMSException;
+
+        /** A browser has passed on all its messages. */
+        void onBrowsed();
+
+        /** The broker has ended the receiver, for example because its queue was deleted. */
+        void onClosed(Failure failure);
+    }
+
+    private final GatewayEngine host;
+    private final boolean browses;
+    private final Listener listener;
+    private final Prefetch prefetch;
+    private final Set<Unsettled> unsettled = new LinkedHashSet<>();
+    private final Map<LaneRange, Unsettled> lost = new HashMap<>();
+    private SessionPool.@Nullable Session session;
+
+    /** Null until the receiver is open. */
+    private @Nullable DestinationName source;
+
+    private int id;
+    private long credit;
+    private int taken;
+    private long arrivals;
+    private boolean returnsSurplus;
+    private boolean awake;
+    private boolean closed;
+    private boolean browsed;
+    private boolean reportedBrowsed;
+    private @Nullable Unsettled reported;
+    private @Nullable Runnable drained;
+    private boolean draining;
+
+    /** Branches that are being decided. Their rollback can bring a message back before its response. */
+    int undecided;
+
+    Receiver(GatewayEngine host, boolean browses, Listener listener) {
+        this.host = host;
+        this.browses = browses;
+        this.listener = listener;
+        this.prefetch = new Prefetch(host, this::wake);
+        host.addHandles(HANDLES);
+    }
+
+    void open(ConsumerTarget requested, Completion<Nothing> completion) {
+        if (browses) {
+            host.names.forBrowser(requested, completion.after(target -> openResolved(target, completion)));
+        } else {
+            host.names.openConsumer(requested, this::openResolved, completion);
+        }
+    }
+
+    private void openResolved(ConsumerTarget target, Completion<Nothing> completion) {
+        session = session == null ? host.receivingSessions.take() : session;
+        host.receivers.remove(id);
+        id = host.nextConsumerId();
+        host.receivers.put(id, this);
+        Mode mode = browses
+                ? Mode.BROWSE
+                : target.exclusive() && target.name().kind().isQueue() ? Mode.EXCLUSIVE : Mode.SHARED;
+        host.engine.openConsumer(
+                new ConsumerSpec(
+                        id,
+                        session.id(),
+                        target.name(),
+                        target.subscription(),
+                        target.selector(),
+                        mode,
+                        MAX_IN_TRANSIT,
+                        MAX_IN_TRANSIT_BYTES,
+                        target.streamOptions()),
+                completion.after(open -> {
+                    source = target.name();
+                    completion.onDone(open);
+                    wake();
+                }));
+    }
+
+    // Flow control
+
+    /** Sets how many more messages the client takes, and cancels a drain. */
+    public void credit(long messages) {
+        credit = Math.max(0, messages);
+        returnsSurplus = false;
+        drained = null;
+        wake();
+    }
+
+    /** Asks for one message. One that arrives when nobody waits goes back to the broker. */
+    public void pull() {
+        credit(1);
+        returnsSurplus = !browses;
+    }
+
+    /** Passes on the messages that are available, within the credit. Then sets the credit to 0 and runs the action. */
+    public void drain(Runnable action) {
+        drained = action;
+        wake();
+    }
+
+    boolean offer(Delivery delivery) {
+        Unsettled again = lost.isEmpty() ? null : lost.remove(delivery.range());
+        if (again != null) {
+            again.state = State.HELD;
+            taken++;
+        } else if (returnsSurplus && prefetch.size() >= credit && undecided == 0) {
+            return false;
+        } else {
+            arrivals++;
+            prefetch.add(delivery);
+        }
+        wake();
+        return true;
+    }
+
+    List<LaneRange> recall(Predicate<Delivery> which) {
+        wake();
+        return prefetch.remove(which);
+    }
+
+    void wake() {
+        if (!awake) {
+            awake = true;
+            host.run(this::pump);
+        }
+    }
+
+    private void pump() {
+        awake = false;
+        DestinationName from = source;
+        if (from == null || closed || host.closing) {
+            return;
+        }
+        boolean ready = true;
+        while (ready && !closed && credit > 0 && prefetch.size() > 0 && host.socket.isWritable()) {
+            ready = passFirst(from);
+        }
+        long wanted = host.socket.isWritable() ? Math.max(credit, browses ? 1 : lost.size()) : 0;
+        int most = host.gateway.context.buffers().isInputScarce() ? 1 : MAX_IN_TRANSIT;
+        host.engine.demand(id, taken, (int) Math.min(wanted, most));
+        taken = 0;
+        reportOldest();
+        boolean exhausted = browsed && prefetch.size() == 0;
+        if (exhausted && !reportedBrowsed) {
+            reportedBrowsed = true;
+            listener.onBrowsed();
+        }
+        if (drained != null && (credit == 0 || exhausted)) {
+            endDrain();
+        } else if (drained != null && !browses && !draining && prefetch.size() == 0 && wanted > 0) {
+            askForRest(drained);
+        }
+    }
+
+    /** The engine's window may be smaller than the credit, so only a drain that brings nothing is the last. */
+    private void askForRest(Runnable request) {
+        long before = arrivals;
+        draining = true;
+        Runnable responded = () -> {
+            draining = false;
+            if (arrivals == before && request.equals(drained) && !closed) {
+                endDrain();
+            }
+            wake();
+        };
+        host.steps.<Nothing>start(
+                Completion.of(done -> responded.run(), failure -> responded.run()),
+                done -> host.engine.drain(id, done));
+    }
+
+    private void endDrain() {
+        Runnable action = Objects.requireNonNull(drained);
+        drained = null;
+        credit = 0;
+        action.run();
+    }
+
+    /** Returns false if the message has to wait. */
+    private boolean passFirst(DestinationName from) {
+        Delivery first = prefetch.first();
+        if (undecided > 0 && first.deliveryCount() > 1) {
+            return false;
+        }
+        try {
+            EncodedMessage head = EncodedMessage.of(first.message());
+            ByteBuffer body = prefetch.bodyOfFirst(head);
+            if (body == null) {
+                return false;
+            }
+            pass(new InboundMessage(first, head, body, destinationOf(first, from)));
+        } catch (JMSException | IOException | MalformedMessageException e) {
+            if (!BodyDownload.isLost(e)) {
+                LOG.warn(
+                        "a message cannot be delivered over {}: destination={} reason={}",
+                        host.gateway.protocol,
+                        Printable.line(from.toString()),
+                        Printable.line(String.valueOf(e.getMessage())));
+            }
+            if (!browses && !first.readByOffset()) {
+                host.engine.release(id, true, List.of(first.range()), Completion.ignored());
+            }
+        }
+        prefetch.removeFirst();
+        taken++;
+        return true;
+    }
+
+    private void pass(InboundMessage message) throws JMSException {
+        Unsettled handle = new Unsettled(this, message.delivery());
+        if (browses) {
+            handle.state = State.SETTLED;
+        } else {
+            unsettled.add(handle);
+            host.addHandles(1);
+        }
+        credit--;
+        try {
+            listener.onMessage(message, handle);
+        } catch (JMSException | MalformedMessageException e) {
+            credit++;
+            forget(handle);
+            throw e;
+        }
+    }
+
+    private static DestinationName destinationOf(Delivery delivery, DestinationName from) {
+        String topic = delivery.origin().reason().equals(Origin.WILDCARD)
+                ? delivery.origin().destination()
+                : "";
+        return topic.isEmpty() || from.kind().isQueue()
+                ? from
+                : new DestinationName(DestinationName.Kind.TOPIC, topic.substring("topic://".length()));
+    }
+
+    /** If the client crashes, the broker blames this message and not the rest of the prefetch. */
+    private void reportOldest() {
+        Unsettled oldest = unsettled.isEmpty() ? null : unsettled.iterator().next();
+        if (oldest != null
+                && oldest != reported
+                && oldest.delivery.deliveryCount() > 1
+                && host.engine.processing(oldest.delivery)) {
+            reported = oldest;
+        }
+    }
+
+    void onBrowsed() {
+        browsed = true;
+        wake();
+    }
+
+    // Settlement
+
+    /** Settles messages of this receiver, and completes when that is durable. Skips those that are settled or in a transaction. */
+    public void settle(List<Unsettled> messages, Outcome outcome, Completion<Nothing> completion) {
+        List<LaneRange> ranges = take(messages);
+        if (ranges.isEmpty()) {
+            completion.onDone(Nothing.NOTHING);
+        } else if (outcome == Outcome.ACCEPTED && !completion.isAwaited()) {
+            host.steps.run(() -> submit(ranges, outcome, completion));
+        } else {
+            host.steps.start(completion, done -> submit(ranges, outcome, done));
+        }
+        afterSettlement();
+    }
+
+    /** The client finds a message expired. If its clock is ahead, returning the message at once would bring it back. */
+    public void expire(Unsettled message) {
+        long leftMs = Times.until(host.gateway.nowMs(), message.delivery.expirationMs() + 1);
+        Runnable release = () -> settle(
+                List.of(message),
+                message.delivery.readByOffset() ? Outcome.ACCEPTED : Outcome.UNSEEN,
+                Completion.ignored());
+        if (leftMs > 0 && message.state == State.HELD && message.expiry == null) {
+            message.expiry = host.schedule(leftMs, release);
+            message.onSettled.run();
+        } else {
+            release.run();
+        }
+    }
+
+    private List<LaneRange> take(List<Unsettled> messages) {
+        LaneRangeSet ranges = new LaneRangeSet();
+        for (Unsettled message : messages) {
+            if (message.state == State.HELD) {
+                ranges.add(message.delivery.range());
+            }
+            if (message.state != State.ENLISTED) {
+                forget(message);
+            }
+        }
+        return ranges.toList();
+    }
+
+    private void forget(Unsettled message) {
+        if (message.state == State.LOST) {
+            lost.remove(message.delivery.range());
+        }
+        if (message.expiry != null) {
+            message.expiry.cancel();
+        }
+        message.state = State.SETTLED;
+        message.onSettled.run();
+        host.addHandles(unsettled.remove(message) ? -1 : 0);
+    }
+
+    private void submit(List<LaneRange> ranges, Outcome outcome, Completion<Nothing> done) {
+        switch (outcome) {
+            case ACCEPTED -> host.engine.acknowledge(id, false, ranges, done);
+            case UNSEEN -> host.engine.release(id, false, ranges, done);
+            case RETURNED -> host.engine.releaseClosed(id, ranges, done);
+            case FAILED -> host.engine.release(id, true, ranges, done);
+            case DEAD -> host.engine.deadLetter(id, ranges, done);
+        }
+    }
+
+    int id() {
+        return id;
+    }
+
+    boolean holdsAny(Predicate<Delivery> which) {
+        return unsettled.stream().anyMatch(each -> which.test(each.delivery));
+    }
+
+    void onCommitted(List<Unsettled> messages) {
+        messages.forEach(this::forget);
+        afterSettlement();
+    }
+
+    /** The client holds the messages again; the engine holds only those in the ranges. */
+    void onRolledBack(List<Unsettled> messages, List<LaneRange> stillHeld) {
+        LaneRangeSet held = new LaneRangeSet();
+        held.addAll(stillHeld);
+        for (Unsettled message : messages) {
+            message.state = held.containsAll(message.delivery.range()) ? State.HELD : State.LOST;
+            if (message.state == State.LOST) {
+                lost.put(message.delivery.range(), message);
+            }
+        }
+        for (LaneRange back : prefetch.remove(each -> lost.containsKey(each.range()))) {
+            for (long sequence = back.firstSequence(); sequence <= back.lastSequence(); sequence++) {
+                Objects.requireNonNull(lost.remove(new LaneRange(back.lane(), sequence, sequence))).state = State.HELD;
+                taken++;
+            }
+        }
+        if (closed) {
+            settle(messages, Outcome.RETURNED, Completion.ignored());
+        } else if (!lost.isEmpty()) { // the client redelivers them by itself, so they should be back first
+            wake();
+            host.steps.<Nothing>await(Completion.ignored(), done -> host.engine.drain(id, done));
+        }
+    }
+
+    private void afterSettlement() {
+        if (closed && unsettled.isEmpty()) {
+            host.steps.run(() -> {
+                if (host.receivers.remove(id) != null) {
+                    host.receivingSessions.give(Objects.requireNonNull(session));
+                }
+            });
+        }
+        wake();
+    }
+
+    // Closing
+
+    /**
+     * Closes the receiver. Messages in a transaction stay there.
+     *
+     * @param seen these get the outcome; all others go back unseen
+     */
+    public void close(List<Unsettled> seen, Outcome outcome, Completion<Nothing> completion) {
+        if (closed) {
+            completion.onDone(Nothing.NOTHING);
+            return;
+        }
+        closed = true;
+        host.addHandles(-HANDLES);
+        List<LaneRange> settled = take(seen);
+        LaneRangeSet unseen = new LaneRangeSet();
+        unseen.addAll(take(List.copyOf(unsettled)));
+        host.steps.await(completion, done -> {
+            unseen.addAll(prefetch.remove(each -> true));
+            host.engine.closeConsumer(
+                    id, browses ? List.of() : unseen.toList(), settled.isEmpty() ? done : Completion.ignored());
+            if (!settled.isEmpty()) {
+                submit(settled, outcome, done);
+            }
+        });
+        afterSettlement();
+    }
+
+    void onClosedByBroker(Failure failure) {
+        if (!closed) {
+            close(List.copyOf(unsettled), Outcome.RETURNED, Completion.ignored());
+            listener.onClosed(failure);
+        }
+    }
+
+    /** The connection has ended. */
+    void discard() {
+        closed = true;
+        prefetch.remove(each -> true);
+        List.copyOf(unsettled).forEach(this::forget);
+    }
+}

@@ -1,0 +1,186 @@
+package io.corduroy.gateway;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.engine.Route;
+import io.corduroy.client.engine.SendCompletion;
+import io.corduroy.client.engine.routing.Names;
+import io.corduroy.client.large.ChunkedBody;
+import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import jakarta.jms.JMSException;
+import java.util.List;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** One send, from the lookup of its destination to its confirmation. A composite gets it in all members or in none. */
+final class Send implements SendCompletion {
+    private final GatewayEngine host;
+    private final Sender sender;
+    private final Envelope envelope;
+    private final @Nullable Transaction transaction;
+    private final Completion<Nothing> completion;
+    private List<DestinationName> members = List.of();
+    private @Nullable Failure failure;
+    private int submitted;
+
+    /** The unconfirmed copies, and one for the step. */
+    private int awaited;
+
+    private boolean repeated;
+
+    Send(
+            GatewayEngine host,
+            Sender sender,
+            Envelope envelope,
+            @Nullable Transaction transaction,
+            Completion<Nothing> completion) {
+        this.host = host;
+        this.sender = sender;
+        this.envelope = envelope;
+        this.transaction = transaction;
+        this.completion = completion;
+    }
+
+    void start(Runnable next) {
+        awaited = 1;
+        submitted = 0;
+        failure = null;
+        SessionPool.Session session = transaction == null ? sender.session() : transaction.session();
+        Completion<Nothing> stepped =
+                Completion.<Nothing>of(done -> countDown(), this::onFailed).precededBy(next);
+        Completion<Nothing> whole =
+                Completion.of(done -> commitCopies(session, stepped), why -> undoCopies(session, why, stepped));
+        host.names.targetsOf(envelope.destination(), host.steps.outside(whole.after(found -> {
+            members = found;
+            submit(session, whole);
+        })));
+    }
+
+    private boolean hasOwnTransaction() {
+        return transaction == null && members.size() > 1;
+    }
+
+    private void commitCopies(SessionPool.Session session, Completion<Nothing> stepped) {
+        if (hasOwnTransaction()) {
+            host.engine.commit(session.id(), stepped);
+        } else {
+            stepped.onDone(Nothing.NOTHING);
+        }
+    }
+
+    private void undoCopies(SessionPool.Session session, Failure why, Completion<Nothing> stepped) {
+        if (hasOwnTransaction()) {
+            host.engine.rollback(session.id(), Completion.ignored());
+        } else if (transaction != null) {
+            transaction.fail(why);
+        }
+        stepped.onFailed(why);
+    }
+
+    /** Starts over after each lookup, because a route is valid only until the engine's next event. */
+    private void submit(SessionPool.Session session, Completion<Nothing> whole) {
+        for (; submitted < members.size(); submitted++) {
+            DestinationName name = members.get(submitted);
+            Route route = sender.routes.get(name);
+            if (route == null) {
+                sender.resolve(session.id(), name, host.steps.outside(whole.after(found -> submit(session, whole))));
+                return;
+            }
+            OptionalInt share = Names.partitionOf(envelope.destination(), name);
+            if (share.orElse(0) >= route.spread().size()) {
+                whole.onFailed(
+                        Failure.refused(ErrorCode.DESTINATION_UNKNOWN, name + " has no partition " + share.getAsInt()));
+                return;
+            }
+            Route.Target target = share.isPresent()
+                    ? route.targetOf(name, share.getAsInt())
+                    : route.targetFor(name, envelope.groupId(), envelope.encoded());
+            if (session.sequences().putIfAbsent(target.partition(), 0L)
+                    == null) { // later calls must not overtake the send
+                host.engine.openProducer(
+                        session.id(),
+                        target.partition(),
+                        host.steps.outside(whole.after(opened -> submit(session, whole))));
+                return;
+            }
+            try {
+                transmit(session, target);
+            } catch (JMSException e) {
+                whole.onFailed(Failure.refused(ErrorCode.MESSAGE_TOO_LARGE, String.valueOf(e.getMessage())));
+                return;
+            }
+        }
+        whole.onDone(Nothing.NOTHING);
+    }
+
+    /** The broker rejects the message if it has rejected one of its chunks. */
+    private void transmit(SessionPool.Session session, Route.Target target) throws JMSException {
+        ChunkedBody body = ChunkedBody.of(envelope.encoded(), ConnectionCore.Limits.of(host.welcome()));
+        long sequence = session.sequences().merge(target.partition(), 1L, Long::sum);
+        int chunks = 0;
+        while (body != null && body.rest().hasRemaining()) {
+            host.engine.sendPiece(
+                    session.id(),
+                    target.partition(),
+                    sequence,
+                    chunks++,
+                    envelope.persistent(),
+                    body.next(),
+                    Completion.of(stored -> {}, this::remember));
+        }
+        boolean transacted = transaction != null || hasOwnTransaction();
+        awaited++;
+        host.engine.send(
+                envelope.request(
+                        session.id(),
+                        target,
+                        sequence,
+                        transacted,
+                        chunks,
+                        body == null ? envelope.encoded() : body.head()),
+                this);
+    }
+
+    @Override
+    public void onConfirmed(ProducerIdentity identity) {
+        countDown();
+    }
+
+    @Override
+    public void onFailed(Failure why) {
+        remember(why);
+        countDown();
+    }
+
+    private void remember(Failure why) {
+        failure = failure == null ? why : failure;
+    }
+
+    private void countDown() {
+        if (--awaited == 0) {
+            host.run(this::finish);
+        }
+    }
+
+    private void finish() {
+        Failure why = failure;
+        if (why == null) {
+            completion.onDone(Nothing.NOTHING);
+            return;
+        }
+        if (why.cause() == ErrorCode.DESTINATION_UNKNOWN) { // deleted since it was resolved
+            members.forEach(sender.routes::remove);
+            members.forEach(host.engine::invalidateDestination);
+            if (!repeated && transaction == null && sender.hasOneSend()) {
+                repeated = true;
+                host.steps.add(this::start);
+                return;
+            }
+        }
+        completion.onFailed(why);
+    }
+}

@@ -1,0 +1,86 @@
+package io.corduroy.gateway;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.Route;
+import io.corduroy.client.send.SessionRoutes;
+import io.corduroy.protocol.DestinationName;
+import jakarta.jms.JMSException;
+import org.jspecify.annotations.Nullable;
+
+/** Sends messages to any destination, in order. A full destination holds up only the senders that send to it. */
+public final class Sender {
+    private static final int HANDLES = 4;
+
+    final SessionRoutes routes = new SessionRoutes();
+    private final GatewayEngine host;
+    private final int key;
+    private SessionPool.@Nullable Session session;
+    private int unfinished;
+    private boolean closed;
+
+    Sender(GatewayEngine host, int key) {
+        this.host = host;
+        this.key = key;
+        host.senders.add(this);
+        host.addHandles(HANDLES);
+    }
+
+    /** Completes when the message is confirmed. A failure other than that of the conversion dooms the transaction. */
+    public void send(OutboundMessage message, @Nullable Transaction transaction, Completion<Nothing> completion) {
+        Envelope envelope;
+        try {
+            envelope = Envelope.of(message, host.welcome(), host.gateway.nowMs());
+        } catch (JMSException e) {
+            completion.onFailed(Failure.invalid(String.valueOf(e.getMessage())));
+            return;
+        }
+        int bytes = envelope.encoded().remaining();
+        unfinished++;
+        host.backlog.add(bytes);
+        host.steps.add(new Send(host, this, envelope, transaction, completion.precededBy(() -> {
+            unfinished--;
+            host.backlog.remove(bytes);
+            releaseIfDone();
+        }))::start);
+    }
+
+    /** Unconfirmed sends continue. */
+    public void close() {
+        closed = true;
+        releaseIfDone();
+    }
+
+    private void releaseIfDone() {
+        if (closed && unfinished == 0 && host.senders.remove(this)) {
+            host.addHandles(-HANDLES);
+            if (session != null) {
+                host.sendingSessions.give(session);
+            }
+        }
+    }
+
+    /** Whether repeating a send cannot change the order. */
+    boolean hasOneSend() {
+        return unfinished == 1;
+    }
+
+    SessionPool.Session session() {
+        if (session == null) {
+            session = host.sendingSessions.take();
+        }
+        return session;
+    }
+
+    /** Puts a destination's route into {@link #routes}. */
+    void resolve(int sessionId, DestinationName name, Completion<Nothing> completion) {
+        host.engine.route(sessionId, name, true, completion.after(route -> {
+            Route own = route.isSpread()
+                    ? route.withOwnShare(Math.floorMod(key, route.spread().size()))
+                    : route;
+            routes.put(name, routes.continuing(name, own));
+            completion.onDone(Nothing.NOTHING);
+        }));
+    }
+}

@@ -1,0 +1,117 @@
+package io.corduroy.gateway;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.LaneRange;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends and acknowledgments that take effect together. It ends with its commit or rollback. After a rollback or a failed
+ * commit, the client holds the accepted messages again.
+ */
+public final class Transaction {
+    private static final int HANDLES = 4;
+
+    final Map<Receiver, List<Unsettled>> accepted = new LinkedHashMap<>();
+    private final GatewayEngine host;
+    private SessionPool.@Nullable Session session;
+    private @Nullable Failure doom;
+
+    Transaction(GatewayEngine host) {
+        this.host = host;
+        host.addHandles(HANDLES);
+    }
+
+    /** Within a step. */
+    SessionPool.Session session() {
+        if (session == null) {
+            session = host.sendingSessions.take();
+        }
+        return session;
+    }
+
+    /** Consumes a message with the commit, unless it is in a transaction already. */
+    public void accept(Unsettled message) {
+        if (message.state == Unsettled.State.HELD) {
+            message.state = Unsettled.State.ENLISTED;
+            accepted.computeIfAbsent(message.receiver, receiver -> new ArrayList<>())
+                    .add(message);
+        } else if (message.state != Unsettled.State.ENLISTED) {
+            fail(Failure.refused(
+                    ErrorCode.DELIVERY_UNKNOWN, "an acknowledged message is no longer assigned to its consumer"));
+        }
+    }
+
+    /** Makes the commit fail. */
+    public void fail(Failure why) {
+        doom = doom == null ? why : doom;
+    }
+
+    public void commit(Completion<Nothing> completion) {
+        Completion<Nothing> ended = Completion.of(
+                done -> {
+                    onCommitted();
+                    completion.onDone(done);
+                },
+                failure -> {
+                    onRolledBack(ranges());
+                    completion.onFailed(failure);
+                });
+        host.steps.start(ended, done -> {
+            int sessionId = seal();
+            ranges().forEach((consumerId, ranges) ->
+                    host.engine.acknowledgeThrough(sessionId, consumerId, true, ranges, Completion.ignored()));
+            host.engine.commit(sessionId, done);
+        });
+    }
+
+    /** The client holds the accepted messages again when this returns, because the broker has not heard of them. */
+    public void rollback(Completion<Nothing> completion) {
+        returnMessages(ranges());
+        host.steps.start(
+                completion.precededBy(this::end),
+                done -> host.engine.rollback(session().id(), done));
+    }
+
+    /** Passes a failure on to the engine; returns the session's ID. */
+    int seal() {
+        if (doom != null) {
+            host.engine.setRollbackOnly(session().id(), doom);
+        }
+        return session().id();
+    }
+
+    /** The accepted messages, by consumer. */
+    Map<Integer, List<LaneRange>> ranges() {
+        Map<Integer, List<LaneRange>> all = new LinkedHashMap<>();
+        accepted.forEach((receiver, messages) -> all.put(receiver.id(), Unsettled.rangesOf(messages)));
+        return all;
+    }
+
+    void onCommitted() {
+        accepted.forEach(Receiver::onCommitted);
+        end();
+    }
+
+    void onRolledBack(Map<Integer, List<LaneRange>> stillHeld) {
+        returnMessages(stillHeld);
+        end();
+    }
+
+    private void returnMessages(Map<Integer, List<LaneRange>> stillHeld) {
+        accepted.forEach((receiver, messages) ->
+                receiver.onRolledBack(messages, stillHeld.getOrDefault(receiver.id(), List.of())));
+        accepted.clear();
+    }
+
+    private void end() {
+        host.addHandles(-HANDLES);
+        host.sendingSessions.give(session());
+    }
+}

@@ -1,0 +1,215 @@
+package io.corduroy.gateway;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.EngineCalls;
+import io.corduroy.client.engine.xa.BranchCompletion;
+import io.corduroy.client.engine.xa.BranchRequests;
+import io.corduroy.client.engine.xa.XAOutcome;
+import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.LaneRange;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import javax.transaction.xa.XAException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection's XA branches. Unprepared work belongs to its connection; any connection can decide a prepared branch.
+ *
+ * <p>After a reconnect, a client may replay branches that are already prepared or decided, with their sends and without
+ * waiting for responses. That copy of the work is discarded.
+ */
+public final class XaBranches {
+    private static final int WORK = 1;
+
+    /** Lets a replayed decision arrive behind its prepare. */
+    private static final int REPLAY_MS = 200;
+
+    private final GatewayEngine host;
+    private final EngineCalls calls;
+    private final BranchRequests broker;
+    private final Map<BranchId, Branch> branches = new HashMap<>();
+    private boolean replaying;
+
+    private final class Branch {
+        final Transaction work = new Transaction(host);
+        final BranchCompletion completion;
+        final boolean mayBeReplayed = replaying;
+        Map<Integer, List<LaneRange>> stillHeld = Map.of();
+        boolean rolledBack;
+        boolean sealed;
+        boolean left;
+        boolean busy;
+
+        @Nullable
+        Runnable earlyDecision;
+
+        Branch(BranchId id) {
+            completion = new BranchCompletion(id);
+        }
+    }
+
+    XaBranches(GatewayEngine host) {
+        this.host = host;
+        calls = EngineCalls.direct(host.engine);
+        broker = new BranchRequests(calls);
+    }
+
+    /** The client has reconnected. */
+    public void expectReplays() {
+        replaying = true;
+    }
+
+    /** Starts a branch, unless this connection has it already. */
+    public void begin(BranchId id) {
+        if (!branches.containsKey(id)) {
+            Branch branch = new Branch(id);
+            branches.put(id, branch);
+            host.steps.run(() -> host.engine.enterBranch(branch.work.session().id()));
+        }
+    }
+
+    /** A branch that takes work. End it through this class only. */
+    public Optional<Transaction> find(BranchId id) {
+        return Optional.ofNullable(branches.get(id))
+                .filter(branch -> !branch.sealed)
+                .map(branch -> branch.work);
+    }
+
+    public void prepare(BranchId id, Consumer<XAOutcome> done) {
+        Branch branch = branches.get(id);
+        if (branch == null || branch.sealed) {
+            done.accept(branch == null ? unknown(id) : misplaced(id));
+        } else {
+            step(
+                    id,
+                    branch,
+                    done,
+                    branch.mayBeReplayed
+                            ? next -> prepareUnlessReplayed(id, branch, next)
+                            : next -> branch.completion.prepare(broker, next));
+        }
+    }
+
+    /** The first prepare may have reached only some partitions, so its success cannot be reported. */
+    private void prepareUnlessReplayed(BranchId id, Branch branch, Consumer<XAOutcome> done) {
+        Set<BranchId> prepared = new HashSet<>();
+        host.schedule(
+                REPLAY_MS,
+                () -> broker.recover(prepared::add, listed -> {
+                    if (listed.isError() || prepared.contains(id) || branch.earlyDecision != null) {
+                        branch.completion.rollBack(
+                                broker,
+                                undone -> done.accept(new XAOutcome(
+                                        XAException.XAER_RMFAIL,
+                                        "the connection was lost while " + id + " was prepared",
+                                        null)));
+                    } else {
+                        branch.completion.prepare(broker, done);
+                    }
+                }));
+    }
+
+    public void commit(BranchId id, boolean onePhase, Consumer<XAOutcome> done) {
+        decide(id, true, onePhase, done);
+    }
+
+    public void rollback(BranchId id, Consumer<XAOutcome> done) {
+        decide(id, false, false, done);
+    }
+
+    private void decide(BranchId id, boolean commit, boolean onePhase, Consumer<XAOutcome> done) {
+        Branch branch = branches.get(id);
+        if (branch == null) {
+            ask(done, onePhase ? next -> next.accept(unknown(id)) : next -> broker.decide(id, commit, next));
+        } else if (branch.earlyDecision != null || (commit && !onePhase && !branch.sealed)) {
+            done.accept(misplaced(id));
+        } else if (branch.busy) {
+            branch.earlyDecision = () -> decide(id, commit, onePhase, done);
+        } else {
+            replaying &= !commit;
+            step(
+                    id,
+                    branch,
+                    done,
+                    commit
+                            ? next -> branch.completion.commit(broker, onePhase, next)
+                            : next -> branch.completion.rollBack(broker, next));
+        }
+    }
+
+    public void forget(BranchId id, Consumer<XAOutcome> done) {
+        ask(done, next -> broker.forget(id, next));
+    }
+
+    /** Lists the prepared and heuristically completed branches. */
+    public void recover(Consumer<BranchId> found, Consumer<XAOutcome> done) {
+        ask(done, next -> broker.recover(found, next));
+    }
+
+    private void step(BranchId id, Branch branch, Consumer<XAOutcome> done, Consumer<Consumer<XAOutcome>> request) {
+        branch.sealed = true;
+        branch.busy = true;
+        List<Receiver> receivers = List.copyOf(branch.work.accepted.keySet());
+        receivers.forEach(receiver -> receiver.undecided++);
+        ask(
+                outcome -> {
+                    for (Receiver receiver : receivers) {
+                        receiver.undecided--;
+                        receiver.wake();
+                    }
+                    afterStep(id, branch);
+                    host.steps.run(() -> done.accept(outcome));
+                },
+                next -> {
+                    leave(branch);
+                    request.accept(next);
+                });
+    }
+
+    private void leave(Branch branch) {
+        if (!branch.left) {
+            branch.left = true;
+            int sessionId = branch.work.seal();
+            Map<Integer, List<LaneRange>> seen = branch.work.ranges();
+            host.engine.leaveBranch(sessionId, WORK, seen);
+            branch.completion.add(calls, sessionId, WORK, seen, held -> {
+                branch.rolledBack = true;
+                branch.stillHeld = held;
+            });
+        }
+    }
+
+    private void afterStep(BranchId id, Branch branch) {
+        branch.busy = false;
+        if (branch.completion.state() == BranchCompletion.State.ENDED) {
+            branches.remove(id);
+            if (branch.rolledBack) {
+                branch.work.onRolledBack(branch.stillHeld);
+            } else {
+                branch.work.onCommitted();
+            }
+        }
+        Runnable decision = branch.earlyDecision;
+        branch.earlyDecision = null;
+        if (decision != null) {
+            decision.run();
+        }
+    }
+
+    private void ask(Consumer<XAOutcome> done, Consumer<Consumer<XAOutcome>> request) {
+        host.steps.<XAOutcome>start(Completion.of(done, never -> {}), step -> request.accept(step::onDone));
+    }
+
+    private static XAOutcome unknown(BranchId id) {
+        return new XAOutcome(XAException.XAER_NOTA, id + " was not started on this connection", null);
+    }
+
+    private static XAOutcome misplaced(BranchId id) {
+        return new XAOutcome(XAException.XAER_PROTO, id + " is not in the state for this call", null);
+    }
+}

@@ -1,0 +1,77 @@
+package io.corduroy.openwire;
+
+import io.corduroy.client.engine.Failure;
+import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.GatewayConnection;
+import io.corduroy.openwire.message.Destinations;
+import io.corduroy.openwire.wire.Command;
+import io.corduroy.openwire.wire.Destination;
+import io.corduroy.openwire.wire.Id;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.transport.Link;
+import jakarta.jms.JMSException;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Announces the temporary destinations that a client is asked to reply to. It refuses to send to any other but its own. */
+final class Announcements {
+    private static final int MOST = 50_000;
+
+    /** A queue consumer's default prefetch. */
+    private static final int MOST_IF_CROWDED = 1_000;
+
+    private final Gateway gateway;
+    private final GatewayConnection connection;
+    private final Link<Command> link;
+    private final Set<Destination> announced = new LinkedHashSet<>();
+    private long sequence;
+
+    /** The advisory consumer that a client opens by itself. */
+    Id.@Nullable ConsumerId watcher;
+
+    Announcements(Gateway gateway, GatewayConnection connection, Link<Command> link) {
+        this.gateway = gateway;
+        this.connection = connection;
+        this.link = link;
+    }
+
+    void announce(@Nullable Destination replyTo) throws JMSException {
+        if (watcher == null
+                || replyTo == null
+                || !replyTo.isTemporary()
+                || connection.owns(Destinations.toGateway(replyTo))) {
+            return;
+        }
+        if (!announced.remove(replyTo)) {
+            while (announced.size() >= (gateway.isCrowded() ? MOST_IF_CROWDED : MOST)) {
+                retract(announced.iterator().next());
+            }
+            connection.addHandles(1);
+            tell(replyTo, true);
+        }
+        announced.add(replyTo);
+    }
+
+    /** Returns whether the failure says that a temporary destination is gone. */
+    boolean retractIfGone(Destination destination, Failure failure) {
+        boolean gone = destination.isTemporary() && failure.code() == ErrorCode.DESTINATION_UNKNOWN;
+        if (gone) {
+            retract(destination);
+        }
+        return gone;
+    }
+
+    private void retract(Destination temporary) {
+        if (announced.remove(temporary)) {
+            connection.addHandles(-1);
+            tell(temporary, false);
+        }
+    }
+
+    private void tell(Destination temporary, boolean exists) {
+        if (watcher != null) {
+            link.send(new Command.TemporaryAdvisory(watcher, temporary, exists, ++sequence));
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.corduroy.openwire;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.GatewayConnection;
+import io.corduroy.openwire.message.Destinations;
+import io.corduroy.openwire.wire.Command;
+import io.corduroy.openwire.wire.Id;
+import io.corduroy.protocol.DestinationName;
+import jakarta.jms.JMSException;
+import java.util.Objects;
+import javax.transaction.xa.XAException;
+
+/** Executes the commands of a client that has logged in. */
+final class Commands {
+    private final GatewayConnection connection;
+    private final Replies replies;
+    private final Transactions transactions;
+    private final Producers producers;
+    private final Consumers consumers;
+
+    Commands(Gateway gateway, GatewayConnection connection, Replies replies, Command.ConnectionInfo info) {
+        this.connection = connection;
+        this.replies = replies;
+        boolean reconnected = info.failoverReconnect();
+        Announcements announcements = new Announcements(gateway, connection, replies.link());
+        transactions = new Transactions(connection, replies, reconnected);
+        producers = new Producers(gateway, connection, replies, transactions, announcements, info);
+        consumers = new Consumers(
+                gateway, connection, replies, transactions, announcements, Objects.toString(info.clientId(), ""));
+        if (reconnected) {
+            connection.awaitPredecessor();
+        }
+    }
+
+    void execute(Command command) {
+        try {
+            if (command instanceof Command.Send send) {
+                producers.send(send);
+            } else if (command instanceof Command.MessageAck ack) {
+                consumers.acknowledge(ack);
+            } else if (command instanceof Command.TransactionInfo info) {
+                transactions.execute(info);
+            } else if (command instanceof Command.MessagePull pull) {
+                consumers.find(pull.consumerId()).ifPresent(consumer -> consumer.pull(pull.timeoutMs()));
+                replies.succeed(pull);
+            } else {
+                manage(command);
+            }
+        } catch (JMSException | XAException e) {
+            replies.fail(command, e);
+        }
+    }
+
+    private void manage(Command command) throws JMSException {
+        if (command instanceof Command.SessionInfo) {
+            replies.succeed(command);
+        } else if (command instanceof Command.ProducerInfo info) {
+            producers.open(info);
+        } else if (command instanceof Command.ConsumerInfo info) {
+            consumers.open(info, restoring(info));
+        } else if (command instanceof Command.ConsumerControl control) {
+            consumers.find(control.consumerId()).ifPresent(consumer -> consumer.setPrefetch(control.prefetch()));
+            replies.succeed(control);
+        } else if (command instanceof Command.RemoveInfo remove) {
+            remove(remove);
+        } else if (command instanceof Command.RemoveSubscriptionInfo remove) {
+            connection.unsubscribe(consumers.durable(remove.subscriptionName(), false), replies.to(remove));
+        } else if (command instanceof Command.DestinationInfo info) {
+            changeDestination(info);
+        } else {
+            String name = command instanceof Command.Unsupported known
+                    ? known.name()
+                    : "a second " + command.getClass().getSimpleName();
+            throw Replies.unsupported(name, "see docs/openwire.md");
+        }
+    }
+
+    /** A client ignores the responses to what it restores after a reconnect. */
+    private Completion<Nothing> restoring(Command command) {
+        boolean mayBeRestored = connection.isAwaitingPredecessor();
+        return Completion.of(done -> replies.succeed(command), failure -> {
+            replies.fail(command, failure);
+            if (mayBeRestored && command.responseRequired() && !Replies.isOfConnection(failure)) {
+                replies.raise(JmsExceptions.of(failure));
+            }
+        });
+    }
+
+    private void remove(Command.RemoveInfo remove) {
+        if (remove.objectId() instanceof Id.ConsumerId id) {
+            consumers.close(id, remove.lastDeliveredSequenceId());
+        } else if (remove.objectId() instanceof Id.ProducerId id) {
+            producers.close(id);
+        } else if (remove.objectId() instanceof Id.SessionId id) {
+            consumers.closeAll(each -> each.sessionId() == id.value(), remove.lastDeliveredSequenceId());
+            producers.closeSession(id.value());
+        }
+        connection.afterCalls(() -> replies.succeed(remove));
+    }
+
+    private void changeDestination(Command.DestinationInfo info) throws JMSException {
+        DestinationName name = Destinations.toGateway(info.destination());
+        if (info.add() && info.destination().isTemporary()) {
+            connection.createTemporary(name, restoring(info));
+        } else if (info.add()) {
+            connection.resolve(name, replies.to(info));
+        } else if (info.destination().isTemporary()) {
+            connection.deleteTemporary(name, replies.to(info));
+        } else {
+            throw Replies.unsupported(
+                    "destroyDestination", "use \"corduroy queue delete\" or \"corduroy topic delete\"");
+        }
+    }
+
+    void closeConsumers(long lastDelivered) {
+        consumers.closeAll(each -> true, lastDelivered);
+    }
+
+    void onEnded() {
+        consumers.cancelPulls();
+    }
+}

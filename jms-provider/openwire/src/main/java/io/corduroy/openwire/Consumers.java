@@ -1,0 +1,141 @@
+package io.corduroy.openwire;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.routing.ConsumerTarget;
+import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.GatewayConnection;
+import io.corduroy.gateway.Transaction;
+import io.corduroy.openwire.message.Destinations;
+import io.corduroy.openwire.wire.Command;
+import io.corduroy.openwire.wire.Id;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.SubscriptionSpec;
+import jakarta.jms.JMSException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Opens, finds and closes a connection's consumers. */
+final class Consumers {
+    /** Sequences start from the clock, so that those of an earlier socket are lower. */
+    private static final int SEQUENCES_PER_MS = 1_000_000;
+
+    private final GatewayConnection connection;
+    private final Replies replies;
+    private final Transactions transactions;
+    private final Announcements announcements;
+    private final String clientId;
+    private final long firstSequence;
+    private final Map<Id.ConsumerId, OpenWireConsumer> open = new LinkedHashMap<>();
+
+    Consumers(
+            Gateway gateway,
+            GatewayConnection connection,
+            Replies replies,
+            Transactions transactions,
+            Announcements announcements,
+            String clientId) {
+        this.connection = connection;
+        this.replies = replies;
+        this.transactions = transactions;
+        this.announcements = announcements;
+        this.clientId = clientId;
+        firstSequence = gateway.nowMs() * SEQUENCES_PER_MS;
+    }
+
+    void open(Command.ConsumerInfo info, Completion<Nothing> completion) throws JMSException {
+        Id.ConsumerId id = info.consumerId();
+        if (id.sessionId() < 0 && info.destination().isTemporariesAdvisory()) {
+            announcements.watcher = id;
+            completion.onDone(Nothing.NOTHING);
+        } else if (open.containsKey(id)) { // a failover client both restores and repeats it
+            connection.afterCalls(() -> completion.onDone(Nothing.NOTHING));
+        } else {
+            ConsumerTarget source = sourceOf(info);
+            boolean settles = !info.browser() && source.subscription().kind().isDurable();
+            OpenWireConsumer consumer =
+                    new OpenWireConsumer(info, replies, announcements, new Dispatches(firstSequence, settles));
+            open.put(id, consumer);
+            consumer.attach(connection.receiver(
+                    source, info.browser(), consumer, Completion.of(completion::onDone, failure -> {
+                        open.remove(id, consumer);
+                        completion.onFailed(failure);
+                    })));
+        }
+    }
+
+    private ConsumerTarget sourceOf(Command.ConsumerInfo info) throws JMSException {
+        if (info.retroactive()) {
+            throw Replies.unsupported("a retroactive consumer", "use a stream");
+        } else if (info.priority() != 0) {
+            throw Replies.unsupported("consumer priority", "use an exclusive consumer for a standby");
+        } else if (info.maximumPendingMessageLimit() > 0) {
+            throw Replies.unsupported("maximumPendingMessageLimit", "set limits on the topic");
+        } else if (info.network()) {
+            throw Replies.unsupported("a network of brokers", "use a cluster");
+        }
+        DestinationName name = Destinations.toGateway(info.destination());
+        SubscriptionSpec subscription;
+        if (name.kind().isQueue()) {
+            subscription = SubscriptionSpec.OF_QUEUE;
+        } else if (info.subscriptionName() == null) {
+            subscription = new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, clientId, "", info.noLocal());
+        } else {
+            subscription = durable(info.subscriptionName(), info.noLocal());
+        }
+        return new ConsumerTarget(
+                name, subscription, Objects.toString(info.selector(), "").strip(), info.exclusive(), 0);
+    }
+
+    /** The empty name is stored as Corduroy's own client stores it. */
+    SubscriptionSpec durable(String name, boolean noLocal) {
+        return new SubscriptionSpec(
+                SubscriptionSpec.Kind.UNSHARED_DURABLE, clientId, name.isEmpty() ? "(empty)" : name, noLocal);
+    }
+
+    Optional<OpenWireConsumer> find(Id.ConsumerId id) {
+        return Optional.ofNullable(open.get(id));
+    }
+
+    /** An acknowledgment that matches nothing is usual after a failover. Its messages are redelivered. */
+    void acknowledge(Command.MessageAck ack) throws JMSException {
+        boolean consumes =
+                ack.kind() == Command.MessageAck.Kind.STANDARD || ack.kind() == Command.MessageAck.Kind.INDIVIDUAL;
+        Transaction transaction =
+                consumes && ack.transactionId() != null ? transactions.find(ack.transactionId()) : null;
+        OpenWireConsumer consumer = open.get(ack.consumerId());
+        if (consumer != null && consumer.acknowledge(ack, transaction)) {
+            return;
+        }
+        Failure unmatched = Failure.refused(
+                ErrorCode.DELIVERY_UNKNOWN, "the acknowledged messages are no longer assigned to this consumer");
+        if (transaction != null) {
+            transaction.fail(unmatched);
+        }
+        if (consumes && transaction == null && !ack.consumerId().equals(announcements.watcher)) {
+            replies.ifAwaited(ack).onFailed(unmatched);
+        } else {
+            replies.succeed(ack);
+        }
+    }
+
+    void close(Id.ConsumerId id, long lastDelivered) {
+        Optional.ofNullable(open.remove(id)).ifPresent(consumer -> consumer.close(lastDelivered));
+        if (id.equals(announcements.watcher)) {
+            announcements.watcher = null;
+        }
+    }
+
+    void closeAll(Predicate<Id.ConsumerId> which, long lastDelivered) {
+        open.keySet().stream().filter(which).toList().forEach(id -> close(id, lastDelivered));
+    }
+
+    void cancelPulls() {
+        open.values().forEach(OpenWireConsumer::cancelPull);
+    }
+}

@@ -1,0 +1,153 @@
+package io.corduroy.openwire;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.gateway.InboundMessage;
+import io.corduroy.gateway.Outcome;
+import io.corduroy.gateway.Receiver;
+import io.corduroy.gateway.Transaction;
+import io.corduroy.gateway.Unsettled;
+import io.corduroy.openwire.message.Destinations;
+import io.corduroy.openwire.message.Messages;
+import io.corduroy.openwire.wire.Command;
+import io.corduroy.openwire.wire.Destination;
+import io.corduroy.openwire.wire.Id;
+import io.corduroy.openwire.wire.WireMessage;
+import io.corduroy.transport.Cancellable;
+import jakarta.jms.JMSException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Translates one consumer's prefetch, pulls and acknowledgments. A rollback releases nothing: the client redelivers by itself. */
+final class OpenWireConsumer implements Receiver.Listener {
+    private final Id.ConsumerId id;
+    private final Destination destination;
+    private final boolean browses;
+    private final Replies replies;
+    private final Announcements announcements;
+    private final Dispatches dispatches;
+    private @Nullable Receiver receiver;
+    private @Nullable Cancellable pullTimeout;
+    private int prefetch;
+    private boolean pulling;
+
+    OpenWireConsumer(Command.ConsumerInfo info, Replies replies, Announcements announcements, Dispatches dispatches) {
+        this.replies = replies;
+        this.announcements = announcements;
+        this.dispatches = dispatches;
+        id = info.consumerId();
+        destination = info.destination();
+        browses = info.browser();
+        prefetch = info.prefetchSize();
+    }
+
+    void attach(Receiver opened) {
+        receiver = opened;
+        setPrefetch(prefetch);
+    }
+
+    private Receiver receiver() {
+        return Objects.requireNonNull(receiver);
+    }
+
+    void setPrefetch(int messages) {
+        prefetch = messages;
+        if (messages > 0 || !pulling) {
+            cancelPull();
+            receiver().credit(prefetch - dispatches.buffered());
+        }
+    }
+
+    /** An empty dispatch ends a fruitless pull, but would end a browser too. */
+    void pull(long timeoutMs) {
+        if (prefetch > 0) {
+            return;
+        }
+        cancelPull();
+        pulling = true;
+        receiver().pull();
+        if (timeoutMs != 0 && !browses) {
+            pullTimeout = replies.link()
+                    .loop()
+                    .schedule(Math.max(0, timeoutMs), () -> receiver().drain(this::endPull));
+        }
+    }
+
+    private void endPull() {
+        if (pulling) {
+            pulling = false;
+            onBrowsed();
+        }
+    }
+
+    void cancelPull() {
+        pulling = false;
+        if (pullTimeout != null) {
+            pullTimeout.cancel();
+            pullTimeout = null;
+        }
+    }
+
+    @Override
+    public void onMessage(InboundMessage inbound, Unsettled handle) throws JMSException {
+        WireMessage message = Messages.toWire(
+                inbound,
+                Destinations.toWire(inbound.destination()),
+                dispatches.nextSequence(),
+                replies.negotiation().version());
+        replies.requireFits(message);
+        announcements.announce(message.replyTo());
+        dispatches.add(message.messageId(), handle);
+        cancelPull();
+        replies.link().send(new Command.MessageDispatch(id, message.destination(), message));
+        if (!dispatches.settles && !browses) {
+            receiver().settle(List.of(handle), Outcome.ACCEPTED, Completion.ignored());
+        }
+    }
+
+    /** Returns false, without a response, if the acknowledgment does not match the dispatches. */
+    boolean acknowledge(Command.MessageAck ack, @Nullable Transaction transaction) {
+        Optional<List<Unsettled>> meant = dispatches.acknowledge(ack);
+        meant.ifPresent(messages -> settle(messages, ack, transaction));
+        if (prefetch > 0) {
+            receiver().credit(prefetch - dispatches.buffered());
+        }
+        return meant.isPresent();
+    }
+
+    private void settle(List<Unsettled> messages, Command.MessageAck ack, @Nullable Transaction transaction) {
+        if (transaction != null) {
+            messages.forEach(transaction::accept);
+            replies.succeed(ack);
+        } else if (ack.kind() == Command.MessageAck.Kind.EXPIRED) {
+            messages.forEach(receiver()::expire);
+            replies.succeed(ack);
+        } else {
+            receiver()
+                    .settle(
+                            messages,
+                            ack.kind() == Command.MessageAck.Kind.POISON ? Outcome.DEAD : Outcome.ACCEPTED,
+                            replies.ifAwaited(ack));
+        }
+    }
+
+    void close(long lastDelivered) {
+        cancelPull();
+        receiver().close(dispatches.seen(lastDelivered), Outcome.RETURNED, Completion.ignored());
+    }
+
+    @Override
+    public void onBrowsed() {
+        replies.link().send(new Command.MessageDispatch(id, destination, null));
+    }
+
+    @Override
+    public void onClosed(Failure failure) {
+        cancelPull();
+        replies.link().send(new Command.ConsumerControl(0, false, id, destination, true, 0));
+        replies.raise(JmsExceptions.of(failure));
+    }
+}

@@ -1,0 +1,54 @@
+package io.corduroy.openwire;
+
+import io.corduroy.client.config.CorduroyMetaData;
+import io.corduroy.gateway.Gateway;
+import io.corduroy.openwire.wire.Command;
+import io.corduroy.openwire.wire.Negotiation;
+import io.corduroy.openwire.wire.OpenWireCodec;
+import io.corduroy.server.listener.ListenerContext;
+import io.corduroy.server.listener.ListenerService;
+import io.corduroy.transport.LinkOptions;
+import io.corduroy.transport.RefusalLog;
+import io.corduroy.transport.TcpListener;
+import io.corduroy.transport.TcpTransport;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+
+/** Serves {@code openwire.address}. */
+public final class OpenWireListener implements ListenerService {
+    /** Room for an access token as the password. */
+    private static final int LOGIN_FRAME_BYTES = 48 << 10;
+
+    /** Room for the headers of the largest message. */
+    private static final int HEADER_BYTES = 64 << 10;
+
+    private static final int MAX_INACTIVITY_MS = 30_000;
+
+    /** For the service loader. */
+    public OpenWireListener() {}
+
+    @Override
+    public String protocol() {
+        return "openwire";
+    }
+
+    /** The login has no deadline, because Classic's client logs in only when its connection is first used. */
+    @Override
+    public TcpListener start(ListenerContext context, InetSocketAddress address) throws IOException {
+        Gateway gateway = new Gateway(context, protocol());
+        int maxFrameBytes = gateway.maxMessageBytes() + HEADER_BYTES;
+        Command.WireFormatInfo offer = Negotiation.offer(MAX_INACTIVITY_MS, maxFrameBytes, CorduroyMetaData.product());
+        Successions successions = new Successions();
+        RefusalLog refusals = new RefusalLog();
+        LinkOptions options = context.linkOptions()
+                .withHandshake(0, LOGIN_FRAME_BYTES)
+                .withIdle(context.linkOptions().handshakeTimeoutMs(), MAX_INACTIVITY_MS / 3);
+        return new TcpTransport<>(new OpenWireCodec(maxFrameBytes), options)
+                .listen(
+                        context.loops(),
+                        address,
+                        context.buffers(),
+                        context.sockets(),
+                        link -> new OpenWireSocket(gateway, offer, successions, refusals, link));
+    }
+}

@@ -1,0 +1,229 @@
+package io.corduroy.openwire;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.GatewayConnection;
+import io.corduroy.gateway.Login;
+import io.corduroy.openwire.wire.Command;
+import io.corduroy.openwire.wire.Id;
+import io.corduroy.openwire.wire.Negotiation;
+import io.corduroy.server.text.Printable;
+import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
+import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.RefusalLog;
+import jakarta.jms.JMSException;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Negotiation, heartbeats and login. A socket has one connection at a time; resource adapters log in repeatedly. */
+final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Listener {
+    private static final int MAX_PRODUCT_CHARS = 100;
+
+    private final Gateway gateway;
+    private final Command.WireFormatInfo offer;
+    private final Successions successions;
+    private final RefusalLog refusals;
+    private final Link<Command> link;
+    private @Nullable Replies replies;
+    private @Nullable GatewayConnection connection;
+    private @Nullable Commands commands;
+    private String product = "";
+    private String key = "";
+    private boolean faultTolerant;
+
+    OpenWireSocket(
+            Gateway gateway,
+            Command.WireFormatInfo offer,
+            Successions successions,
+            RefusalLog refusals,
+            Link<Command> link) {
+        this.gateway = gateway;
+        this.offer = offer;
+        this.successions = successions;
+        this.refusals = refusals;
+        this.link = link;
+    }
+
+    @Override
+    public void onOpen(Link<Command> opened) {
+        link.send(offer);
+    }
+
+    @Override
+    public void onFrame(Link<Command> from, Command command) {
+        if (replies == null) {
+            negotiate(command);
+        } else if (command instanceof Command.KeepAliveInfo heartbeat) {
+            if (heartbeat.echoRequired()) {
+                onIdle(link);
+            }
+        } else if (command instanceof Command.ShutdownInfo) {
+            link.close("the client has closed the connection");
+        } else if (command instanceof Command.ConnectionControl) {
+            replies.succeed(command);
+        } else if (commands == null) {
+            logIn(command, replies);
+        } else if (command instanceof Command.RemoveInfo remove && remove.objectId() instanceof Id.ConnectionId) {
+            commands.closeConsumers(remove.lastDeliveredSequenceId());
+            logOut(replies.to(command));
+        } else {
+            commands.execute(command);
+        }
+    }
+
+    /** Each socket has its own broker ID: a branch cannot be joined from a connection that may be on another node. */
+    private void negotiate(Command command) {
+        try {
+            if (!(command instanceof Command.WireFormatInfo client)) {
+                throw new MalformedFrameException("the first frame is not WireFormatInfo");
+            }
+            Negotiation agreed = Negotiation.of(offer, client);
+            replies = new Replies(link, agreed, offer.maxFrameBytes(), refusals);
+            String named = Printable.line(client.providerName() + " " + client.providerVersion())
+                    .strip();
+            product = named.substring(0, Math.min(named.length(), MAX_PRODUCT_CHARS));
+            link.setReadIdle(agreed.readIdleMs());
+            if (agreed.writeIdleMs() > 0) {
+                link.lowerWriteIdle(agreed.writeIdleMs());
+            }
+            link.send(new Command.BrokerInfo("ID:corduroy-" + UUID.randomUUID(), "", "corduroy"));
+        } catch (MalformedFrameException e) {
+            refuse(CloseReason.Kind.PROTOCOL_ERROR, new JMSException(e.getMessage()));
+        }
+    }
+
+    private void logIn(Command command, Replies client) {
+        if (command instanceof Command.Unsupported
+                || (command instanceof Command.ConnectionInfo info && info.network())) {
+            refuse(
+                    CloseReason.Kind.PROTOCOL_ERROR,
+                    Replies.unsupported("a network of brokers", "use a cluster, or \"corduroy migrate\""));
+        } else if (command instanceof Command.ConnectionInfo info) {
+            link.pauseReading();
+            faultTolerant = info.faultTolerant();
+            key = Successions.keyOf(info, link);
+            successions.enter(key, this, () -> link.loop().execute(() -> open(info, client)));
+        } else {
+            refuse(
+                    CloseReason.Kind.PROTOCOL_ERROR,
+                    new JMSException(command.getClass().getSimpleName() + " came before the login"));
+        }
+    }
+
+    private void open(Command.ConnectionInfo info, Replies client) {
+        if (!link.isOpen()) {
+            return;
+        }
+        Login login = new Login(
+                Objects.toString(info.userName(), ""),
+                Objects.toString(info.password(), ""),
+                Objects.toString(info.clientId(), ""),
+                product);
+        GatewayConnection opening = new GatewayConnection(gateway, link, login, this);
+        connection = opening;
+        opening.open(Completion.of(
+                done -> {
+                    commands = new Commands(gateway, opening, client, info);
+                    link.raiseFrameLimit();
+                    client.succeed(info);
+                    link.resumeReading();
+                },
+                failure -> {
+                    logOut(Completion.ignored());
+                    if (faultTolerant && (failure.code().passes() || failure.kind() != Failure.Kind.REFUSED)) {
+                        link.close(failure.text()); // the client tries the next node
+                    } else if (info.failoverReconnect()) { // nobody waits for the response
+                        refuse(failure.code(), JmsExceptions.of(failure));
+                    } else {
+                        client.fail(info, JmsExceptions.of(failure));
+                        link.resumeReading();
+                    }
+                }));
+    }
+
+    private void logOut(Completion<Nothing> completion) {
+        if (commands != null) {
+            commands.onEnded();
+            commands = null;
+        }
+        String leaving = key;
+        Completion<Nothing> left = completion.precededBy(() -> successions.leave(leaving, this));
+        if (connection == null) {
+            left.onDone(Nothing.NOTHING);
+        } else {
+            connection.close(left);
+        }
+    }
+
+    /** Any thread. */
+    void evict(Runnable whenEnded) {
+        link.loop().execute(() -> {
+            link.close("the client has reconnected");
+            logOut(Completion.<Nothing>ignored().precededBy(whenEnded));
+        });
+    }
+
+    private void refuse(Enum<?> cause, JMSException reason) {
+        String text = Printable.line(String.valueOf(reason.getMessage()));
+        refusals.refused(link.peer(), cause, text);
+        if (replies == null) {
+            link.close(text);
+        } else {
+            link.closeAfter(replies.errorOf(reason), text);
+        }
+    }
+
+    @Override
+    public void onFailed(Failure failure) {
+        if (faultTolerant && Replies.isOfConnection(failure)) {
+            link.close(failure.text());
+        } else {
+            refuse(failure.code(), JmsExceptions.of(failure));
+        }
+    }
+
+    /** A failover client has chosen to continue through interruptions, and Classic does not tell it either. */
+    @Override
+    public void onGap(JMSException description) {
+        if (replies != null && !faultTolerant) {
+            link.send(replies.errorOf(description));
+        }
+    }
+
+    @Override
+    public void onWritable(Link<Command> writable) {
+        if (connection != null) {
+            connection.onWritable();
+        }
+    }
+
+    @Override
+    public void onIdle(Link<Command> idle) {
+        if (replies != null) {
+            link.send(new Command.KeepAliveInfo(false));
+        }
+    }
+
+    @Override
+    public boolean drainsOnDisconnect() {
+        return commands != null;
+    }
+
+    @Override
+    public void onFault(Link<Command> faulty, CloseReason reason) {
+        if (reason.kind() == CloseReason.Kind.PROTOCOL_ERROR) {
+            refuse(reason.kind(), new JMSException(reason.text()));
+        }
+    }
+
+    @Override
+    public void onClosed(Link<Command> closed, CloseReason reason) {
+        logOut(Completion.ignored());
+    }
+}

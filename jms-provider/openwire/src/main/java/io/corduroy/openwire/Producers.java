@@ -1,0 +1,152 @@
+package io.corduroy.openwire;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.GatewayConnection;
+import io.corduroy.gateway.Sender;
+import io.corduroy.gateway.Transaction;
+import io.corduroy.openwire.message.Destinations;
+import io.corduroy.openwire.message.Messages;
+import io.corduroy.openwire.wire.Command;
+import io.corduroy.openwire.wire.Destination;
+import io.corduroy.openwire.wire.Id;
+import io.corduroy.openwire.wire.WireMessage;
+import jakarta.jms.JMSException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Sends a connection's messages, through one sender per session. */
+final class Producers {
+    /** A session's sender, and its producers that expect {@link Command.ProducerAck}. */
+    private record Session(Sender sender, Set<Long> windowed) {}
+
+    /** A send without its message, which need not stay in memory. */
+    private record Sent(Command reply, Id.ProducerId producer, int windowBytes, Destination destination) {}
+
+    private final Gateway gateway;
+    private final GatewayConnection connection;
+    private final Replies replies;
+    private final Transactions transactions;
+    private final Announcements announcements;
+    private final Map<Long, Session> sessions = new HashMap<>();
+    private final int connectionKey;
+    private final boolean resends;
+
+    Producers(
+            Gateway gateway,
+            GatewayConnection connection,
+            Replies replies,
+            Transactions transactions,
+            Announcements announcements,
+            Command.ConnectionInfo info) {
+        this.gateway = gateway;
+        this.connection = connection;
+        this.replies = replies;
+        this.transactions = transactions;
+        this.announcements = announcements;
+        connectionKey = info.connectionId().value().hashCode();
+        resends = info.faultTolerant();
+    }
+
+    private Session sessionOf(Id.ProducerId producer) {
+        return sessions.computeIfAbsent(
+                producer.sessionId(),
+                id -> new Session(connection.sender(connectionKey + id.intValue()), new HashSet<>()));
+    }
+
+    void open(Command.ProducerInfo info) throws JMSException {
+        if (info.windowSize() > 0
+                && sessionOf(info.producerId()).windowed().add(info.producerId().value())) {
+            connection.addHandles(1);
+        }
+        Destination destination = info.destination();
+        if (destination == null) {
+            replies.succeed(info);
+        } else {
+            connection.resolve(
+                    Destinations.toGateway(destination), Completion.of(done -> replies.succeed(info), failure -> {
+                        if (announcements.retractIfGone(destination, failure)) {
+                            replies.succeed(info); // the send throws, as on Classic
+                        } else {
+                            replies.fail(info, failure);
+                        }
+                    }));
+        }
+    }
+
+    void send(Command.Send send) {
+        WireMessage message = send.message();
+        Session session = sessionOf(send.producerId());
+        boolean windowed = !send.responseRequired()
+                && session.windowed().contains(send.producerId().value());
+        Sent sent = new Sent(
+                new Command.Awaited(send.commandId(), send.responseRequired()),
+                send.producerId(),
+                windowed ? message.sizeBytes() : 0,
+                message.destination());
+        Transaction transaction = null;
+        try {
+            transaction = send.transactionId() == null ? null : transactions.find(send.transactionId());
+            boolean deduplicated = resends
+                    && message.persistent()
+                    && transaction == null
+                    && !message.destination().isTemporary();
+            session.sender()
+                    .send(
+                            Messages.toGateway(message, deduplicated, gateway.nowMs(), gateway.maxMessageBytes()),
+                            transaction,
+                            completionOf(sent, transaction));
+        } catch (JMSException e) {
+            returnWindow(sent);
+            if (transaction == null || send.responseRequired()) {
+                replies.fail(send, e);
+            } else {
+                transaction.fail(Failure.invalid(String.valueOf(e.getMessage())));
+            }
+        }
+    }
+
+    /** A one-way reply to a requester that has left is dropped: a ConnectionError would restart the service's container. */
+    private Completion<Nothing> completionOf(Sent sent, @Nullable Transaction transaction) {
+        return Completion.of(
+                done -> {
+                    returnWindow(sent);
+                    replies.succeed(sent.reply());
+                },
+                failure -> {
+                    returnWindow(sent);
+                    boolean gone = announcements.retractIfGone(sent.destination(), failure);
+                    if (sent.reply().responseRequired() || (transaction == null && !gone)) {
+                        replies.fail(sent.reply(), failure);
+                    } else if (transaction != null) {
+                        transaction.fail(failure);
+                    }
+                });
+    }
+
+    private void returnWindow(Sent sent) {
+        if (sent.windowBytes() > 0) {
+            replies.link().send(new Command.ProducerAck(sent.producer(), sent.windowBytes()));
+        }
+    }
+
+    void close(Id.ProducerId producer) {
+        Session session = sessions.get(producer.sessionId());
+        if (session != null && session.windowed().remove(producer.value())) {
+            connection.addHandles(-1);
+        }
+    }
+
+    void closeSession(long id) {
+        Session session = sessions.remove(id);
+        if (session != null) {
+            connection.addHandles(-session.windowed().size());
+            session.sender().close();
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.corduroy.openwire;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.openwire.wire.Command;
+import io.corduroy.openwire.wire.Negotiation;
+import io.corduroy.openwire.wire.WireMessage;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.server.text.Printable;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.RefusalLog;
+import jakarta.jms.JMSException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes responses and errors to a client. */
+record Replies(Link<Command> link, Negotiation negotiation, long maxFrameBytes, RefusalLog refusals) {
+    private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
+
+    /** Room for a message's headers. */
+    private static final int HEADER_BYTES = 32 << 10;
+
+    static JMSException unsupported(String feature, String alternative) {
+        return new JMSException(feature + " is not supported by Corduroy; " + alternative);
+    }
+
+    /** Such a failure closes the socket instead of failing one call, so that a failover client repeats the call elsewhere. */
+    static boolean isOfConnection(Failure failure) {
+        return failure.kind() == Failure.Kind.CONNECTION_LOST || failure.code().passes();
+    }
+
+    /** A client closes its connection when it gets a frame that is too large. */
+    void requireFits(WireMessage message) throws JMSException {
+        if (message.sizeBytes() > maxFrameBytes - HEADER_BYTES) {
+            throw new JMSException(
+                    "it has " + message.sizeBytes() + " bytes in OpenWire, and frames may have " + maxFrameBytes);
+        }
+    }
+
+    void succeed(Command command) {
+        if (command.responseRequired()) {
+            link.send(new Command.Response(command.commandId()));
+        }
+    }
+
+    /** If no caller waits, the connection's ExceptionListener gets the error. */
+    void fail(Command command, Exception error) {
+        if (command.responseRequired()) {
+            link.send(new Command.ExceptionResponse(command.commandId(), negotiation.failure(error)));
+        } else {
+            raise(error);
+        }
+    }
+
+    void fail(Command command, Failure failure) {
+        if (failure.kind() != Failure.Kind.CONNECTION_LOST) {
+            fail(command, JmsExceptions.of(failure));
+        }
+    }
+
+    void raise(Exception error) {
+        if (refusals.admit(ErrorCode.INVALID_ARGUMENT, link.loop().nowNs()).isPresent()) {
+            LOG.warn(
+                    "an OpenWire command failed, and no caller waits for it: peer={} reason={}",
+                    link.peer(),
+                    Printable.line(String.valueOf(error.getMessage())));
+        }
+        link.send(errorOf(error));
+    }
+
+    Command errorOf(Exception error) {
+        return new Command.ConnectionError(negotiation.failure(error));
+    }
+
+    Completion<Nothing> to(Command command) {
+        return Completion.of(done -> succeed(command), failure -> fail(command, failure));
+    }
+
+    /** For a command whose failure only causes a redelivery. */
+    Completion<Nothing> ifAwaited(Command command) {
+        return command.responseRequired() ? to(command) : Completion.ignored();
+    }
+}

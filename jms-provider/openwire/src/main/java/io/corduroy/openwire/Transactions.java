@@ -1,0 +1,137 @@
+package io.corduroy.openwire;
+
+import io.corduroy.client.engine.xa.XAOutcome;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.gateway.GatewayConnection;
+import io.corduroy.gateway.Transaction;
+import io.corduroy.gateway.XaBranches;
+import io.corduroy.openwire.wire.Command;
+import io.corduroy.openwire.wire.Id;
+import io.corduroy.protocol.BranchId;
+import jakarta.jms.JMSException;
+import jakarta.jms.TransactionRolledBackException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import javax.transaction.xa.XAException;
+
+/** Translates a connection's local transactions and XA calls. */
+final class Transactions {
+    private final GatewayConnection connection;
+    private final Replies replies;
+    private final Map<Id.TransactionId, Transaction> local = new HashMap<>();
+    private final XaBranches branches;
+
+    Transactions(GatewayConnection connection, Replies replies, boolean reconnected) {
+        this.connection = connection;
+        this.replies = replies;
+        branches = connection.branches();
+        if (reconnected) {
+            branches.expectReplays();
+        }
+    }
+
+    /** The open transaction that a send or an acknowledgment names. */
+    Transaction find(Id.TransactionId id) throws JMSException {
+        try {
+            return (id instanceof Id.XaTransactionId xid
+                            ? branches.find(branchOf(xid))
+                            : Optional.ofNullable(local.get(id)))
+                    .orElseThrow(() -> new TransactionRolledBackException(
+                            "transaction " + id + " is not open on this connection"));
+        } catch (XAException e) {
+            throw JmsExceptions.withCause(new JMSException(e.getMessage()), e);
+        }
+    }
+
+    void execute(Command.TransactionInfo info) throws JMSException, XAException {
+        Id.TransactionId id = info.transactionId();
+        if (id == null) {
+            recover(info);
+        } else if (id instanceof Id.XaTransactionId xid) {
+            executeXa(info, branchOf(xid));
+        } else {
+            executeLocal(info, id);
+        }
+    }
+
+    private void executeLocal(Command.TransactionInfo info, Id.TransactionId id) throws JMSException {
+        switch (info.operation()) {
+            case BEGIN -> {
+                local.computeIfAbsent(id, absent -> connection.transaction());
+                replies.succeed(info);
+            }
+            case COMMIT_ONE_PHASE -> {
+                find(id).commit(replies.to(info));
+                local.remove(id);
+            }
+            case ROLLBACK ->
+                Optional.ofNullable(local.remove(id))
+                        .ifPresentOrElse(open -> open.rollback(replies.to(info)), () -> replies.succeed(info));
+            default -> throw new JMSException(info.operation() + " needs an XA transaction");
+        }
+    }
+
+    private void executeXa(Command.TransactionInfo info, BranchId id) {
+        Consumer<XAOutcome> done = unlessFailed(info, code -> replies.succeed(info));
+        switch (info.operation()) {
+            case BEGIN -> {
+                branches.begin(id);
+                replies.succeed(info);
+            }
+            case END -> replies.succeed(info);
+            case PREPARE ->
+                branches.prepare(
+                        id,
+                        unlessFailed(
+                                info,
+                                vote -> replies.link().send(new Command.IntegerResponse(info.commandId(), vote))));
+            case COMMIT_ONE_PHASE -> branches.commit(id, true, done);
+            case COMMIT_TWO_PHASE -> branches.commit(id, false, done);
+            case ROLLBACK -> branches.rollback(id, done);
+            case FORGET -> branches.forget(id, done);
+            case RECOVER -> recover(info);
+        }
+    }
+
+    /** Branches beyond the limit of one response are listed by a later scan. */
+    private void recover(Command.TransactionInfo info) {
+        List<Id.XaTransactionId> found = new ArrayList<>();
+        branches.recover(
+                id -> found.add(new Id.XaTransactionId(id.formatId(), id.globalTransaction(), id.qualifier())),
+                unlessFailed(
+                        info,
+                        code -> replies.link()
+                                .send(new Command.DataArrayResponse(
+                                        info.commandId(),
+                                        found.subList(0, Math.min(found.size(), Command.DataArrayResponse.MAX_IDS))))));
+    }
+
+    private Consumer<XAOutcome> unlessFailed(Command command, IntConsumer success) {
+        return outcome -> {
+            if (outcome.isError()) {
+                replies.fail(command, errorOf(outcome.code(), outcome.text()));
+            } else {
+                success.accept(outcome.code());
+            }
+        };
+    }
+
+    private static BranchId branchOf(Id.XaTransactionId id) throws XAException {
+        try {
+            return new BranchId(id.formatId(), id.globalTransactionId(), id.branchQualifier());
+        } catch (IllegalArgumentException e) {
+            throw errorOf(XAException.XAER_INVAL, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static XAException errorOf(int code, String text) {
+        XAException error = new XAException(text);
+        error.errorCode = code;
+        return error;
+    }
+}
