@@ -60,6 +60,7 @@ public final class Main implements Runnable {
             MessageCommand.class,
             DefinitionsCommand.class,
             Migrate.class,
+            MigrateConfig.class,
             LogCommand.class,
             Completion.class,
             Help.class);

@@ -1,0 +1,111 @@
+package io.corduroy.cli.brokerconfig;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+
+/** Converts the key store and trust store of a TLS connector. */
+final class TlsStores {
+    /** Options that reject clients, or choose a key, in ways that Corduroy lacks. */
+    private static final List<String> RESTRICTIONS = List.of(
+            "crlPath",
+            "verifyHost",
+            "verifyHostName",
+            "sniHost",
+            "trustManagerFactoryPlugin",
+            "keyStoreAlias",
+            "ocspResponderURL");
+
+    private final Sources sources;
+    private final Target target;
+
+    TlsStores(Sources sources, Target target) {
+        this.sources = sources;
+        this.target = target;
+    }
+
+    /** A protection counts as on unless every mention turns it off. */
+    static boolean isOn(Item item, String option) {
+        return item.at(option).stream().anyMatch(flag -> !flag.value().equalsIgnoreCase("false"));
+    }
+
+    /** Sets all TLS settings or none. */
+    boolean convert(Item connector, Item stores) {
+        try {
+            for (String option : RESTRICTIONS) {
+                if (isOn(connector, option) || isOn(stores, option)) {
+                    throw new IOException(option + " has no equivalent");
+                }
+            }
+            String password = stores.take("keyStorePassword", "");
+            Sources.File file = file(stores, "keyStore");
+            KeyStore keys = load(file, password);
+            boolean hasKey = false;
+            for (String alias : Collections.list(keys.aliases())) {
+                hasKey |= keys.getKey(alias, password.toCharArray()) != null;
+            }
+            if (!hasKey) {
+                throw new IOException("the key store has no key");
+            }
+            boolean needed = isOn(connector, "needClientAuth");
+            if (needed || isOn(connector, "wantClientAuth")) {
+                target.files.put(
+                        "trusted.pem", pem(load(file(stores, "trustStore"), stores.take("trustStorePassword", ""))));
+                target.set(
+                        stores,
+                        "tls.trusted",
+                        target.directory.resolve("trusted.pem").toString());
+                target.set(connector, "tls.client-auth", needed ? "need" : "want");
+            }
+            target.set(connector, "tls.enabled", "true");
+            target.set(stores, "tls.key-store", file.path().toString());
+            target.settings.put("tls.key-store-password", password);
+            return true;
+        } catch (IOException | GeneralSecurityException e) {
+            for (Item item : List.of(connector, stores)) {
+                item.unsupported("the TLS port is not opened: " + e.getMessage()
+                        + "; correct that, or set tls.* and the listener's address by hand");
+            }
+            return false;
+        }
+    }
+
+    private Sources.File file(Item stores, String name) throws IOException {
+        return sources.find(stores.take(name, stores.take(name + "Path", "")))
+                .orElseThrow(() -> new IOException("the " + name + " file is not named or not found"));
+    }
+
+    private static KeyStore load(Sources.File file, String password) throws IOException, GeneralSecurityException {
+        if (Access.isMasked(password)) {
+            throw new IOException("the password of " + file.name() + " is masked");
+        }
+        KeyStore store = KeyStore.getInstance("PKCS12"); // also reads JKS
+        try {
+            store.load(new ByteArrayInputStream(file.bytes()), password.toCharArray());
+        } catch (IOException e) {
+            throw new IOException(file.name() + " is not PKCS12 or JKS, or its password is wrong or masked", e);
+        }
+        return store;
+    }
+
+    private static String pem(KeyStore store) throws IOException, GeneralSecurityException {
+        StringBuilder pem = new StringBuilder();
+        for (String alias : Collections.list(store.aliases())) {
+            Certificate certificate = store.getCertificate(alias);
+            if (certificate != null) {
+                pem.append("-----BEGIN CERTIFICATE-----\n")
+                        .append(Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(certificate.getEncoded()))
+                        .append("\n-----END CERTIFICATE-----\n");
+            }
+        }
+        if (pem.isEmpty()) {
+            throw new IOException("the trust store has no certificate");
+        }
+        return pem.toString();
+    }
+}

@@ -1,0 +1,132 @@
+package io.corduroy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.server.Node;
+import io.corduroy.server.config.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The command's files, on a server. */
+class MigrateConfigTest {
+    private static final String XML = """
+            <broker persistent='false'>
+              <destinations><queue physicalName='orders.eu,pay,Consumer.A.VirtualTopic.T'/></destinations>
+              <plugins>
+                <simpleAuthenticationPlugin><users>
+                  <authenticationUser username='ada' password='hush-ada' groups='shop'/>
+                </users></simpleAuthenticationPlugin>
+                <authorizationPlugin><map><authorizationMap><authorizationEntries>
+                  <authorizationEntry queue='orders.>,Consumer.A.>' read='shop' write='shop'/>
+                  <authorizationEntry topic='>' write='shop'/>
+                </authorizationEntries></authorizationMap></map></authorizationPlugin>
+              </plugins>
+            </broker>""";
+
+    private static CommandRun convert(Path directory, String xml, String... more) throws IOException {
+        Path file = Files.writeString(directory.resolve("original.xml"), xml);
+        return CommandRun.of(Stream.concat(
+                        Stream.of(
+                                "migrate-config",
+                                file.toString(),
+                                "--to",
+                                directory.resolve("new").toString()),
+                        Stream.of(more))
+                .toArray(String[]::new));
+    }
+
+    private static Node start(Path directory) throws IOException {
+        return Node.start(
+                NodeConfig.read(directory.resolve("new/corduroy.yaml")).withAssignment("listen.address=127.0.0.1:0"));
+    }
+
+    @Test
+    void aServerEnforcesTheResultWhoseFilesArePrivate(@TempDir Path directory) throws IOException {
+        CommandRun run = convert(directory, XML);
+
+        String password =
+                Files.readString(directory.resolve("new/admin.password")).strip();
+        assertThat(run.out() + run.err()).doesNotContain("hush", password);
+        try (Stream<Path> files = Files.list(directory.resolve("new"))) {
+            for (Path file : files.toList()) {
+                assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+                assertThat(Files.readString(file)).doesNotContain("hush");
+            }
+        }
+        try (Node node = start(directory)) {
+            String url = node.listen();
+            CommandRun imported = CommandRun.of(
+                    "definitions",
+                    "import",
+                    directory.resolve("new/definitions.json").toString(),
+                    "--url",
+                    url,
+                    "--user=corduroy-admin",
+                    "--password=" + password);
+            Function<String, CommandRun> ada =
+                    line -> CommandRun.of((line + " --user=ada --password=hush-ada --url=" + url).split(" ", -1));
+            assertThat(imported.status()).as(imported.toString()).isZero();
+            assertThat(ada.apply("message send orders.eu --text x").status()).isZero();
+            assertThat(ada.apply("message send pay --text x").err()).contains("not authorized");
+            assertThat(ada.apply("message send topic:VirtualTopic.T --text bound")
+                            .status())
+                    .isZero();
+            assertThat(ada.apply("message consume Consumer.A.VirtualTopic.T --count 1 --wait 30s")
+                            .out())
+                    .contains("bound");
+        }
+    }
+
+    @Test
+    void aTlsPortStillNeedsAClientCertificate(@TempDir Path directory) throws Exception {
+        List<String> keytool = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+        keytool.addAll(List.of(
+                "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -storetype JKS -keystore k.jks -storepass hush$hush -keypass hush$hush"
+                        .split(" ", -1)));
+        assertThat(new ProcessBuilder(keytool)
+                        .directory(directory.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
+
+        CommandRun run = convert(directory, """
+                <core><security-enabled>false</security-enabled><persistence-enabled>false</persistence-enabled><acceptors>
+                  <acceptor>tcp://127.0.0.1:0</acceptor>
+                  <acceptor>tcp://127.0.0.1:0?protocols=CORE;sslEnabled=true;needClientAuth=true;keyStorePath=k.jks;
+                    keyStorePassword=hush$hush;trustStorePath=k.jks;trustStorePassword=hush$hush</acceptor>
+                </acceptors></core>""");
+
+        assertThat(run.out() + Files.readString(directory.resolve("new/report.txt")))
+                .contains("share the TLS settings")
+                .doesNotContain("hush");
+        try (Node node = start(directory)) {
+            String url = node.listen() + "?tls.trustedCertificates=" + directory.resolve("new/trusted.pem");
+            String key = "&tls.keyStorePassword=hush$hush&tls.keyStore=" + directory.resolve("k.jks");
+            assertThat(CommandRun.of("queue", "list", "--url", url + key).status())
+                    .isZero();
+            assertThat(CommandRun.of("queue", "list", "--url", url).status()).isEqualTo(ExitCode.UNREACHABLE);
+        }
+    }
+
+    @Test
+    void overwritesOnlyWhenAsked(@TempDir Path directory) throws IOException {
+        Path own = Files.writeString(
+                Files.createDirectory(directory.resolve("new")).resolve("corduroy.yaml"), "mine");
+
+        assertThat(convert(directory, "<broker/>").status()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(convert(directory, "<broker", "--overwrite").status()).isEqualTo(ExitCode.USAGE);
+        assertThat(own).hasContent("mine");
+        assertThat(directory.resolve("new/report.txt")).doesNotExist();
+        assertThat(convert(directory, "<broker/>", "--overwrite").status()).isZero();
+        assertThat(own).content().contains("ActiveMQ.DLQ");
+    }
+}

@@ -1,0 +1,332 @@
+package io.corduroy.cli.brokerconfig;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.server.config.NodeConfig;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Conversions of files in memory. */
+class ConfigImportTest {
+    private static final Path ETC = Path.of("/broker/etc").toAbsolutePath();
+    private static final String USERS =
+            "<simpleAuthenticationPlugin><users><authenticationUser username='ada' password='%s' groups='shop'/></users></simpleAuthenticationPlugin>";
+    private static final String RULES = """
+            <authorizationPlugin><map><authorizationMap><authorizationEntries>
+              <authorizationEntry queue='orders.>' write='shop'/>
+            </authorizationEntries></authorizationMap></map></authorizationPlugin>""";
+    private static final String SETTING =
+            "<security-settings><security-setting match='#'><permission type='send' roles='shop'/></security-setting></security-settings>";
+    private static final String PROPERTIES_MODULE = """
+            org.apache.activemq.artemis.spi.core.security.jaas.PropertiesLoginModule %s // comment
+              org.apache.activemq.jaas.properties.user="u.properties" /* comment */
+              org.apache.activemq.jaas.properties.role="r.properties";
+            """;
+    private static final String GUEST_MODULE =
+            "org.apache.activemq.artemis.spi.core.security.jaas.GuestLoginModule sufficient;";
+
+    private final Map<Path, byte[]> disk = new LinkedHashMap<>();
+    private final Map<String, String> properties = new LinkedHashMap<>();
+
+    private void save(String name, String text) {
+        disk.put(ETC.resolve(name), text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private ConfigImport convert() {
+        return new ConfigImport(
+                ETC.resolve("main.xml"),
+                ETC.resolve("new"),
+                properties,
+                Map.of(),
+                path -> Optional.ofNullable(disk.get(path)));
+    }
+
+    private ConfigImport convert(String xml) {
+        save("main.xml", xml);
+        return convert();
+    }
+
+    private ConfigImport classic(String content) {
+        return convert("<beans><broker>" + content + "</broker></beans>");
+    }
+
+    private ConfigImport artemis(String content) {
+        return convert("<configuration><core>" + content + "</core></configuration>");
+    }
+
+    private static String yaml(ConfigImport result) {
+        return result.files().getOrDefault(ConfigImport.CONFIGURATION, "");
+    }
+
+    private static String report(ConfigImport result) {
+        return result.files().getOrDefault(ConfigImport.REPORT, "");
+    }
+
+    private static String definitions(ConfigImport result) {
+        return result.files().getOrDefault(ConfigImport.DEFINITIONS, "");
+    }
+
+    private static List<String> queue(ConfigImport result, String name, String... keys) {
+        Map<String, String> settings = NodeConfig.parse("result", yaml(result))
+                .settingsOf(new DestinationName(DestinationName.Kind.QUEUE, name))
+                .toMap();
+        return Stream.of(keys).map(key -> settings.getOrDefault(key, "?")).toList();
+    }
+
+    @Test
+    void reportsWhatNoRuleKnowsEvenInsideAConvertedElement() {
+        ConfigImport result = classic("""
+                <transportConnectors><transportConnector uri='tcp://127.0.0.2:1?odd=1' strange='x'/></transportConnectors>
+                <novel depth='1'><inner/></novel><useJmx>true</useJmx>""");
+
+        assertThat(result.findings())
+                .extracting(finding -> finding.verdict() + " " + finding.item().replaceFirst(".*/", ""))
+                .containsExactly(
+                        "CONVERTED beans",
+                        "CONVERTED broker",
+                        "CONVERTED transportConnectors",
+                        "CONVERTED transportConnector",
+                        "CONVERTED uri",
+                        "UNSUPPORTED strange",
+                        "UNSUPPORTED odd",
+                        "UNSUPPORTED novel",
+                        "UNSUPPORTED depth",
+                        "UNSUPPORTED inner",
+                        "UNNECESSARY useJmx");
+        assertThat(yaml(result)).contains("openwire.address: \"127.0.0.2:1\"");
+    }
+
+    @Test
+    void appliesOnlyClassicsClosestPolicyOverItsDefaults() {
+        ConfigImport result = classic("""
+                <destinationPolicy><policyMap><policyEntries>
+                  <policyEntry queue='a.>'><deadLetterStrategy><discarding/></deadLetterStrategy></policyEntry>
+                  <policyEntry queue='a.kept'/>
+                  <policyEntry queue='b'><deadLetterStrategy>
+                    <individualDeadLetterStrategy queuePrefix='dead.' processExpired='false'/>
+                  </deadLetterStrategy></policyEntry>
+                </policyEntries></policyMap></destinationPolicy>""");
+
+        assertThat(queue(result, "x", "max-deliveries", "expiry-queue")).containsExactly("7", "ActiveMQ.DLQ");
+        assertThat(queue(result, "a.x", "dead-letter-queue")).containsExactly("");
+        assertThat(queue(result, "a.kept", "dead-letter-queue")).containsExactly("ActiveMQ.DLQ");
+        assertThat(queue(result, "b", "dead-letter-queue", "expiry-queue")).containsExactly("dead.b", "");
+    }
+
+    @Test
+    void discardsNothingThatAnUntranslatablePatternKept() {
+        ConfigImport classic = classic("""
+                <destinationPolicy><policyMap><policyEntries>
+                  <policyEntry queue='>'><deadLetterStrategy><discarding/></deadLetterStrategy></policyEntry>
+                  <policyEntry queue='a.*'/>
+                </policyEntries></policyMap></destinationPolicy>""");
+        ConfigImport artemis = artemis(
+                "<address-settings><address-setting match='a.*'><dead-letter-address>dead</dead-letter-address></address-setting></address-settings>");
+
+        assertThat(queue(classic, "a.x", "dead-letter-queue")).containsExactly("ActiveMQ.DLQ");
+        assertThat(queue(artemis, "a.x", "dead-letter-queue")).containsExactly("dead");
+    }
+
+    @Test
+    void mergesArtemisSettingsOverItsDefaults() {
+        ConfigImport result = artemis("""
+                <address-settings>
+                  <address-setting match='#'><expiry-address>old</expiry-address><max-size-bytes>2Mb</max-size-bytes></address-setting>
+                  <address-setting match='a.#'>
+                    <address-full-policy>BLOCK</address-full-policy><redelivery-delay>2000</redelivery-delay>
+                  </address-setting>
+                  <address-setting match='a.b'><max-delivery-attempts>-1</max-delivery-attempts></address-setting>
+                </address-settings>""");
+
+        assertThat(queue(result, "x", "dead-letter-queue", "max-bytes")).containsExactly("", "unlimited");
+        assertThat(queue(
+                        result,
+                        "a.b",
+                        "expiry-queue",
+                        "max-bytes",
+                        "overflow",
+                        "redelivery-max-delay",
+                        "max-deliveries"))
+                .containsExactly("old", "2MiB", "block", "20s", "unlimited");
+    }
+
+    @Test
+    void listensOnLoopbackUntilTheRulesAreImported() {
+        ConfigImport result = artemis(
+                SETTING
+                        + "<acceptors><acceptor>tcp://0.0.0.0:1?protocols=MQTT</acceptor><acceptor>tcp://0.0.0.0:2</acceptor></acceptors>");
+
+        assertThat(yaml(result)).contains("openwire.address: \"127.0.0.1:2\"", "login.users");
+        assertThat(result.deferredListeners()).isEqualTo(Map.of("openwire.address", "0.0.0.0:2"));
+        assertThat(report(result)).contains("mqtt is not served");
+        assertThat(definitions(result)).contains("role:shop");
+    }
+
+    @Test
+    void opensNoPlainPortInPlaceOfATlsPort() {
+        for (ConfigImport result : List.of(
+                classic(
+                        "<transportConnectors><transportConnector uri='auto+nio+ssl://0.0.0.0:1'/></transportConnectors>"),
+                artemis(
+                        "<acceptors><acceptor>tcp://0.0.0.0:1?\n sslEnabled=TRUE;keyStorePath=none;keyStorePassword=hush;hush</acceptor></acceptors>"))) {
+            assertThat(yaml(result)).doesNotContain(".address");
+            assertThat(report(result)).contains("the TLS port is not opened").doesNotContain("hush");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<bean id='a' class='example.AddressFilter'/>",
+                "<jaasCertificateAuthenticationPlugin/>",
+                "#other",
+                RULES,
+                USERS
+            })
+    void grantsNothingBesideAnUnknownOrSecondPlugin(String plugin) {
+        assertThat(definitions(classic("<plugins>" + USERS + RULES + "<loggingBrokerPlugin/></plugins>")))
+                .contains("role:shop");
+
+        ConfigImport result = classic("<plugins>" + USERS + RULES + plugin + "</plugins>");
+
+        assertThat(definitions(result))
+                .contains("\"enforce-access-rules\": true")
+                .doesNotContain("\"on\"");
+        assertThat(report(result)).contains("NO RIGHTS ARE GRANTED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<broker-plugins><broker-plugin class-name='example.Guard'/></broker-plugins>",
+                "<wildcard-addresses><any-words>@</any-words></wildcard-addresses>",
+                "<acceptors><acceptor>tcp://0.0.0.0:1?securityDomain=other</acceptor></acceptors>",
+                "<security-settings><security-setting-plugin/></security-settings>"
+            })
+    void grantsNothingBesideAnUnknownRestrictionOfArtemis(String element) {
+        assertThat(definitions(artemis(SETTING + element)))
+                .contains("\"enforce-access-rules\": true")
+                .doesNotContain("\"on\"");
+    }
+
+    @Test
+    void aQueueGetsNoRightThatItsAddressOrItsOwnMatchDenies() {
+        ConfigImport result = artemis("""
+                <security-settings>
+                  <security-setting match='#'><permission type='consume' roles='shop'/></security-setting>
+                  <security-setting match='vault'/><security-setting match='own::own'/>
+                </security-settings>
+                <addresses>
+                  <address name='vault'><anycast><queue name='pay'/></anycast></address>
+                  <address name='own'><anycast/></address><address name='free'><anycast/></address>
+                </addresses>""");
+
+        assertThat(definitions(result)).containsOnlyOnce("\"on\"").contains("queue:free");
+    }
+
+    private ConfigImport withModules(String modules) {
+        save("login.config", "\uFEFFactivemq {\r\n" + modules + "};");
+        save("u.properties", "\uFEFFada = hush\r\n# comment\nbob=ENC(1024:AB:hush)\n*=hush\ncorduroy-admin=hush\n");
+        save("r.properties", "shop=ada,bob,*");
+        return artemis(SETTING);
+    }
+
+    @Test
+    void aHashIsNoPasswordButItsUserKeepsTheRoles() {
+        ConfigImport result = withModules(PROPERTIES_MODULE.formatted("sufficient") + GUEST_MODULE);
+
+        assertThat(result.passwords()).contains(Map.of("ada", "hush"));
+        assertThat(definitions(result))
+                .contains("user:ada", "user:bob", "anonymous")
+                .doesNotContain("user:*");
+        assertThat(report(result)).contains("bob: the password is hashed").doesNotContain("hush");
+    }
+
+    @Test
+    void convertsNoLoginThatAnotherModuleDecides() {
+        assertThat(withModules(PROPERTIES_MODULE.formatted("required") + "example.SecondFactor required;")
+                        .passwords())
+                .contains(Map.of());
+        assertThat(withModules(GUEST_MODULE + PROPERTIES_MODULE.formatted("sufficient"))
+                        .passwords())
+                .contains(Map.of());
+        assertThat(yaml(withModules(PROPERTIES_MODULE.formatted("required") + GUEST_MODULE)))
+                .doesNotContain("login.anonymous");
+    }
+
+    @Test
+    void replacesPlaceholdersAndNamesThoseThatAreMissing() {
+        save("values.properties", "a=1${b:2}\nloop=${loop}");
+        String xml =
+                "<beans><c:property-placeholder location='file:${activemq.conf}/values.properties'/><broker brokerName='${unused}'><plugins>"
+                        + USERS + "</plugins></broker></beans>";
+
+        assertThatThrownBy(() -> convert(xml.formatted("${a}${c}${loop}")))
+                .hasMessageContainingAll("--property c=", "--property loop=");
+        properties.put("c", "3");
+        assertThat(convert(xml.formatted("${a}${c}")).passwords()).contains(Map.of("ada", "123"));
+    }
+
+    @Test
+    void readsLocalIncludesAndRefusesOthers() {
+        save("rights.xml", SETTING);
+
+        assertThat(definitions(artemis("<xi:include href='/elsewhere/rights.xml'/>")))
+                .contains("role:shop");
+        for (String href : List.of("none.xml", "remote://nowhere/rights.xml")) {
+            assertThatThrownBy(() -> artemis("<xi:include href='" + href + "'/>"))
+                    .hasMessageContaining("missing or not local");
+        }
+        assertThatThrownBy(() -> artemis("<xi:include href='main.xml'/>")).hasMessageContaining("includes itself");
+    }
+
+    @Test
+    void readsNoExternalEntityOrDtd(@TempDir Path directory) throws IOException {
+        String uri = Files.writeString(directory.resolve("outside"), "<!ENTITY e 'text'>")
+                .toUri()
+                .toString();
+
+        for (String type : List.of("[<!ENTITY e SYSTEM 'URI'>]", "[<!ENTITY % p SYSTEM 'URI'>%p;]", "SYSTEM 'URI'")) {
+            assertThatThrownBy(() -> convert("<!DOCTYPE broker " + type.replace("URI", uri) + "><broker>&e;</broker>"))
+                    .hasMessageContaining("external entities are not read");
+        }
+    }
+
+    @Test
+    void refusesBadXmlWithoutQuotingAPassword() {
+        assertThatThrownBy(() -> classic("\n" + USERS.formatted("a&hush")))
+                .hasMessageStartingWith("main.xml:2: invalid XML")
+                .hasMessageNotContaining("hush");
+        assertThatThrownBy(() -> classic("<a>".repeat(10_000))).hasMessageContaining("nested");
+        assertThatThrownBy(() -> convert("<project/>")).hasMessageContaining("is neither");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "windows-1252"})
+    void readsEncodings(String charset) {
+        String head = charset.startsWith("UTF")
+                ? "\uFEFF<?xml version='1.0' encoding='UTF-8'?>"
+                : "<?xml version='1.0' encoding='windows-1252'?>";
+        disk.put(
+                ETC.resolve("main.xml"),
+                (head
+                                + "\r\n<!-- é --><amq:broker><amq:destinations><amq:queue physicalName='grüße'/></amq:destinations></amq:broker>")
+                        .getBytes(Charset.forName(charset)));
+
+        assertThat(definitions(convert())).contains("\"grüße\"");
+    }
+}
