@@ -60,7 +60,7 @@ final class ArtemisSecurity {
     void convert(Item core, Optional<Item> dialect, Map<String, String> addressOfQueue) {
         extensions(core);
         List<Item> switches = core.named("security-enabled");
-        if (!switches.isEmpty() && !TlsStores.isOn(core, "security-enabled")) {
+        if (!switches.isEmpty() && !core.isOn("security-enabled")) {
             switches.forEach(item -> item.converted("no users and no access rules"));
             core.named("security-settings").forEach(item -> item.unnecessary("security is disabled"));
             return;

@@ -122,7 +122,7 @@ final class ClassicBroker {
     private static void virtualTopic(Item topic) {
         if (topic.take("name", ">").startsWith("VirtualTopic.")
                 && topic.take("prefix", "Consumer.*.").equals("Consumer.*.")
-                && !TlsStores.isOn(topic, "selectorAware")) {
+                && !topic.isOn("selectorAware")) {
             topic.converted("virtual topics with these names are built in");
         } else {
             topic.unsupported(

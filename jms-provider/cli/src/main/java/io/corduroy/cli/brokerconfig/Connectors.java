@@ -58,7 +58,7 @@ final class Connectors {
                         item,
                         url,
                         item.take("protocols", item.take("protocol", "core,openwire,amqp,stomp,mqtt")),
-                        TlsStores.isOn(item, "sslEnabled"),
+                        item.isOn("sslEnabled"),
                         item);
             }
         });

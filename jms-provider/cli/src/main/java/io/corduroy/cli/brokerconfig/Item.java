@@ -78,6 +78,11 @@ final class Item {
         return found;
     }
 
+    /** A flag that is present counts as on unless every mention turns it off. */
+    boolean isOn(String flag) {
+        return at(flag).stream().anyMatch(item -> !item.value().equalsIgnoreCase("false"));
+    }
+
     Stream<Item> tree() {
         return Stream.concat(Stream.of(this), children.stream().flatMap(Item::tree));
     }

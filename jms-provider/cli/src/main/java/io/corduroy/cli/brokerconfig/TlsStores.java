@@ -29,16 +29,11 @@ final class TlsStores {
         this.target = target;
     }
 
-    /** A protection counts as on unless every mention turns it off. */
-    static boolean isOn(Item item, String option) {
-        return item.at(option).stream().anyMatch(flag -> !flag.value().equalsIgnoreCase("false"));
-    }
-
     /** Sets all TLS settings or none. */
     boolean convert(Item connector, Item stores) {
         try {
             for (String option : RESTRICTIONS) {
-                if (isOn(connector, option) || isOn(stores, option)) {
+                if (connector.isOn(option) || stores.isOn(option)) {
                     throw new IOException(option + " has no equivalent");
                 }
             }
@@ -52,8 +47,8 @@ final class TlsStores {
             if (!hasKey) {
                 throw new IOException("the key store has no key");
             }
-            boolean needed = isOn(connector, "needClientAuth");
-            if (needed || isOn(connector, "wantClientAuth")) {
+            boolean needed = connector.isOn("needClientAuth");
+            if (needed || connector.isOn("wantClientAuth")) {
                 target.files.put(
                         "trusted.pem", pem(load(file(stores, "trustStore"), stores.take("trustStorePassword", ""))));
                 target.set(
