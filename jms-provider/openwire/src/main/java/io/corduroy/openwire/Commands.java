@@ -9,6 +9,7 @@ import io.corduroy.openwire.message.Destinations;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.protocol.DestinationName;
+import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import java.util.Objects;
 import javax.transaction.xa.XAException;
@@ -20,10 +21,12 @@ final class Commands {
     private final Transactions transactions;
     private final Producers producers;
     private final Consumers consumers;
+    private final String temporaryPrefix;
 
     Commands(Gateway gateway, GatewayConnection connection, Replies replies, Command.ConnectionInfo info) {
         this.connection = connection;
         this.replies = replies;
+        temporaryPrefix = info.connectionId().value() + ":";
         boolean reconnected = info.failoverReconnect();
         Announcements announcements = new Announcements(gateway, connection, replies.link());
         transactions = new Transactions(connection, replies, reconnected);
@@ -104,6 +107,10 @@ final class Commands {
     private void changeDestination(Command.DestinationInfo info) throws JMSException {
         DestinationName name = Destinations.toGateway(info.destination());
         if (info.add() && info.destination().isTemporary()) {
+            if (!name.name().startsWith(temporaryPrefix)) {
+                throw new InvalidDestinationException(
+                        "the name of a temporary destination must begin with its connection's ID");
+            }
             connection.createTemporary(name, restoring(info));
         } else if (info.add()) {
             connection.resolve(name, replies.to(info));

@@ -23,7 +23,7 @@ class SendingTest extends ListenerFixture {
     @ValueSource(booleans = {false, true})
     void largeRequestsAndRepliesPassBetweenTheClients(boolean classicAsks) throws Exception {
         Session classic = session("jms.useCompression=true", Session.AUTO_ACKNOWLEDGE);
-        Session asking = classicAsks ? classic : ours("?compression=lz4");
+        Session asking = classicAsks ? classic : ours("&compression=lz4");
         Session serving = classicAsks ? ours("") : classic;
         String text = "é😀x".repeat(500_000);
         Queue replies = asking.createTemporaryQueue();
