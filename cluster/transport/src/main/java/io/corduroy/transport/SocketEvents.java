@@ -1,16 +1,23 @@
 package io.corduroy.transport;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import org.jspecify.annotations.Nullable;
 
 /** Passes a socket's Netty events to its link. A link that tries several addresses has one per socket. */
 final class SocketEvents extends ChannelInboundHandlerAdapter {
 
-    private final TcpLink<?> link;
     private final boolean guarded;
+    private TcpLink<?> link;
+
+    /** What the first byte of an accepted socket may select; null after that byte. */
+    private @Nullable GuestProtocol guest;
+
+    private boolean selectsGuest;
 
     /** @param guarded whether a connection alone is not enough: TLS or a secret comes first */
     SocketEvents(TcpLink<?> link, boolean guarded) {
@@ -18,21 +25,56 @@ final class SocketEvents extends ChannelInboundHandlerAdapter {
         this.guarded = guarded;
     }
 
+    SocketEvents hosting(@Nullable GuestProtocol protocol) {
+        guest = protocol;
+        return this;
+    }
+
+    SocketEvents selectingGuest(boolean selects) {
+        selectsGuest = selects;
+        return this;
+    }
+
+    private void onReady(ChannelHandlerContext ctx) {
+        if (selectsGuest) {
+            ChannelFuture unused =
+                    ctx.writeAndFlush(ctx.alloc().buffer(1).writeByte(GuestProtocol.MARKER), ctx.voidPromise());
+            selectsGuest = false;
+        }
+        link.onReady(ctx);
+    }
+
+    private void onFirstInput(ChannelHandlerContext ctx, ByteBuf in, GuestProtocol protocol) {
+        guest = null;
+        if (in.getByte(in.readerIndex()) != GuestProtocol.MARKER || !link.isOpen()) {
+            return;
+        }
+        if (!protocol.sockets.admit(ctx.channel())) {
+            link.evict(SocketLimit.IN_USE);
+            return;
+        }
+        in.skipBytes(1);
+        link.leaveSocket();
+        link = protocol.links.apply(NettyLoop.of(link.loop()));
+        link.onConnected(ctx);
+        link.onReady(ctx);
+    }
+
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
         link.onConnected(ctx);
         if (!guarded) {
-            link.onReady(ctx);
+            onReady(ctx);
         }
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event == SecretHandler.PASSED) {
-            link.onReady(ctx);
+            onReady(ctx);
         } else if (event instanceof SslHandshakeCompletionEvent handshake) {
             if (handshake.isSuccess()) {
-                link.onReady(ctx);
+                onReady(ctx);
             } else {
                 link.onSocketFailed(handshake.cause());
             }
@@ -43,6 +85,9 @@ final class SocketEvents extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object input) {
+        if (guest != null && ((ByteBuf) input).isReadable()) {
+            onFirstInput(ctx, (ByteBuf) input, guest);
+        }
         InliningBarrier.run(TcpLink::onInput, link, (ByteBuf) input);
     }
 

@@ -1,10 +1,12 @@
 package io.corduroy.transport;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.util.AttributeKey;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 
@@ -16,6 +18,11 @@ public final class SocketLimit {
     private enum Cause {
         TOO_MANY_SOCKETS
     }
+
+    static final String IN_USE = "the clients' share of the open-file limit is in use";
+
+    /** The count that includes a socket. */
+    private static final AttributeKey<AtomicInteger> COUNT = AttributeKey.valueOf(SocketLimit.class, "count");
 
     private final AtomicInteger open;
     private final IntSupplier max;
@@ -46,6 +53,22 @@ public final class SocketLimit {
         return count > 0 && count >= max.getAsInt();
     }
 
+    /** Counts a socket until it closes, in place of any limit that did so far; false if there is no room. */
+    boolean admit(Channel socket) {
+        if (open.incrementAndGet() > max.getAsInt()) {
+            open.decrementAndGet();
+            return false;
+        }
+        AtomicInteger before = socket.attr(COUNT).getAndSet(open);
+        if (before == null) {
+            ChannelFuture unused = socket.closeFuture()
+                    .addListener(closed -> socket.attr(COUNT).get().decrementAndGet());
+        } else {
+            before.decrementAndGet();
+        }
+        return true;
+    }
+
     /** The handler for a listening channel. Each message is an accepted socket that no loop owns yet. */
     ChannelHandler gate(RefusalLog refusals) {
         return new ChannelInboundHandlerAdapter() {
@@ -53,12 +76,10 @@ public final class SocketLimit {
             public void channelRead(ChannelHandlerContext context, Object accepted) {
                 SocketChannel socket = (SocketChannel) accepted;
                 int most = max.getAsInt();
-                if (open.incrementAndGet() <= most) {
-                    ChannelFuture unused = socket.closeFuture().addListener(closed -> open.decrementAndGet());
+                if (admit(socket)) {
                     context.fireChannelRead(socket);
                     return;
                 }
-                open.decrementAndGet();
                 String peer = TcpErrors.text(socket.remoteAddress());
                 socket.unsafe().closeForcibly();
                 refusals.refused(

@@ -549,6 +549,12 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         handler.onClosed(reported);
     }
 
+    /** Ends the link but not its socket, which another link takes over. */
+    void leaveSocket() {
+        ctx = null;
+        end(new CloseReason(Kind.LOCAL, "the socket belongs to another protocol"));
+    }
+
     boolean isClosed() {
         return state == State.CLOSED;
     }

@@ -9,6 +9,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.function.Function;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,8 @@ public final class TcpTransport<F> {
     private final FrameCodec<F> codec;
     private final LinkOptions options;
     private final @Nullable ReloadingTls connectingTls;
+    private final @Nullable SocketLimit guestSockets;
+    private volatile @Nullable GuestProtocol guest;
 
     /**
      * For links of these options in either direction.
@@ -30,6 +33,17 @@ public final class TcpTransport<F> {
      * @throws IOException if the files that the TLS options name cannot be read or used; the message says which and why
      */
     public TcpTransport(FrameCodec<F> codec, LinkOptions options) throws IOException {
+        this(codec, options, null);
+    }
+
+    /**
+     * The same for a {@link GuestProtocol}.
+     *
+     * @param guestSockets counts its sockets in both directions; null for a protocol that has its own port
+     */
+    public TcpTransport(FrameCodec<F> codec, LinkOptions options, @Nullable SocketLimit guestSockets)
+            throws IOException {
+        this.guestSockets = guestSockets;
         this.codec = codec;
         this.options = options;
         this.connectingTls = options.tls().isPresent()
@@ -100,6 +114,19 @@ public final class TcpTransport<F> {
         return new TcpListener(bound.channel(), loops);
     }
 
+    /** Like {@link #listen}, on the port of the transport that {@linkplain #host hosts} the result. */
+    public GuestProtocol asGuest(BufferBudget budget, Function<Link<F>, LinkHandler<F>> acceptor) {
+        RefusalLog refusals = new RefusalLog();
+        return new GuestProtocol(
+                Objects.requireNonNull(guestSockets, "not a guest's transport"),
+                loop -> TcpLink.accepting(loop, codec, options, budget, acceptor, refusals));
+    }
+
+    /** Lets the sockets that are accepted from now on select another protocol. */
+    public void host(GuestProtocol protocol) {
+        guest = protocol;
+    }
+
     /**
      * Connects asynchronously; {@code onOpen} or {@code onClosed} reports the result. A host's addresses are tried in
      * turn.
@@ -142,7 +169,13 @@ public final class TcpTransport<F> {
         options.secret()
                 .ifPresent(secret -> socket.pipeline().addLast(new SecretHandler(secret.begin(connects), tls != null)));
         socket.pipeline()
-                .addLast(new SocketEvents(link, tls != null || options.secret().isPresent()));
+                .addLast(new SocketEvents(link, tls != null || options.secret().isPresent())
+                        .hosting(connects ? null : guest)
+                        .selectingGuest(connects && guestSockets != null));
+        if (connects && guestSockets != null && !guestSockets.admit(socket)) {
+            link.end(new CloseReason(CloseReason.Kind.CONNECT_FAILED, SocketLimit.IN_USE));
+            ChannelFuture unused = socket.close();
+        }
     }
 
     /** What a connector does to a new socket's pipeline. */

@@ -5,6 +5,7 @@ import io.corduroy.replication.Release;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.cluster.ClusterHealth;
+import io.corduroy.server.cluster.PeerPort;
 import io.corduroy.server.cluster.Surroundings;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ConfigException;
@@ -106,6 +107,11 @@ final class ClusterMember implements NodeMode {
     @Override
     public Optional<String> rejection() {
         return cluster.elsewhere();
+    }
+
+    @Override
+    public Optional<PeerPort> peerPort() {
+        return cluster.peerPort();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.admin.NodeResources;
 import io.corduroy.server.admin.PolicySource;
 import io.corduroy.server.cluster.ClusterHealth;
+import io.corduroy.server.cluster.PeerPort;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.LoginSettings;
@@ -21,6 +22,8 @@ import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.GrowingPartitions;
 import io.corduroy.server.link.LinkContext;
+import io.corduroy.server.listener.RemoteLinks;
+import io.corduroy.server.listener.UserLinks;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Authenticators;
 import io.corduroy.server.metrics.Availability;
@@ -33,6 +36,7 @@ import io.corduroy.server.mirror.StoredSource;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.MirrorGateway;
 import io.corduroy.server.partition.PartitionRunner;
+import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.InVmTransport;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -87,6 +91,9 @@ public final class Node implements AutoCloseable {
     private final Authenticator authenticator;
     private final LoopWatchdog watchdog;
     private final NodeListeners listeners;
+    private final BufferBudget clientBuffers =
+            HeapShares.clientBuffers(Runtime.getRuntime().maxMemory());
+    private volatile UserLinks userLinks;
     private final NodeHealth health;
     private volatile Optional<HttpService.Listener> http = Optional.empty();
 
@@ -125,6 +132,7 @@ public final class Node implements AutoCloseable {
                 Math.toIntExact(config.get(Settings.MESSAGE_PIECE_SIZE)),
                 ClientLinks.heartbeatMs(config));
         this.acceptor = new FrontDoor(context, config.get(Settings.LISTEN_MAX_CONNECTIONS));
+        this.userLinks = new UserLinks(host.node(), acceptor, authenticator);
         this.internalClients = mode.connect(acceptor, partitions.get(0).loop());
         NodeAccess access = host.neighbours().access();
         access.exempt(config.get(LoginSettings.SUPERUSERS));
@@ -278,9 +286,25 @@ public final class Node implements AutoCloseable {
         return this;
     }
 
+    /** Also without a listener of its own, a node serves the gateways of the others. */
+    private void connectGateways(PeerPort port) throws IOException {
+        RemoteLinks remote =
+                new RemoteLinks(port, topology()::clusterId, ClientLinks.options(config), listeners.nativeSockets());
+        remote.serve(
+                acceptor, codec, HeapShares.heldInputBytes(Runtime.getRuntime().maxMemory()), clientBuffers);
+        userLinks = userLinks.with(remote);
+    }
+
+    UserLinks userLinks() {
+        return userLinks;
+    }
+
     private void startListeners() throws IOException {
+        if (mode.peerPort().isPresent()) {
+            connectGateways(mode.peerPort().get());
+        }
         resources.onClose("the protocol listeners", listeners::close);
-        listeners.start(loops, ClientLinks.options(config), acceptor, authenticator, host.clockMs);
+        listeners.start(loops, ClientLinks.options(config), acceptor, authenticator, userLinks, host.clockMs);
         Optional<HttpService> service = NodeHttp.service(config);
         if (service.isPresent()) {
             HttpService.Context context = new HttpService.Context(
@@ -355,7 +379,9 @@ public final class Node implements AutoCloseable {
                                 .map(ClusterHealth::availability)
                                 .orElseGet(() -> Availability.ofStandalone(own)),
                         kafkaAddress().isEmpty() ? List.of() : groupLags.sample(maxDestinations),
-                        certificates));
+                        certificates,
+                        List.of(),
+                        acceptor.connectionsByProtocol()));
     }
 
     /** A partition without a local replica has no snapshot. */
@@ -418,7 +444,7 @@ public final class Node implements AutoCloseable {
                         loops.main(),
                         socket,
                         HeapShares.heldInputBytes(heapBytes),
-                        HeapShares.clientBuffers(heapBytes),
+                        clientBuffers,
                         listeners.nativeSockets(),
                         acceptor::acceptTcp);
         resources.onClose("the client listener", opened);

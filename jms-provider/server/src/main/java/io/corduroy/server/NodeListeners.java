@@ -92,13 +92,17 @@ final class NodeListeners {
     }
 
     void start(
-            NodeLoops loops, LinkOptions options, FrontDoor acceptor, Authenticator authenticator, LongSupplier clockMs)
+            NodeLoops loops,
+            LinkOptions options,
+            FrontDoor acceptor,
+            Authenticator authenticator,
+            UserLinks userLinks,
+            LongSupplier clockMs)
             throws IOException {
         if (config.get(KafkaSettings.ADVERTISED).isPresent()
                 && config.get(KafkaSettings.ADDRESS).isEmpty()) {
             throw new ConfigException("kafka.advertised needs kafka.address");
         }
-        UserLinks userLinks = new UserLinks(node, acceptor, authenticator);
         BufferBudget buffers = HeapShares.clientBuffers(Runtime.getRuntime().maxMemory());
         for (ListenerProtocol protocol : ListenerProtocol.configured(config)) {
             start(

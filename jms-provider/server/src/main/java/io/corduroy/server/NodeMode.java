@@ -3,6 +3,7 @@ package io.corduroy.server;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.ClusterHealth;
+import io.corduroy.server.cluster.PeerPort;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.health.Problem;
@@ -33,6 +34,10 @@ interface NodeMode {
 
     /** Why the node rejects clients; empty if it accepts them. */
     default Optional<String> rejection() {
+        return Optional.empty();
+    }
+
+    default Optional<PeerPort> peerPort() {
         return Optional.empty();
     }
 

@@ -2,6 +2,7 @@ package io.corduroy.transport.channel;
 
 import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.FrameCodec;
+import io.corduroy.transport.GuestProtocol;
 import io.corduroy.transport.HandlerCalls;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -38,9 +39,15 @@ public final class MultiplexedTransport<F> {
 
     /** @throws IOException if the files that the TLS options name cannot be read or used */
     public MultiplexedTransport(FrameCodec<F> codec, LinkOptions options) throws IOException {
+        this(codec, options, null);
+    }
+
+    /** See {@link TcpTransport#TcpTransport(FrameCodec, LinkOptions, SocketLimit)}. */
+    public MultiplexedTransport(FrameCodec<F> codec, LinkOptions options, @Nullable SocketLimit guestSockets)
+            throws IOException {
         this.codec = codec;
         this.options = options;
-        this.sockets = new TcpTransport<>(new PacketCodec<>(codec), options);
+        this.sockets = new TcpTransport<>(new PacketCodec<>(codec), options, guestSockets);
     }
 
     /**
@@ -66,6 +73,12 @@ public final class MultiplexedTransport<F> {
                 budget,
                 limit,
                 socket -> new ServerMultiplexer<>(codec, options, acceptor, freeHeldBytes));
+    }
+
+    /** Like {@link #listen}, on another transport's port. */
+    public GuestProtocol asGuest(long maxHeldBytes, BufferBudget budget, Function<Link<F>, LinkHandler<F>> acceptor) {
+        AtomicLong freeHeldBytes = new AtomicLong(maxHeldBytes);
+        return sockets.asGuest(budget, socket -> new ServerMultiplexer<>(codec, options, acceptor, freeHeldBytes));
     }
 
     /**

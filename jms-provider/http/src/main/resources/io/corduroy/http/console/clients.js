@@ -26,8 +26,9 @@ export const connections = () => ({
   title: 'Connections',
   parts: [table({
     title: 'All connections', operation: 'connection/list', keys: ['connection'], empty: 'No client is connected.',
-    columns: [CLIENT, text('user'), text('peer', 'Address'), text('node'), STATUS, amount('connected-ms', 'Age', duration),
-      amount('consumers'), amount('in-flight'), actions(row => disconnect(row.connection, row['client-id'] || row.connection))],
+    columns: [CLIENT, text('user'), text('peer', 'Address'), text('protocol'), text('node'), STATUS,
+      amount('connected-ms', 'Age', duration), amount('consumers'), amount('in-flight'),
+      actions(row => disconnect(row.connection, row['client-id'] || row.connection))],
   })],
 });
 

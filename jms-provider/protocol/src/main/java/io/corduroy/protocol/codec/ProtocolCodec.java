@@ -10,6 +10,7 @@ import io.corduroy.transport.FrameOutput;
 import io.corduroy.transport.InliningBarrier;
 import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /**
  * The frame codec for one end of a link. A frame that only this end may send is malformed when received. Payloads are
@@ -103,8 +104,20 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             }
             return frame;
         } catch (MalformedFrameException e) {
+            if (type == FrameType.HEARTBEAT && isOpenWire(bytes)) {
+                throw new MalformedFrameException(
+                        "the peer speaks OpenWire, which this port does not; ActiveMQ Classic clients connect to openwire.address",
+                        e);
+            }
             throw new MalformedFrameException("frame " + type + ": " + e.getMessage(), e);
         }
+    }
+
+    /** OpenWire's first frame has our length prefix and Heartbeat's type, which its magic number follows. */
+    private static boolean isOpenWire(ByteBuffer rest) {
+        ByteBuffer magic = StandardCharsets.US_ASCII.encode("ActiveMQ");
+        return rest.remaining() >= magic.remaining()
+                && rest.slice(rest.position(), magic.remaining()).equals(magic);
     }
 
     private static Frame read(FrameType type, FieldReader in) throws MalformedFrameException {

@@ -476,6 +476,11 @@ public final class Cluster implements AutoCloseable {
         return image.releases().level();
     }
 
+    /** Empty in a simulation. */
+    public Optional<PeerPort> peerPort() {
+        return peers instanceof PeerPort port ? Optional.of(port) : Optional.empty();
+    }
+
     /** Whether a partition is led by a node whose release does not know a cluster level. */
     public boolean hasLeaderBelowLevel(int partition, int level) {
         return image.hasLeaderBelowLevel(partition, level);

@@ -13,6 +13,7 @@ import io.corduroy.server.link.DescriptorShares;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.CloseReason.Kind;
+import io.corduroy.transport.GuestProtocol;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.LinkOptions;
@@ -43,7 +44,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A frame that cannot be sent is dropped; replicas retransmit. Any thread may send.
  */
-final class PeerLinks implements Peers {
+final class PeerLinks implements Peers, PeerPort {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
     private static final int RETRY_MS = 200;
     /** The heartbeat interval of both ends. */
@@ -66,6 +67,7 @@ final class PeerLinks implements Peers {
     private final PeerAdmission admission;
     private final Listener listener;
     private final TcpTransport<PeerFrame> transport;
+    private final LinkOptions secured;
     private final Loops loops;
     private final ListenAddress own;
     /** The nodes whose address is configured. */
@@ -97,6 +99,7 @@ final class PeerLinks implements Peers {
                 .withIdle(READ_TIMEOUT_MS, HEARTBEAT_MS)
                 .withWaterMarks(8 << 20, 64 << 20);
         transport = new TcpTransport<>(new PeerCodec(maxFrameBytes), options);
+        this.secured = secured;
         this.loops = loops;
         own = Objects.requireNonNull(nodes.get(hello.node()));
         configured = Set.copyOf(nodes.keySet());
@@ -157,6 +160,21 @@ final class PeerLinks implements Peers {
         listening = transport.listen(
                 loops, new InetSocketAddress(own.host(), own.port()), null, sockets, link -> new Incoming());
         outgoing.values().forEach(Outgoing::connect);
+    }
+
+    @Override
+    public LinkOptions security() {
+        return secured;
+    }
+
+    @Override
+    public Optional<ListenAddress> addressOf(int node) {
+        return Optional.ofNullable(outgoing.get(node)).map(peer -> peer.address);
+    }
+
+    @Override
+    public void host(GuestProtocol protocol) {
+        transport.host(protocol);
     }
 
     @Override
@@ -406,7 +424,9 @@ final class PeerLinks implements Peers {
 
         @Override
         public void onIdle(Link<PeerFrame> link) {
-            link.send(admission.hello());
+            if (node >= 0) { // until then the socket may belong to the guest protocol
+                link.send(admission.hello());
+            }
         }
 
         @Override

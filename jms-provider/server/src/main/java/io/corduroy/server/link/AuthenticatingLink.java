@@ -9,4 +9,7 @@ public interface AuthenticatingLink {
 
     /** The result of such an exchange, which replaces the check of the credentials in Hello. Empty if there was none. */
     Optional<CompletionStage<Authentication>> authentication();
+
+    /** The name of that protocol. */
+    String protocol();
 }

@@ -10,7 +10,9 @@ import io.corduroy.server.partition.MirrorGateway;
 import io.corduroy.server.partition.NodeFence;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -117,6 +119,12 @@ public final class FrontDoor {
         return new ServerLink(context, registry, counters, ServerLink.Kind.IN_VM, admin, clockMs).actFor(client);
     }
 
+    /** The same for an engine of another node, whose {@link ForwardedLogin} is trusted. For the peer port only. */
+    public LinkHandler<Frame> acceptForwarded(long clusterId) {
+        return new ServerLink(context, registry, counters, ServerLink.Kind.TCP, admin, clockMs)
+                .trustLoginsOf(clusterId);
+    }
+
     /** Whether a link's handler has stopped reading because of its user's rate limit. On the link's loop only. */
     public static boolean isThrottled(LinkHandler<Frame> handler) {
         return handler instanceof ServerLink link && link.isThrottled();
@@ -146,6 +154,13 @@ public final class FrontDoor {
     /** The number of open links, including unauthenticated ones. */
     public int connections() {
         return registry.count();
+    }
+
+    /** The number of open links of each protocol that has any. */
+    public Map<String, Integer> connectionsByProtocol() {
+        Map<String, Integer> counts = new TreeMap<>();
+        registry.links().forEach(link -> counts.merge(link.protocol(), 1, Integer::sum));
+        return counts;
     }
 
     /** The connection counters. */

@@ -56,13 +56,23 @@ record NodeConnections(LinkContext context, ClientRegistry registry, QueryHandle
 
     private Map<String, String> row(ClientLogin client, ServerLink link) {
         return Map.of(
-                AdminColumn.CONNECTION.key(), client.instance().toString(),
-                AdminColumn.CLIENT_ID.key(), client.clientId(),
-                AdminColumn.USER.key(), client.vouchedUser(),
-                AdminColumn.PEER.key(), client.peer(),
-                AdminColumn.PRODUCT.key(), client.product(),
-                AdminColumn.STATUS.key(), "connected",
-                AdminColumn.CONNECTED_MS.key(), String.valueOf(link.ageMs()),
-                AdminColumn.NODE.key(), String.valueOf(context.node()));
+                AdminColumn.CONNECTION.key(),
+                client.instance().toString(),
+                AdminColumn.CLIENT_ID.key(),
+                client.clientId(),
+                AdminColumn.USER.key(),
+                client.vouchedUser(),
+                AdminColumn.PEER.key(),
+                client.peer(),
+                AdminColumn.PRODUCT.key(),
+                client.product(),
+                AdminColumn.PROTOCOL.key(),
+                link.protocol(),
+                AdminColumn.STATUS.key(),
+                "connected",
+                AdminColumn.CONNECTED_MS.key(),
+                String.valueOf(link.ageMs()),
+                AdminColumn.NODE.key(),
+                String.valueOf(context.node()));
     }
 }

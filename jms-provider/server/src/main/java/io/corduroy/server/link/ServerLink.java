@@ -18,8 +18,10 @@ import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +81,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private @Nullable UserQuota user;
     private @Nullable MirrorCalls mirrorCalls;
     private State state = State.AWAITING_HELLO;
+    private OptionalLong trustedCluster = OptionalLong.empty();
     private long clockSentNs;
 
     ServerLink(
@@ -101,6 +104,12 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     /** Makes this the link of a gateway's engine, before the handshake. */
     ServerLink actFor(GatewayClient client) {
         gateway = Optional.of(client);
+        return this;
+    }
+
+    /** Makes this a link on the peer port, whose Hello says which gateway client it is for. */
+    ServerLink trustLoginsOf(long clusterId) {
+        trustedCluster = OptionalLong.of(clusterId);
         return this;
     }
 
@@ -207,6 +216,15 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         registry.onHello(this);
         state = State.ADMITTING;
         pauses().add(ReadingPauses.ADMISSION);
+        if (trustedCluster.isPresent()) {
+            gateway = ForwardedLogin.decode(hello.password())
+                    .filter(sent -> sent.clusterId() == trustedCluster.getAsLong() && sent.node() == context.node())
+                    .map(sent -> sent.client(hello.user()));
+            if (gateway.isEmpty()) { // transient: an address may have passed to another node
+                refuseNow(ErrorCode.NOT_LEADER, "the forwarded login is not for this node and cluster");
+                return;
+            }
+        }
         new ClientHandshake(this, context, registry, hello).start();
     }
 
@@ -227,7 +245,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     }
 
     void audit(AuditLog.Outcome outcome, String user, String detail) {
-        AuditLog.record(outcome, user, "CLIENT " + peer(), "connect", detail);
+        String source = gateway.map(client -> client.protocol().toUpperCase(Locale.ROOT))
+                .orElse("CLIENT");
+        AuditLog.record(outcome, user, source + " " + peer(), "connect", detail);
     }
 
     /** Completes the handshake. */
@@ -290,9 +310,11 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         return true;
     }
 
-    /** 0 if the client shares our clock or cannot read the time. */
+    /** 0 if the client shares our clock, runs in a node or cannot read the time. */
     long timeFor(ClientLogin client) {
-        return isTcp() && OlderClients.readsClock(client.protocolVersion()) ? clockMs.getAsLong() : 0;
+        return isTcp() && gateway.isEmpty() && OlderClients.readsClock(client.protocolVersion())
+                ? clockMs.getAsLong()
+                : 0;
     }
 
     private void sendClockIfDue() {
@@ -362,6 +384,13 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     Optional<GatewayClient> gateway() {
         return gateway;
+    }
+
+    /** What the application speaks. */
+    String protocol() {
+        return link instanceof AuthenticatingLink bridge
+                ? bridge.protocol()
+                : gateway.map(GatewayClient::protocol).orElse("corduroy");
     }
 
     /** The application's address. */

@@ -37,6 +37,11 @@ final class BridgeLink implements Link<Frame>, AuthenticatingLink {
     }
 
     @Override
+    public String protocol() {
+        return "kafka";
+    }
+
+    @Override
     public Loop loop() {
         return socket.loop();
     }

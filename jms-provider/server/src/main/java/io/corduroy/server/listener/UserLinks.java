@@ -5,14 +5,27 @@ import io.corduroy.server.link.GatewayClient;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.Loop;
+import java.util.Optional;
 
 /** Connects the engines of gateway clients to nodes, each with the rights and limits of its user. Any thread. */
 public final class UserLinks {
     private final int node;
     private final FrontDoor acceptor;
     private final Authenticator authenticator;
+    private final Optional<RemoteLinks> remote;
 
+    /** For a standalone node. */
     public UserLinks(int node, FrontDoor acceptor, Authenticator authenticator) {
+        this(node, acceptor, authenticator, Optional.empty());
+    }
+
+    /** The same for a node of a cluster. */
+    public UserLinks with(RemoteLinks others) {
+        return new UserLinks(node, acceptor, authenticator, Optional.of(others));
+    }
+
+    private UserLinks(int node, FrontDoor acceptor, Authenticator authenticator, Optional<RemoteLinks> remote) {
+        this.remote = remote;
         this.node = node;
         this.acceptor = acceptor;
         this.authenticator = authenticator;
@@ -36,6 +49,8 @@ public final class UserLinks {
                 new Authenticator.Login(user, password, socket.peer(), socket.peerCertificate()),
                 loop::nowNs);
         GatewayClient client = new GatewayClient(protocol, socket.peer(), user, login::authenticate);
-        return (to, engine) -> LocalLink.connect(loop, acceptor.acceptGateway(client), engine);
+        return (to, engine) -> to == node
+                ? LocalLink.connect(loop, acceptor.acceptGateway(client), engine)
+                : remote.orElseThrow().connect(loop, to, client, engine);
     }
 }

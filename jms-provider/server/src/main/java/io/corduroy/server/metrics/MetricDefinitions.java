@@ -212,6 +212,11 @@ final class MetricDefinitions {
             gauge("lag", "Messages of the stream from the consumer group's committed offsets on.", GroupSnapshot::lag),
             gauge("members", "Members of the consumer group.", GroupSnapshot::members));
 
+    static final List<Metric<Integer>> OF_PROTOCOL = List.of(gauge(
+            "protocol.connections",
+            "Open client connections of one protocol; absent while there are none.",
+            Integer::intValue));
+
     static final List<Metric<Instant>> OF_CERTIFICATE = List.of(gauge(
             "expiry.timestamp.seconds",
             "Earliest expiry in the certificate chain that the node presents, in seconds since 1970.",

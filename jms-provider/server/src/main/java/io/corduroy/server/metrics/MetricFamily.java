@@ -26,6 +26,7 @@ record MetricFamily<S>(String type, List<Metric<S>> metrics, Function<NodeSnapsh
             new MetricFamily<>("Replica", MetricDefinitions.OF_REPLICA, MetricFamily::replicas),
             new MetricFamily<>("Group", MetricDefinitions.OF_GROUP, MetricFamily::groups),
             new MetricFamily<>("Certificate", MetricDefinitions.OF_CERTIFICATE, MetricFamily::certificates),
+            new MetricFamily<>("Protocol", MetricDefinitions.OF_PROTOCOL, MetricFamily::protocols),
             new MetricFamily<>("Problem", MetricDefinitions.OF_PROBLEM, MetricFamily::problems));
 
     private static final int SHORTENED_CHARACTERS = 200;
@@ -70,6 +71,12 @@ record MetricFamily<S>(String type, List<Metric<S>> metrics, Function<NodeSnapsh
         node.groups()
                 .forEach(each -> all.put(
                         on(each.partition()).and("group", label(each.group()), "topic", label(each.topic())), each));
+        return all;
+    }
+
+    private static Map<Tags, Integer> protocols(NodeSnapshot node) {
+        Map<Tags, Integer> all = new LinkedHashMap<>();
+        node.protocols().forEach((protocol, count) -> all.put(Tags.of("protocol", protocol), count));
         return all;
     }
 

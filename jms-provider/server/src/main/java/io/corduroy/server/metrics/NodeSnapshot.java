@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param groups the consumer groups that this node coordinates
  * @param certificates when the certificate chain of each TLS listener expires
  * @param problems of all nodes, as this node knows them
+ * @param protocols open links by protocol
  */
 public record NodeSnapshot(
         int connections,
@@ -32,7 +33,8 @@ public record NodeSnapshot(
         Availability availability,
         List<GroupSnapshot> groups,
         Map<String, Instant> certificates,
-        List<Problem> problems) {
+        List<Problem> problems,
+        Map<String, Integer> protocols) {
 
     /** A node without problems. */
     public NodeSnapshot(
@@ -57,7 +59,8 @@ public record NodeSnapshot(
                 availability,
                 groups,
                 certificates,
-                List.of());
+                List.of(),
+                Map.of());
     }
 
     /** A node without TLS. */
@@ -113,6 +116,7 @@ public record NodeSnapshot(
         groups = List.copyOf(groups);
         certificates = Map.copyOf(certificates);
         problems = List.copyOf(problems);
+        protocols = Map.copyOf(protocols);
     }
 
     /** One partition; empty if this node currently has no replica of it. */
@@ -135,7 +139,8 @@ public record NodeSnapshot(
                 ofCluster,
                 groups,
                 certificates,
-                problems);
+                problems,
+                protocols);
     }
 
     /** The same with consumer groups. */
@@ -151,7 +156,8 @@ public record NodeSnapshot(
                 availability,
                 measured,
                 certificates,
-                problems);
+                problems,
+                protocols);
     }
 
     /** The same with certificates. */
@@ -167,7 +173,8 @@ public record NodeSnapshot(
                 availability,
                 groups,
                 expiry,
-                problems);
+                problems,
+                protocols);
     }
 
     NodeSnapshot withProblems(List<Problem> current) {
@@ -182,6 +189,7 @@ public record NodeSnapshot(
                 availability,
                 groups,
                 certificates,
-                current);
+                current,
+                protocols);
     }
 }
