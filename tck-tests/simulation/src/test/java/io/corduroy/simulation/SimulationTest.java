@@ -64,6 +64,7 @@ class SimulationTest {
                 "deliveries to exclusive consumers",
                 "deliveries to wildcard subscriptions",
                 "dead letters",
+                "dead releases",
                 "bodies in pieces",
                 "bodies given up half way",
                 "bodies lost half way",

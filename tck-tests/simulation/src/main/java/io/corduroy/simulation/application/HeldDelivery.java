@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class HeldDelivery {
 
     final int consumerId;
+    final boolean wasMoved;
     final Delivery delivery;
     final int partition;
     final LaneRange range;
@@ -24,6 +25,7 @@ final class HeldDelivery {
 
     HeldDelivery(int consumerId, Delivery delivery, Consumption consumption) {
         this.consumerId = consumerId;
+        this.wasMoved = delivery.origin().isElsewhere();
         this.delivery = delivery;
         this.partition = delivery.partition();
         this.range = Inbox.rangeOf(delivery);

@@ -16,6 +16,7 @@ abstract class ReceivingSession extends SimulatedSession {
 
     private static final long RETRY_US = 200_000;
     private static final long LONGEST_PAUSE_US = 3_000_000;
+    private static final int DEAD_RELEASE_SEEDS = 7;
 
     private final List<ConsumerSlot> slots = new ArrayList<>();
 
@@ -120,9 +121,22 @@ abstract class ReceivingSession extends SimulatedSession {
 
     /** Releases all seen messages as counted deliveries. */
     void releaseHeld() {
-        List<HeldDelivery> all = List.copyOf(held);
+        List<HeldDelivery> all = new ArrayList<>(held);
         held.clear();
+        if (client.world.seed() % DEAD_RELEASE_SEEDS == DEAD_RELEASE_SEEDS - 1 && !all.isEmpty() && chance.oneIn(2)) {
+            declareDead(all);
+        }
         release(all);
+    }
+
+    /** Takes one message out of a list and declares it dead, unless it is a dead letter already. */
+    private void declareDead(List<HeldDelivery> seen) {
+        HeldDelivery dead = chance.pick(seen);
+        if (!dead.wasMoved) {
+            seen.remove(dead);
+            client.ledger.totals().count("dead releases");
+            client.engine.deadLetter(dead.consumerId, List.of(dead.range), then(outcome -> {}));
+        }
     }
 
     /** Releases seen messages as counted deliveries, then drains, so that immediate redeliveries arrive first. */
