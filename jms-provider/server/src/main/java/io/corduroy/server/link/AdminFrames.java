@@ -13,6 +13,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.transport.FrameCodec;
 import io.corduroy.transport.Link;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,11 @@ record AdminFrames(
             return true;
         }
         try {
-            AdminRequest request = AdminVerb.named(command.verb()).parse(command.arguments());
+            Map<String, String> arguments = new LinkedHashMap<>(command.arguments());
+            if (command.partition() != 0) {
+                arguments.remove(AdminRequest.OWN_TEMPORARY); // the partition checks it
+            }
+            AdminRequest request = AdminVerb.named(command.verb()).parse(arguments);
             if (command.partition() == 0) {
                 // NOT_LEADER tells the client that the outcome is unknown.
                 endpoint.execute(
