@@ -54,7 +54,7 @@ final class Access {
 
     /** Whether a password is hashed, encrypted or computed, so that its text must not become the password. */
     static boolean isMasked(String password) {
-        return password.strip().startsWith("ENC(") || password.contains("#{");
+        return password.contains("ENC(") || password.contains("#{");
     }
 
     /** Adds a user; false if the name cannot be given roles. */

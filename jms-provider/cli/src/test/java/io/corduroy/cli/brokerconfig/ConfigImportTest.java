@@ -240,7 +240,9 @@ class ConfigImportTest {
 
     private ConfigImport withModules(String modules) {
         save("login.config", "\uFEFFactivemq {\r\n" + modules + "};");
-        save("u.properties", "\uFEFFada = hush\r\n# comment\nbob=ENC(1024:AB:hush)\n*=hush\ncorduroy-admin=hush\n");
+        save(
+                "u.properties",
+                "\uFEFFada = hush\r\n# comment\nbob=ENC(1024:AB:hush)\neve='ENC(AB)'\n*=hush\ncorduroy-admin=hush\n");
         save("r.properties", "shop=ada,bob,*");
         return artemis(SETTING);
     }
