@@ -107,6 +107,31 @@ class DirectionsTest {
                     .and(JavaClass.Predicates.resideOutsideOfPackage("io.corduroy.client.engine..")));
 
     @ArchTest
+    static final ArchRule onlyAdaptersKnowTheGateway = noClasses()
+            .that()
+            .resideOutsideOfPackages("io.corduroy.gateway..", "io.corduroy.openwire..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.corduroy.gateway..");
+
+    @ArchTest
+    static final ArchRule gatewayKnowsNoAdapterAndNoBroker = noClasses()
+            .that()
+            .resideInAPackage("io.corduroy.gateway..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "io.corduroy.openwire..", "io.corduroy.kafka..", "io.corduroy.broker..", "io.corduroy.log..");
+
+    @ArchTest
+    static final ArchRule adaptersNeverUseTheEngine = noClasses()
+            .that()
+            .resideInAPackage("io.corduroy.openwire..")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(".*\\.(ClientEngine|EngineCalls|EngineHost|UserLinks)");
+
+    @ArchTest
     static final ArchRule jakartaJmsIsTheClients = noClasses()
             .that()
             .resideOutsideOfPackages("io.corduroy.client..", "io.corduroy.cli..", "io.corduroy.ra..")

@@ -33,6 +33,8 @@
  * frame gets a new number, sent only on links of that version, so one reader handles all versions. A note may be
  * forwarded to a third node, so its content depends on the cluster level and not on the link.
  *
+ * <p>From cluster level 4, a socket whose first byte is 0xc7 carries the client protocol instead, for a gateway.
+ *
  * <p>Internal; not a supported API.
  */
 @NullMarked

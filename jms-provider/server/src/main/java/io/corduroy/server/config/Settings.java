@@ -69,7 +69,7 @@ public final class Settings {
             "node.loops",
             ValueType.integerOr("auto", 1, 256),
             0,
-            "Event loop threads for connections and partitions. A Kafka listener has as many of its own.",
+            "Event loop threads for connections and partitions. The Kafka and OpenWire listeners each have as many of their own.",
             "auto: one on a machine with up to two processors, otherwise one per processor, up to 16.");
 
     public static final Setting<Long> NODE_SHUTDOWN_TIMEOUT = Setting.of(
