@@ -18,6 +18,7 @@ import io.corduroy.transport.SharedSecret;
 import io.corduroy.transport.SocketLimit;
 import io.corduroy.transport.TcpTransport;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -48,7 +49,11 @@ class PeerPortTest {
                     return end;
                 }));
         return peers.listen(
-                        loops, new InetSocketAddress("127.0.0.1", 0), null, peerSockets, link -> new LinkHandler<>() {
+                        loops,
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        null,
+                        peerSockets,
+                        link -> new LinkHandler<>() {
                             @Override
                             public void onOpen(Link<PeerFrame> opened) {}
 
@@ -63,8 +68,8 @@ class PeerPortTest {
 
     private RawClient greet(int port, LinkOptions options, SocketLimit limit) throws IOException {
         TcpTransport<Frame> transport = new TcpTransport<>(ProtocolCodec.ofClient(1_024), options, limit);
-        RawClient client = new RawClient(
-                handler -> transport.connect(loops.all().get(0), new InetSocketAddress("127.0.0.1", port), handler));
+        RawClient client = new RawClient(handler -> transport.connect(
+                loops.all().get(0), new InetSocketAddress(InetAddress.getLoopbackAddress(), port), handler));
         client.say(RawClient.hello(1, "x".repeat(100)));
         return client;
     }
