@@ -50,8 +50,12 @@ final class Classic implements Provider {
 
     @Override
     public Connection connect(History history, boolean xa) throws JMSException {
+        return connect(URL, history, xa);
+    }
+
+    static Connection connect(String url, History history, boolean xa) throws JMSException {
         ActiveMQConnectionFactory factory =
-                xa ? new ActiveMQXAConnectionFactory(URL) : new ActiveMQConnectionFactory(URL);
+                xa ? new ActiveMQXAConnectionFactory(url) : new ActiveMQConnectionFactory(url);
         long delayMs = history.redelivery() == Redelivery.BLOCKING ? History.REDELIVERY_DELAY_MS : 0;
         factory.getRedeliveryPolicy().setInitialRedeliveryDelay(delayMs);
         factory.getRedeliveryPolicy().setRedeliveryDelay(delayMs);

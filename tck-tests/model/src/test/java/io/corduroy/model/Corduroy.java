@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -29,10 +30,16 @@ final class Corduroy implements Provider {
     private final int partitions;
     private final AdminConnection admin;
 
-    /** Only servers that are {@code longLived} repay the optimizing compiler. */
     Corduroy(Path directory, int nodeCount, int partitions, boolean longLived)
             throws IOException, JMSException, InterruptedException {
+        this(directory, Collections.nCopies(nodeCount, List.of()), partitions, longLived);
+    }
+
+    /** Takes each node's own settings. Only servers that are {@code longLived} repay the optimizing compiler. */
+    Corduroy(Path directory, List<List<String>> ownSettings, int partitions, boolean longLived)
+            throws IOException, JMSException, InterruptedException {
         this.partitions = partitions;
+        int nodeCount = ownSettings.size();
         List<String> jvm = List.of("-XX:TieredStopAtLevel=" + (longLived ? 4 : 1), "-XX:+UseSerialGC", "-Xmx768m");
         StringJoiner peers = new StringJoiner(",");
         for (int id = 1; id <= nodeCount; id++) {
@@ -46,6 +53,7 @@ final class Corduroy implements Provider {
                     "destinations.defaults.max-deliveries=unlimited",
                     "destinations.defaults.redelivery-backoff=1.0",
                     "delivery.grace-period=30s")); // on a busy machine, too, every client is back in time
+            settings.addAll(ownSettings.get(id - 1));
             if (nodeCount > 1) {
                 settings.add("cluster.nodes=" + peers);
             }

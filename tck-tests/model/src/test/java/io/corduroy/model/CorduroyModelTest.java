@@ -81,7 +81,7 @@ class CorduroyModelTest {
         return new Findings("CorduroyModelTest#" + test, jar == null ? "" : " -Dmodel.jar=" + jar);
     }
 
-    private static List<List<History>> split(List<History> all, int size) {
+    static List<List<History>> split(List<History> all, int size) {
         return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
                 .mapToObj(from -> all.subList(from, Math.min(from + size, all.size())))
                 .toList();

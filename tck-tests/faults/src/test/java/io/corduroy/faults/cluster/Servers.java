@@ -85,8 +85,8 @@ public final class Servers implements AutoCloseable {
     }
 
     /** Prepares a cluster on the loopback interface, with settings that depend on the node's number. */
-    static Servers onLoopback(Path directory, int count, List<String> jvmOptions, IntFunction<List<String>> settings)
-            throws IOException {
+    public static Servers onLoopback(
+            Path directory, int count, List<String> jvmOptions, IntFunction<List<String>> settings) throws IOException {
         return onLoopback(directory, count, 0, jvmOptions, settings);
     }
 
@@ -189,7 +189,7 @@ public final class Servers implements AutoCloseable {
      *
      * @throws IOException if one has ended
      */
-    boolean areTogether() throws IOException {
+    public boolean areTogether() throws IOException {
         for (int node = 1; node <= nodes.size(); node++) {
             Path log = nodes.get(node - 1).log();
             if (!nodes.get(node - 1).isRunning()) {

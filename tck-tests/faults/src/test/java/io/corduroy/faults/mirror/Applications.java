@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.faults.QueuesByPartition;
 import io.corduroy.faults.Transfers;
+import io.corduroy.faults.Workers;
 import io.corduroy.faults.mirror.Flow.Receiving;
 import io.corduroy.faults.mirror.Flow.Sending;
 import io.corduroy.harness.Await;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.faults.Branch;
 import io.corduroy.faults.QueuesByPartition;
+import io.corduroy.faults.Workers;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.Delay;
 import io.corduroy.harness.Sizes;

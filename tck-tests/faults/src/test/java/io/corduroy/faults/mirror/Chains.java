@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.faults.Branch;
+import io.corduroy.faults.Workers;
 import io.corduroy.faults.mirror.Chain.Entry;
 import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;

@@ -3,6 +3,7 @@ package io.corduroy.faults.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.faults.Workers;
 import io.corduroy.harness.Delay;
 import io.corduroy.harness.Sizes;
 import jakarta.jms.CompletionListener;

@@ -1,6 +1,7 @@
 package io.corduroy.faults.mirror;
 
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.faults.Workers;
 import io.corduroy.harness.Delay;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.CompletionListener;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.faults.QueuesByPartition;
+import io.corduroy.faults.Workers;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.harness.Delay;
 import io.corduroy.transport.LocalPorts;

@@ -2,6 +2,7 @@ package io.corduroy.faults.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.faults.Workers;
 import io.corduroy.harness.Delay;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.faults.Workers;
 import io.corduroy.faults.cluster.Leaders;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.CommandProcess;

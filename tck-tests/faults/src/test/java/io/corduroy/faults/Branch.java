@@ -1,4 +1,4 @@
-package io.corduroy.faults.mirror;
+package io.corduroy.faults;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,16 +6,16 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.Xid;
 
 /** The XA branch of an application's attempt at a transaction. */
-record Branch(String application, long attempt) implements Xid {
+public record Branch(String application, long attempt) implements Xid {
 
-    static Branch of(Xid recovered) {
+    public static Branch of(Xid recovered) {
         return new Branch(
                 new String(recovered.getGlobalTransactionId(), UTF_8).replaceFirst("/.*", ""),
                 Long.parseLong(new String(recovered.getBranchQualifier(), UTF_8)));
     }
 
     /** Any other failure leaves the outcome unknown, which no application here expects. */
-    static void requireRolledBack(XAException failure) throws XAException {
+    public static void requireRolledBack(XAException failure) throws XAException {
         if (failure.errorCode < XAException.XA_RBBASE || failure.errorCode > XAException.XA_RBEND) {
             throw failure;
         }

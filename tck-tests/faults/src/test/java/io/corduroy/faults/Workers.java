@@ -1,4 +1,4 @@
-package io.corduroy.faults.mirror;
+package io.corduroy.faults;
 
 import io.corduroy.harness.Await;
 import java.util.ArrayList;
@@ -8,16 +8,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 
 /** The threads of applications. The first failure of one fails whatever the test waits for. */
-final class Workers implements AutoCloseable {
+public final class Workers implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private final Queue<AssertionError> failures = new ConcurrentLinkedQueue<>();
     private volatile boolean running = true;
 
-    interface Work {
+    public interface Work {
         void run() throws Exception;
     }
 
-    void start(String name, Work work) {
+    public void start(String name, Work work) {
         Thread thread = new Thread(
                 () -> {
                     try {
@@ -33,16 +33,16 @@ final class Workers implements AutoCloseable {
     }
 
     /** Any thread. */
-    void fail(String name, Throwable cause) {
+    public void fail(String name, Throwable cause) {
         failures.add(new AssertionError(name + " failed: " + cause, cause));
     }
 
     /** False once the applications are to finish their work. */
-    boolean isRunning() {
+    public boolean isRunning() {
         return running;
     }
 
-    void await(String description, BooleanSupplier condition) {
+    public void await(String description, BooleanSupplier condition) {
         Await.until(description, () -> !failures.isEmpty() || condition.getAsBoolean());
         AssertionError first = failures.peek();
         if (first != null) {
@@ -51,12 +51,12 @@ final class Workers implements AutoCloseable {
     }
 
     /** Lets the applications finish, and requires that none has failed. */
-    void finish() {
+    public void finish() {
         running = false;
         await("the applications have finished", this::haveEnded);
     }
 
-    boolean haveEnded() {
+    public boolean haveEnded() {
         return threads.stream().noneMatch(Thread::isAlive);
     }
 

@@ -1,0 +1,253 @@
+package io.corduroy.faults.openwire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.AdminConnection;
+import io.corduroy.faults.Workers;
+import io.corduroy.harness.Delay;
+import io.corduroy.protocol.AdminVerb;
+import jakarta.jms.Connection;
+import jakarta.jms.Destination;
+import jakarta.jms.IllegalStateException;
+import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import jakarta.jms.TextMessage;
+import jakarta.jms.TransactionRolledBackException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.apache.activemq.ActiveMQConnection;
+import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.command.ActiveMQQueue;
+import org.apache.activemq.command.ActiveMQTopic;
+import org.apache.activemq.transport.DefaultTransportListener;
+import org.jspecify.annotations.Nullable;
+
+/** Applications on Classic's client that pass numbered messages. Each has its own connection, and they start on different nodes. */
+final class FailoverApplications implements AutoCloseable {
+    private static final List<String> KEPT = List.of("plain", "partitioned", "grouped");
+    private static final int GROUPS = 4;
+    private static final int BATCH = 3;
+    private static final int REPLY_MS = 3_000;
+    private static final int END = -1;
+
+    private final Workers workers = new Workers();
+    private final List<String> addresses;
+    private final List<Connection> connections = new ArrayList<>();
+    private final Map<String, Integer> progress = new ConcurrentHashMap<>();
+    private final AtomicInteger interruptions = new AtomicInteger();
+    private volatile long pauseMs = 50;
+
+    FailoverApplications(List<Integer> ports) {
+        addresses = new ArrayList<>(
+                ports.stream().map(port -> "tcp://127.0.0.1:" + port).toList());
+    }
+
+    void start(AdminConnection admin) throws JMSException {
+        admin.administer(AdminVerb.QUEUE_CREATE, Map.of("name", "partitioned", "partitions", "3"));
+        admin.administer(AdminVerb.QUEUE_CREATE, Map.of("name", "grouped", "partitions", "3"));
+        consume("automatic", session(Session.AUTO_ACKNOWLEDGE, null).createConsumer(new ActiveMQQueue("automatic")));
+        consume("manual", session(Session.CLIENT_ACKNOWLEDGE, null).createConsumer(new ActiveMQQueue("manual")));
+        consume(
+                "events",
+                session(Session.AUTO_ACKNOWLEDGE, "subscriber")
+                        .createDurableSubscriber(new ActiveMQTopic("events"), "all"));
+        forward();
+        respond();
+        request();
+        produce("events", new ActiveMQTopic("events"));
+        for (String queue : List.of("plain", "partitioned", "grouped", "automatic", "manual", "source")) {
+            produce(queue, new ActiveMQQueue(queue));
+        }
+    }
+
+    /** Without a pause, a kill is likely to meet unconfirmed sends. */
+    void hurry(boolean on) {
+        pauseMs = on ? 0 : 50;
+    }
+
+    void awaitProgress() {
+        new TreeMap<>(progress)
+                .forEach((name, before) ->
+                        workers.await(name + " goes on after " + before, () -> countOf(name) >= before + 5));
+    }
+
+    void finishAndCheck(String url) throws JMSException {
+        workers.finish();
+        System.out.println(interruptions + " lost connections; " + new TreeMap<>(progress));
+        assertThat(interruptions).hasPositiveValue();
+        for (String name : List.of("automatic", "manual", "events")) {
+            assertThat(countOf(name + " consumer")).as(name).isEqualTo(countOf(name));
+        }
+        for (String queue : KEPT) {
+            check(url, queue, countOf(queue), queue.equals("grouped") ? GROUPS : 1);
+        }
+        check(url, "target", countOf("source"), 1);
+    }
+
+    private static void check(String url, String queue, int sent, int groups) throws JMSException {
+        int[] next = IntStream.range(0, groups).toArray();
+        List<String> stored = Stored.drain(url, queue, sent);
+        for (String text : stored) {
+            int number = Integer.parseInt(text);
+            assertThat(number).as("the next message in " + queue).isEqualTo(next[number % groups]);
+            next[number % groups] += groups;
+        }
+        assertThat(stored.size()).as("messages in " + queue).isEqualTo(sent);
+    }
+
+    private void produce(String name, Destination destination) throws JMSException {
+        Session session = session(Session.AUTO_ACKNOWLEDGE, null);
+        MessageProducer producer = session.createProducer(destination);
+        run(name, () -> {
+            for (int number = 0; workers.isRunning(); number++) {
+                Message message = session.createTextMessage(String.valueOf(number));
+                if (name.equals("grouped")) {
+                    message.setStringProperty("JMSXGroupID", "g" + number % GROUPS);
+                }
+                producer.send(message);
+                count(name);
+                Delay.forMs(pauseMs);
+            }
+            if (!KEPT.contains(name)) {
+                producer.send(session.createTextMessage(String.valueOf(END)));
+            }
+        });
+    }
+
+    /** The client does not wait for its acknowledgments, so a message may come again, flagged. */
+    private void consume(String source, MessageConsumer consumer) {
+        String name = source + " consumer";
+        run(name, () -> {
+            for (Message message = consumer.receive(); numberOf(message) != END; message = consumer.receive()) {
+                int number = numberOf(message);
+                if (number >= countOf(name) || !message.getJMSRedelivered()) {
+                    assertThat(number).isEqualTo(countOf(name));
+                    count(name);
+                }
+                if (number % BATCH == 0) {
+                    message.acknowledge();
+                }
+            }
+        });
+    }
+
+    private void forward() throws JMSException {
+        Session session = session(Session.SESSION_TRANSACTED, null);
+        MessageConsumer consumer = session.createConsumer(new ActiveMQQueue("source"));
+        MessageProducer producer = session.createProducer(new ActiveMQQueue("target"));
+        run("forwarder", () -> {
+            for (int number = numberOf(consumer.receive()); number != END; number = numberOf(consumer.receive())) {
+                try {
+                    producer.send(session.createTextMessage(String.valueOf(number)));
+                    if (number % BATCH == 0) {
+                        session.commit();
+                        count("forwarder");
+                    }
+                } catch (TransactionRolledBackException | IllegalStateException e) {
+                    session.rollback(); // the messages come again, unless the commit succeeded after all
+                }
+            }
+            session.commit();
+        });
+    }
+
+    private void respond() throws JMSException {
+        Session session = session(Session.AUTO_ACKNOWLEDGE, null);
+        MessageConsumer consumer = session.createConsumer(new ActiveMQQueue("requests"));
+        MessageProducer producer = session.createProducer(null);
+        run("responder", () -> {
+            for (Message request = consumer.receive(); numberOf(request) != END; request = consumer.receive()) {
+                try {
+                    producer.send(
+                            request.getJMSReplyTo(), session.createTextMessage(String.valueOf(numberOf(request))));
+                    count("responder");
+                } catch (InvalidDestinationException expected) {
+                    // The requester is between two nodes.
+                }
+            }
+        });
+    }
+
+    /** A temporary queue is not stored, so the requester gives up on a reply. */
+    private void request() throws JMSException {
+        Session session = session(Session.AUTO_ACKNOWLEDGE, null);
+        Destination replies = session.createTemporaryQueue();
+        MessageConsumer consumer = session.createConsumer(replies);
+        MessageProducer producer = session.createProducer(new ActiveMQQueue("requests"));
+        run("requester", () -> {
+            for (int number = 0; workers.isRunning(); number++) {
+                Message request = session.createTextMessage(String.valueOf(number));
+                request.setJMSReplyTo(replies);
+                producer.send(request);
+                Message reply;
+                do {
+                    reply = consumer.receive(REPLY_MS);
+                } while (reply != null && numberOf(reply) != number);
+                if (reply != null) {
+                    count("requester");
+                }
+                Delay.forMs(pauseMs);
+            }
+            producer.send(session.createTextMessage(String.valueOf(END)));
+        });
+    }
+
+    private void run(String name, Workers.Work work) {
+        progress.put(name, 0);
+        workers.start(name, work);
+    }
+
+    private void count(String name) {
+        progress.merge(name, 1, Integer::sum);
+    }
+
+    private int countOf(String name) {
+        return progress.getOrDefault(name, 0);
+    }
+
+    private static int numberOf(Message message) throws JMSException {
+        return Integer.parseInt(((TextMessage) message).getText());
+    }
+
+    private Session session(int mode, @Nullable String clientId) throws JMSException {
+        Collections.rotate(addresses, 1);
+        String url = "failover:(" + String.join(",", addresses) + ")?randomize=false&maxReconnectDelay=1000";
+        ActiveMQConnection connection = (ActiveMQConnection) new ActiveMQConnectionFactory(url).createConnection();
+        connections.add(connection);
+        connection.addTransportListener(new DefaultTransportListener() {
+            @Override
+            public void transportInterupted() {
+                interruptions.incrementAndGet();
+            }
+
+            @Override
+            public void onException(IOException failure) {
+                workers.fail("a connection", failure);
+            }
+        });
+        if (clientId != null) {
+            connection.setClientID(clientId);
+        }
+        connection.start();
+        return connection.createSession(mode);
+    }
+
+    @Override
+    public void close() throws JMSException {
+        workers.close();
+        for (Connection connection : connections) {
+            connection.close();
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.corduroy.faults.openwire;
+
+import io.corduroy.client.AdminConnection;
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.faults.cluster.Servers;
+import io.corduroy.harness.Await;
+import io.corduroy.transport.LocalPorts;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kills the nodes of a cluster under Classic's failover clients: first each in turn, then random leaders. */
+@Tag("full")
+class FailoverKillsTest {
+    private static final int KILLS = Integer.getInteger("kills", 3);
+
+    @Test
+    @Timeout(value = 90, unit = TimeUnit.MINUTES)
+    void nothingIsLostStoredTwiceReorderedOrStalled(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws Exception {
+        long seed = Long.getLong("seed", System.nanoTime());
+        System.out.println("seed " + seed + ", logs in " + directory);
+        Random random = new Random(seed);
+        List<Integer> ports = List.of(LocalPorts.reserve(), LocalPorts.reserve(), LocalPorts.reserve());
+        try (Servers servers = Servers.onLoopback(
+                        directory,
+                        ports.size(),
+                        List.of("-Xmx256m"),
+                        node -> List.of(
+                                "node.partitions=3",
+                                "log.segment-size=8MiB",
+                                "openwire.address=127.0.0.1:" + ports.get(node - 1)));
+                FailoverApplications applications = new FailoverApplications(ports)) {
+            servers.start();
+            try (AdminConnection admin = (AdminConnection)
+                    new CorduroyConnectionFactory(servers.url() + "?connectAttempts=100").createConnection()) {
+                applications.start(admin);
+            }
+            for (int kill = 1; kill <= KILLS; kill++) {
+                int victim = kill <= ports.size() ? kill : servers.anyLeader(random);
+                applications.hurry(true);
+                applications.awaitProgress();
+                servers.kill(victim);
+                long killedNs = System.nanoTime();
+                applications.hurry(false);
+                applications.awaitProgress();
+                System.out.println("kill " + kill + ", node " + victim + ": all go on after "
+                        + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killedNs) + " ms");
+                servers.start(victim);
+                Await.until("each node sees all others", servers::areTogether);
+            }
+            applications.awaitProgress();
+            applications.finishAndCheck(servers.url());
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.corduroy.faults.openwire;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A proxy that ends one OpenWire connection instead of passing a certain frame on. Each connection goes to the next port. */
+final class FrameCutter implements AutoCloseable {
+    /** Which frames are counted, and what the server notices. */
+    enum Loss {
+        REQUEST,
+        RESPONSE,
+        /** The server's socket stays open, as when a firewall forgets the connection. */
+        RESPONSE_UNNOTICED
+    }
+
+    private final ServerSocket listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+    private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+    private final AtomicInteger remaining = new AtomicInteger(Integer.MAX_VALUE);
+    private final Loss loss;
+    private volatile boolean cut;
+
+    FrameCutter(List<Integer> ports, Loss loss) throws IOException {
+        this.loss = loss;
+        start(() -> accept(ports));
+    }
+
+    String url() {
+        return "failover:(tcp://127.0.0.1:" + listener.getLocalPort() + ")?maxReconnectDelay=200";
+    }
+
+    /** Counts from 1, and from now. */
+    void cutAt(int frame) {
+        remaining.set(frame);
+    }
+
+    boolean hasCut() {
+        return cut;
+    }
+
+    private void accept(List<Integer> ports) {
+        try {
+            for (int count = 0; ; count++) {
+                Socket client = listener.accept();
+                Socket server = new Socket(InetAddress.getLoopbackAddress(), ports.get(count % ports.size()));
+                sockets.addAll(List.of(client, server));
+                List<Socket> closed =
+                        count == 0 && loss == Loss.RESPONSE_UNNOTICED ? List.of(client) : List.of(client, server);
+                start(() -> pass(client, server, loss == Loss.REQUEST, closed));
+                start(() -> pass(server, client, loss != Loss.REQUEST, closed));
+            }
+        } catch (IOException expected) {
+            // The proxy was closed.
+        }
+    }
+
+    private void pass(Socket from, Socket to, boolean counted, List<Socket> closed) {
+        try {
+            to.setTcpNoDelay(true);
+            DataInputStream in = new DataInputStream(from.getInputStream());
+            while (true) {
+                int length = in.readInt();
+                byte[] frame = ByteBuffer.allocate(Integer.BYTES + length)
+                        .putInt(length)
+                        .array();
+                in.readFully(frame, Integer.BYTES, length);
+                if (counted && remaining.decrementAndGet() == 0) {
+                    cut = true;
+                    break;
+                }
+                to.getOutputStream().write(frame);
+            }
+        } catch (IOException expected) {
+            // One side has closed.
+        }
+        closed.forEach(FrameCutter::close);
+    }
+
+    private static void start(Runnable task) {
+        Thread thread = new Thread(task, "frame-cutter");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static void close(Socket socket) {
+        try {
+            socket.close();
+        } catch (IOException expected) {
+            // It is gone already.
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+        sockets.forEach(FrameCutter::close);
+    }
+}

@@ -1,0 +1,31 @@
+package io.corduroy.faults.openwire;
+
+import io.corduroy.client.CorduroyConnectionFactory;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads queues with Corduroy's client, because Classic's hides duplicates. */
+final class Stored {
+    static final long WAIT_MS = 1000 * Long.getLong("await.timeout-s", 120);
+
+    private Stored() {}
+
+    /** Takes all texts from a queue, and waits for the expected number. */
+    static List<String> drain(String url, String queue, int expected) throws JMSException {
+        try (JMSContext context = new CorduroyConnectionFactory(url).createContext()) {
+            JMSConsumer consumer = context.createConsumer(context.createQueue(queue));
+            List<String> texts = new ArrayList<>();
+            while (true) {
+                Message next = texts.size() < expected ? consumer.receive(WAIT_MS) : consumer.receiveNoWait();
+                if (next == null) {
+                    return texts;
+                }
+                texts.add(next.getBody(String.class));
+            }
+        }
+    }
+}

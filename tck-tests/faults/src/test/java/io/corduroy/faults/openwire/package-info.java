@@ -1,0 +1,5 @@
+/** ActiveMQ Classic's {@code failover:} client under node kills and lost connections. */
+@NullMarked
+package io.corduroy.faults.openwire;
+
+import org.jspecify.annotations.NullMarked;
