@@ -11,12 +11,13 @@ import io.corduroy.client.large.ChunkedBody;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.message.ForeignHeader;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** One send, from the lookup of its destination to its confirmation. A composite gets it in all members or in none. */
+/** One send, from the lookup of its destination to its confirmation. */
 final class Send implements SendCompletion {
     private final GatewayEngine host;
     private final Sender sender;
@@ -60,8 +61,13 @@ final class Send implements SendCompletion {
         })));
     }
 
+    /** Resends are recognized only outside transactions. A client that resends completes an interrupted composite itself. */
     private boolean hasOwnTransaction() {
-        return transaction == null && members.size() > 1;
+        return transaction == null
+                && members.size() > 1
+                && ForeignHeader.of(envelope.encoded())
+                        .filter(ForeignHeader::detectsResends)
+                        .isEmpty();
     }
 
     private void commitCopies(SessionPool.Session session, Completion<Nothing> stepped) {

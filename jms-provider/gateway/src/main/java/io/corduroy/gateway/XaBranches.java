@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class XaBranches {
     private static final int WORK = 1;
 
-    /** Lets a replayed decision arrive behind its prepare. */
+    /** Lets the next call of a replay arrive before the response to this one. */
     private static final int REPLAY_MS = 200;
 
     private final GatewayEngine host;
@@ -42,6 +42,7 @@ public final class XaBranches {
         Map<Integer, List<LaneRange>> stillHeld = Map.of();
         boolean rolledBack;
         boolean sealed;
+        int unansweredEnds;
         boolean left;
         boolean busy;
 
@@ -80,10 +81,26 @@ public final class XaBranches {
                 .map(branch -> branch.work);
     }
 
+    /** A session has ended its work. If a prepare arrives before the action has run, it is a replay. */
+    public void end(BranchId id, Runnable respond) {
+        Branch branch = branches.get(id);
+        if (branch == null || !branch.mayBeReplayed) {
+            respond.run();
+            return;
+        }
+        branch.unansweredEnds++;
+        host.steps.run(() -> host.schedule(REPLAY_MS, () -> {
+            branch.unansweredEnds--;
+            respond.run();
+        }));
+    }
+
     public void prepare(BranchId id, Consumer<XAOutcome> done) {
         Branch branch = branches.get(id);
         if (branch == null || branch.sealed) {
             done.accept(branch == null ? unknown(id) : misplaced(id));
+        } else if (branch.unansweredEnds > 0) {
+            step(id, branch, done, next -> discard(id, branch, next));
         } else {
             step(
                     id,
@@ -95,19 +112,19 @@ public final class XaBranches {
         }
     }
 
-    /** The first prepare may have reached only some partitions, so its success cannot be reported. */
+    /** The replay lacks the acknowledgments, and the first prepare may have reached only some partitions. */
+    private void discard(BranchId id, Branch branch, Consumer<XAOutcome> done) {
+        String text = "the connection was lost while " + id + " was prepared";
+        branch.completion.rollBack(broker, undone -> done.accept(new XAOutcome(XAException.XAER_RMFAIL, text, null)));
+    }
+
     private void prepareUnlessReplayed(BranchId id, Branch branch, Consumer<XAOutcome> done) {
         Set<BranchId> prepared = new HashSet<>();
         host.schedule(
                 REPLAY_MS,
                 () -> broker.recover(prepared::add, listed -> {
                     if (listed.isError() || prepared.contains(id) || branch.earlyDecision != null) {
-                        branch.completion.rollBack(
-                                broker,
-                                undone -> done.accept(new XAOutcome(
-                                        XAException.XAER_RMFAIL,
-                                        "the connection was lost while " + id + " was prepared",
-                                        null)));
+                        discard(id, branch, done);
                     } else {
                         branch.completion.prepare(broker, done);
                     }

@@ -73,6 +73,9 @@ final class Commands {
             connection.unsubscribe(consumers.durable(remove.subscriptionName(), false), replies.to(remove));
         } else if (command instanceof Command.DestinationInfo info) {
             changeDestination(info);
+        } else if (command instanceof Command.Unsupported other && other.name().equals("Response")) {
+            replies.succeed(
+                    command); // after a reconnect, a client sends its placeholder for each response that it awaits
         } else {
             String name = command instanceof Command.Unsupported known
                     ? known.name()

@@ -83,7 +83,7 @@ final class Transactions {
                 branches.begin(id);
                 replies.succeed(info);
             }
-            case END -> replies.succeed(info);
+            case END -> branches.end(id, () -> replies.succeed(info));
             case PREPARE ->
                 branches.prepare(
                         id,

@@ -37,6 +37,9 @@ final class Backlog {
         boolean uncounted;
         int count;
 
+        /** How many sessions with several consumers have closed since its last delivery. */
+        int jointCloses;
+
         @Nullable
         Session holder;
 
@@ -156,6 +159,9 @@ final class Backlog {
     /** Returns whether it was the last consumer. */
     boolean close(Consumer consumer) {
         consumers.remove(consumer);
+        if (consumer.closesWithOthers) {
+            waiting.forEach(copy -> copy.jointCloses++);
+        }
         releasePrefetch(consumer);
         if (deviates(Deviation.CLOSE_FORGETS) || delaysPrefetch()) {
             forgetOrder(deviates(Deviation.CLOSE_FORGETS));
@@ -206,10 +212,17 @@ final class Backlog {
         require(consumers.contains(consumer) && session.running, "stopped", consumer, copy, "while stopped or closed");
         require(copy.holder == null, "duplicate", consumer, copy, "while a session holds it");
         require(consumer.selector.selects(copy.sent), "selector", consumer, copy, "against its selector");
-        require(nowMs >= copy.notBeforeMs, "early", consumer, copy, "before its delay ended");
+        boolean forgotten =
+                deviates(Deviation.CLOSE_FORGETS_ROLLBACKS) && copy.receiver != null && copy.receiver.closing;
+        require(nowMs >= copy.notBeforeMs || forgotten, "early", consumer, copy, "before its delay ended");
         boolean counted = model.overcounts ? count > copy.count : count == copy.count + 1; // 3.4.7, 3.5.11
         // A rollback whose response is lost with the connection is repeated, and may count twice (3.5.11).
         counted |= model.precedesFault(copy.sentAt) && copy.returnedBy != null && count == copy.count + 2;
+        if (deviates(Deviation.CLOSE_FORGETS_ROLLBACKS)) {
+            long unseen = copy.jointCloses
+                    + consumers.stream().filter(any -> any.closesWithOthers).count();
+            counted |= count > (forgotten ? 1 : copy.count) && count <= copy.count + 1 + unseen;
+        }
         if (redelivered != count > 1 || !(counted || copy.uncounted || closingForgets())) {
             String seen = "with JMSRedelivered=" + redelivered + " and count " + count + " after count " + copy.count;
             throw violation("count", consumer, copy, seen);
@@ -226,6 +239,7 @@ final class Backlog {
         copy.holder = session;
         copy.receiver = consumer;
         copy.count = count;
+        copy.jointCloses = 0;
         return copy.sent;
     }
 

@@ -26,6 +26,11 @@ enum Deviation {
     SHARED_ENDS_LATE,
     /** What a closed consumer leaves behind loses its order and its delivery count. */
     CLOSE_FORGETS,
+    /**
+     * The part of that which Classic's client causes. It counts and delays its rollbacks itself, so a close forgets them. A
+     * closing session does not say which of its consumers has seen what, so an unseen message may count once.
+     */
+    CLOSE_FORGETS_ROLLBACKS,
     /** A listener's rollback races with the connection's stop and start. The driver keeps the two apart. */
     ROLLBACK_RACES_STOP,
     /** A listener's rollback blocks a session that has other consumers. Such listeners do not fail. */

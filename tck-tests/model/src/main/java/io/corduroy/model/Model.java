@@ -43,6 +43,7 @@ final class Model {
         final Selector selector;
         final long openedAt;
         boolean closing;
+        boolean closesWithOthers;
 
         private Consumer(Session session, Backlog backlog, Selector selector, long openedAt) {
             this.session = session;
@@ -164,7 +165,10 @@ final class Model {
     /** Called before consumers are closed, individually or with their session. */
     synchronized void closing(Session session, List<Consumer> consumers, boolean withSession) {
         session.closing = withSession;
-        consumers.forEach(consumer -> consumer.closing = true);
+        for (Consumer consumer : consumers) {
+            consumer.closing = true;
+            consumer.closesWithOthers = consumers.size() > 1;
+        }
     }
 
     /** After that call. */

@@ -54,6 +54,7 @@ record ClassicClient(Corduroy servers, String address) implements Provider {
     public Set<Deviation> deviations() {
         return Deviation.unlessStrict(
                 Deviation.PREFETCH_WHILE_STOPPED,
+                Deviation.CLOSE_FORGETS_ROLLBACKS,
                 Deviation.ROLLBACK_RACES_STOP,
                 Deviation.START_ENDS_DELAY,
                 Deviation.DUPS_OK_DROPS_FAILED,

@@ -32,8 +32,9 @@ import org.apache.activemq.ActiveMQXAConnectionFactory;
  * @param name the prefix of its destinations
  * @param url for Corduroy's client
  * @param frame the one that is lost, counted from the end of the setup
+ * @param reported what the ExceptionListener gets
  */
-record Exchange(String name, String url, FrameCutter proxy, int frame) {
+record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSException> reported) {
     private static final List<String> TEXTS = List.of("a", "b", "c");
     private static final String END = "end";
     private static final String OPTIONS =
@@ -165,16 +166,20 @@ record Exchange(String name, String url, FrameCutter proxy, int frame) {
 
     /** Acts as a transaction manager, and returns whether it decided to commit. */
     private boolean complete(XAResource resource, Branch branch, boolean onePhase, boolean commit) throws XAException {
+        boolean inDoubt = false;
         try {
             resource.end(branch, XAResource.TMSUCCESS);
             if (onePhase) {
+                inDoubt = true;
                 resource.commit(branch, true);
                 return true;
             }
             resource.prepare(branch);
         } catch (XAException e) {
             assertThat(proxy.hasCut()).as("a reason for %s", e).isTrue();
-            rollBack(resource, branch);
+            if (!(e.getCause() instanceof TransactionRolledBackException) || !inDoubt) {
+                rollBack(resource, branch);
+            }
             return false;
         }
         if (commit) {
@@ -229,12 +234,14 @@ record Exchange(String name, String url, FrameCutter proxy, int frame) {
     private Connection connect() throws JMSException {
         Connection connection = new ActiveMQConnectionFactory(proxy.url() + OPTIONS).createConnection();
         connection.setClientID(name);
+        connection.setExceptionListener(reported::add);
         connection.start();
         return connection;
     }
 
     private XAConnection connectXa() throws JMSException {
         XAConnection connection = new ActiveMQXAConnectionFactory(proxy.url() + OPTIONS).createXAConnection();
+        connection.setExceptionListener(reported::add);
         connection.start();
         return connection;
     }

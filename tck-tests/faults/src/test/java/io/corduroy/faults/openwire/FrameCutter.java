@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A proxy that ends one OpenWire connection instead of passing a certain frame on. Each connection goes to the next port. */
+/** A proxy that ends one OpenWire connection instead of passing a certain frame on. */
 final class FrameCutter implements AutoCloseable {
     /** Which frames are counted, and what the server notices. */
     enum Loss {
@@ -26,9 +26,9 @@ final class FrameCutter implements AutoCloseable {
     private final Loss loss;
     private volatile boolean cut;
 
-    FrameCutter(List<Integer> ports, Loss loss) throws IOException {
+    FrameCutter(int port, Loss loss) throws IOException {
         this.loss = loss;
-        start(() -> accept(ports));
+        start(() -> accept(port));
     }
 
     String url() {
@@ -44,11 +44,11 @@ final class FrameCutter implements AutoCloseable {
         return cut;
     }
 
-    private void accept(List<Integer> ports) {
+    private void accept(int port) {
         try {
             for (int count = 0; ; count++) {
                 Socket client = listener.accept();
-                Socket server = new Socket(InetAddress.getLoopbackAddress(), ports.get(count % ports.size()));
+                Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
                 sockets.addAll(List.of(client, server));
                 List<Socket> closed =
                         count == 0 && loss == Loss.RESPONSE_UNNOTICED ? List.of(client) : List.of(client, server);

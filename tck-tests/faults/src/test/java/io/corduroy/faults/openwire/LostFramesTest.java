@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.faults.openwire.FrameCutter.Loss;
 import io.corduroy.server.EmbeddedBroker;
 import java.net.URI;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -68,8 +70,12 @@ class LostFramesTest {
             Map<String, FutureTask<Boolean>> runs = new TreeMap<>();
             for (Loss loss : Loss.values()) {
                 for (int frame = 1; frame <= frames; frame++) {
-                    Exchange exchange =
-                            new Exchange(loss + "-" + frame, broker.url(), new FrameCutter(List.of(port), loss), frame);
+                    Exchange exchange = new Exchange(
+                            loss + "-" + frame,
+                            broker.url(),
+                            new FrameCutter(port, loss),
+                            frame,
+                            new CopyOnWriteArrayList<>());
                     runs.put(exchange.name(), start(application, exchange));
                 }
             }
@@ -79,7 +85,9 @@ class LostFramesTest {
             for (Map.Entry<String, FutureTask<Boolean>> run : runs.entrySet()) {
                 try {
                     cuts += run.getValue().get(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS) ? 1 : 0;
-                } catch (ExecutionException | TimeoutException e) {
+                } catch (TimeoutException e) {
+                    failures.put(run.getKey(), "blocked in " + stackOf(run.getKey()));
+                } catch (ExecutionException e) {
                     failures.put(run.getKey(), e.toString().replaceAll("\\s+", " "));
                 }
             }
@@ -88,10 +96,18 @@ class LostFramesTest {
         }
     }
 
+    private static List<String> stackOf(String name) {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals(name))
+                .map(thread -> Arrays.toString(thread.getStackTrace()))
+                .toList();
+    }
+
     private static FutureTask<Boolean> start(Application application, Exchange exchange) {
         FutureTask<Boolean> run = new FutureTask<>(() -> {
             try (FrameCutter proxy = exchange.proxy()) {
                 application.run(exchange);
+                assertThat(exchange.reported()).isEmpty();
                 return proxy.hasCut();
             }
         });
