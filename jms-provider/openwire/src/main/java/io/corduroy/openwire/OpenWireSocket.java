@@ -219,6 +219,8 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     public void onFault(Link<Command> faulty, CloseReason reason) {
         if (reason.kind() == CloseReason.Kind.PROTOCOL_ERROR) {
             refuse(reason.kind(), new JMSException(reason.text()));
+        } else {
+            refusals.refused(link.peer(), reason.kind(), reason.text());
         }
     }
 

@@ -37,6 +37,7 @@ import org.apache.activemq.ActiveMQXAConnectionFactory;
 record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSException> reported) {
     private static final List<String> TEXTS = List.of("a", "b", "c");
     private static final String END = "end";
+    private static final List<String> WITH_END = List.of("a", "b", "c", END);
     private static final String OPTIONS =
             "&jms.redeliveryPolicy.initialRedeliveryDelay=0&jms.redeliveryPolicy.redeliveryDelay=0";
 
@@ -92,7 +93,7 @@ record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSE
     }
 
     void forward() throws JMSException {
-        fill();
+        fill(WITH_END);
         try (Connection connection = connect()) {
             Session session = connection.createSession(Session.SESSION_TRANSACTED);
             MessageProducer producer = session.createProducer(session.createQueue(name + ".out"));
@@ -109,11 +110,13 @@ record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSE
             }
             spareTheRest();
         }
-        checkForwarded();
+        checkForwarded(TEXTS);
     }
 
+    /** Later messages pass one that a prepared branch holds, so with two phases the end is sent after the last commit. */
     void forwardInBranches(boolean onePhase) throws JMSException, XAException {
-        fill();
+        fill(onePhase ? WITH_END : TEXTS);
+        List<String> committed = new ArrayList<>();
         try (XAConnection connection = connectXa()) {
             XASession session = connection.createXASession();
             XAResource resource = session.getXAResource();
@@ -132,12 +135,17 @@ record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSE
                 } catch (IllegalStateException e) { // the client has marked the branch rollback-only
                     assertThat(proxy.hasCut()).as("a reason for %s", e).isTrue();
                 }
-                complete(resource, branch, onePhase, true);
+                if (complete(resource, branch, onePhase, true) && !onePhase) {
+                    committed.add(text);
+                    if (committed.size() == TEXTS.size()) {
+                        fill(List.of(END));
+                    }
+                }
             }
             spareTheRest();
             checkNothingPrepared(resource);
         }
-        checkForwarded();
+        checkForwarded(onePhase ? TEXTS : committed);
     }
 
     /** The second branch is rolled back after its prepare. */
@@ -206,18 +214,18 @@ record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSE
                 .doesNotContain(name);
     }
 
-    private void fill() {
+    private void fill(List<String> texts) {
         try (JMSContext context = new CorduroyConnectionFactory(url).createContext()) {
-            TEXTS.forEach(text -> context.createProducer().send(context.createQueue(name + ".in"), text));
-            context.createProducer().send(context.createQueue(name + ".in"), END);
+            texts.forEach(text -> context.createProducer().send(context.createQueue(name + ".in"), text));
         }
     }
 
-    private void checkForwarded() throws JMSException {
+    private void checkForwarded(List<String> order) throws JMSException {
         assertThat(Stored.drain(url, name + ".in", 1)).as("left in the source").containsExactly(END);
         assertThat(Stored.drain(url, name + ".out", TEXTS.size()))
                 .as("forwarded")
-                .isEqualTo(TEXTS);
+                .isEqualTo(order)
+                .containsExactlyInAnyOrderElementsOf(TEXTS);
     }
 
     /** The client does not reconnect for its close, and waits out a timeout. */
