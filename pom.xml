@@ -76,6 +76,7 @@
         <artemis-javax.version>2.42.0</artemis-javax.version>
         <activemq.version>6.3.1</activemq.version>
         <activemq-javax.version>5.16.7</activemq-javax.version>
+        <joram-tests.version>6.2.8</joram-tests.version>
         <opentelemetry-agent.version>2.25.0</opentelemetry-agent.version>
         <selenium.version>4.53.0</selenium.version>
         <h2.version>2.5.252</h2.version>

@@ -51,6 +51,34 @@
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-harness</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-openwire</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.activemq</groupId>
+            <artifactId>activemq-broker</artifactId>
+            <version>${activemq.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.activemq</groupId>
+            <artifactId>activemq-jaas</artifactId>
+            <version>${activemq.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.activemq.tooling</groupId>
+            <artifactId>activemq-joram-jms-tests</artifactId>
+            <version>${joram-tests.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.junit.vintage</groupId>
+            <artifactId>junit-vintage-engine</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -59,8 +87,6 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <!-- Child processes are started with this class path. -->
-                    <useManifestOnlyJar>false</useManifestOnlyJar>
                     <systemPropertyVariables>
                         <tck.classes>${tck.classes}</tck.classes>
                         <tck.over>${tck.over}</tck.over>
@@ -75,13 +101,15 @@
     </build>
 
     <properties>
+        <!-- Without the optimizing compiler, rejecting an unknown user can outlast the handshake. -->
+        <test.jvm.args>-XX:+UseSerialGC</test.jvm.args>
         <!-- Folder of compiled TCK classes, or of the kit's jars. -->
         <tck.classes />
-        <!-- tcp or embedded -->
+        <!-- tcp, embedded or openwire -->
         <tck.over>tcp</tck.over>
         <tck.only />
         <tck.runs>1</tck.runs>
-        <tck.shards>2</tck.shards>
+        <tck.shards>12</tck.shards>
         <!-- How long its tests wait for a message; the official value. -->
         <tck.timeout-ms>10000</tck.timeout-ms>
     </properties>

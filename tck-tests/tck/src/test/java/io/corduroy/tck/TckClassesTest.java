@@ -60,10 +60,9 @@ class TckClassesTest {
     }
 
     @Test
-    void aResultSurvivesItsLine() {
+    void theTableGroupsResultsAndListsFailures() {
         TckResult failed = new TckResult("com.sun.ts.tests.jms.core.a.QueueTestsIT#one", "a: b\n c", 17);
 
-        assertThat(TckResult.of(failed.toLine())).isEqualTo(failed);
         assertThat(failed.group()).isEqualTo("core/a");
         assertThat(PassTable.of(java.util.List.of(failed))).contains("core/a", "FAILED", "a: b");
     }

@@ -1,10 +1,11 @@
 package io.corduroy.tck;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Locale;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,8 @@ class TckTest {
     private static final String NOT_HERE =
             "The official TCK is skipped: it is not here. -Dtck.classes=FOLDER names its compiled"
                     + " classes or jars, see docs/testing.md.";
+
+    private static final Logger TCK_LOG = Logger.getLogger("com.sun.ts");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     @SuppressWarnings("NullAway.Init")
@@ -28,22 +31,17 @@ class TckTest {
         }
         assumeTrue(!given.isBlank(), NOT_HERE);
         TckClasses classes = TckClasses.in(Path.of(given));
-        String only = System.getProperty("tck.only", "");
-        List<String> tests =
-                classes.tests().stream().filter(name -> name.contains(only)).toList();
-        TckHarness harness = new TckHarness(
-                classes,
-                System.getProperty("tck.over", "tcp"),
-                Integer.getInteger("tck.shards", 2),
-                Integer.getInteger("tck.timeout-ms", 10_000));
+        Provider provider =
+                Provider.valueOf(System.getProperty("tck.over", "tcp").toUpperCase(Locale.ROOT));
+        System.setProperty("user", AdministeredObjects.USER);
+        System.setProperty("password", AdministeredObjects.PASSWORD);
+        System.setProperty("jms_timeout", System.getProperty("tck.timeout-ms", "10000"));
+        System.setProperty("platform.mode", "standalone");
+        System.setProperty("vehicle", "standalone");
+        TCK_LOG.setLevel(Level.WARNING);
 
         for (int run = 1; run <= Integer.getInteger("tck.runs", 1); run++) {
-            List<TckResult> results = harness.run(tests, folder.resolve("run-" + run));
-            System.out.println(PassTable.of(results));
-
-            assertThat(results).isNotEmpty();
-            assertThat(results.stream().filter(result -> !result.passed()).map(TckResult::test))
-                    .isEmpty();
+            new TckHarness(classes, folder.resolve("run-" + run)).judge(provider);
         }
     }
 }

@@ -38,9 +38,9 @@ class JmsComparisonTest {
     private static final Path RESULTS = Path.of("target/jms-comparison.txt");
 
     /** A busy machine can make a call seem blocked, so an unexplained difference is tried again with longer waits. */
-    private static final long FIRST_WAIT_MS = 150;
+    static final long FIRST_WAIT_MS = 150;
 
-    private static final List<Long> LATER_WAITS_MS = List.of(1_000L, 5_000L);
+    static final List<Long> LATER_WAITS_MS = List.of(1_000L, 5_000L);
 
     /** The application or its server implements these. */
     private static final Set<Class<?>> CALLBACKS = Set.of(
@@ -93,12 +93,7 @@ class JmsComparisonTest {
     void theManualListsExactlyTheDifferences(@TempDir Path directory) throws Exception {
         Manual manual = new Manual(Files.readAllLines(PAGE));
         String only = System.getProperty("comparison.only", "");
-        List<Call> calls = Stream.concat(
-                        MethodCalls.byMethod().values().stream(),
-                        Stream.of(PropertyCalls.all(), SequenceCalls.all(), SelectorCalls.all()))
-                .flatMap(List::stream)
-                .filter(call -> call.name().contains(only))
-                .toList();
+        List<Call> calls = calls(only);
         List<Result> results = new ArrayList<>();
 
         try (Broker corduroy = Brokers.corduroy();
@@ -144,6 +139,16 @@ class JmsComparisonTest {
         if (only.isEmpty()) {
             assertThat(manual.unusedRows()).as("rows without a difference").isEmpty();
         }
+    }
+
+    /** The calls whose names contain a text. */
+    static List<Call> calls(String only) throws Exception {
+        return Stream.concat(
+                        MethodCalls.byMethod().values().stream(),
+                        Stream.of(PropertyCalls.all(), SequenceCalls.all(), SelectorCalls.all()))
+                .flatMap(List::stream)
+                .filter(call -> call.name().contains(only))
+                .toList();
     }
 
     private static List<Result> compare(List<Provider> providers, List<Call> calls, long waitMs) throws Exception {

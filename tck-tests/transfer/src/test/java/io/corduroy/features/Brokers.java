@@ -43,6 +43,15 @@ public final class Brokers {
     private Brokers() {}
 
     public static Broker corduroy() throws Exception {
+        return corduroy("listen.address", CorduroyConnectionFactory::new);
+    }
+
+    /** Corduroy with Classic's client. */
+    public static Broker openWire() throws Exception {
+        return corduroy("openwire.address", org.apache.activemq.ActiveMQConnectionFactory::new);
+    }
+
+    private static Broker corduroy(String listener, Function<String, ConnectionFactory> factories) throws Exception {
         int port = LocalPorts.reserve();
         Node node = Node.start(NodeConfig.parse("rules", """
                 destinations:
@@ -59,11 +68,12 @@ public final class Brokers {
                       max-bytes: 100KiB
                       overflow: block
                 """)
-                .withAssignment("listen.address=127.0.0.1:" + port)
+                .withAssignment("listen.address=127.0.0.1:0")
+                .withAssignment(listener + "=127.0.0.1:" + port)
                 .withAssignment("log.segment-size=8MiB")
                 .withAssignment("node.partitions=2"));
         node.listen();
-        return new Running(port, CorduroyConnectionFactory::new, node);
+        return new Running(port, factories, node);
     }
 
     public static Broker classic(Path directory) throws Exception {

@@ -43,19 +43,23 @@ class CorduroyRoutingTest extends BrokerFixture implements ClassicCases, Artemis
 
     private String url = System.getProperty("routing.url", "");
 
+    static NodeConfig config() {
+        return NodeConfig.parse("rules", """
+                destinations:
+                  rules:
+                    - match: "topic:early*"
+                      layout: gathered
+                """)
+                .withAssignment("listen.address=127.0.0.1:0")
+                .withAssignment("log.segment-size=8MiB")
+                .withAssignment("node.partitions=" + Integer.getInteger("routing.partitions", 3));
+    }
+
     @Override
     Broker start(Path directory) throws Exception {
         AutoCloseable stop = () -> {};
         if (url.isEmpty()) {
-            Node node = Node.start(NodeConfig.parse("rules", """
-                    destinations:
-                      rules:
-                        - match: "topic:early*"
-                          layout: gathered
-                    """)
-                    .withAssignment("listen.address=127.0.0.1:0")
-                    .withAssignment("log.segment-size=8MiB")
-                    .withAssignment("node.partitions=" + Integer.getInteger("routing.partitions", 3)));
+            Node node = Node.start(config());
             url = node.listen();
             stop = node;
         }

@@ -1,0 +1,102 @@
+package io.corduroy.tck;
+
+import static io.corduroy.tck.AdministeredObjects.PASSWORD;
+import static io.corduroy.tck.AdministeredObjects.USER;
+
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.server.Node;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.login.PasswordHash;
+import io.corduroy.server.login.Users;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import org.apache.activemq.broker.BrokerPlugin;
+import org.apache.activemq.broker.BrokerService;
+import org.apache.activemq.security.AuthenticationUser;
+import org.apache.activemq.security.SimpleAuthenticationPlugin;
+
+/** A client and the broker that it connects to. */
+enum Provider {
+    TCP,
+    EMBEDDED,
+
+    /** ActiveMQ Classic's client on Corduroy. */
+    OPENWIRE,
+
+    /** ActiveMQ Classic's client on its own broker. */
+    CLASSIC;
+
+    /** A running broker, and the JNDI properties that lead to it. */
+    record Broker(Properties jndi, AutoCloseable stop) {}
+
+    /** The provider whose passes this one must match. Without a peer, every test must pass. */
+    Optional<Provider> peer() {
+        return this == OPENWIRE ? Optional.of(CLASSIC) : Optional.empty();
+    }
+
+    /** Starts an empty broker in memory. The same arguments give the same JNDI properties. */
+    Broker start(Path folder, int port) throws Exception {
+        String address = "127.0.0.1:" + port;
+        return switch (this) {
+            case TCP ->
+                new Broker(
+                        AdministeredObjects.ofCorduroy("corduroy://" + address),
+                        node(folder, "listen.address=" + address));
+            case EMBEDDED ->
+                embedded("corduroy:embedded:?node.name=tck" + port + "&node.login.anonymous=true&node.login.users="
+                        + users(folder));
+            case OPENWIRE ->
+                new Broker(
+                        AdministeredObjects.ofClassic("tcp://" + address), node(folder, "openwire.address=" + address));
+            case CLASSIC ->
+                new Broker(AdministeredObjects.ofClassic("tcp://" + address), classic(folder, "tcp://" + address));
+        };
+    }
+
+    private static Node node(Path folder, String listener) throws IOException {
+        Node node = Node.start(NodeConfig.defaults()
+                .withAssignment("listen.address=127.0.0.1:0")
+                .withAssignment(listener)
+                .withAssignment("login.users=" + users(folder))
+                .withAssignment("login.anonymous=true"));
+        node.listen();
+        return node;
+    }
+
+    /** The broker runs until its last connection closes. */
+    private static Broker embedded(String url) throws JMSException {
+        Connection keeper = new CorduroyConnectionFactory(url).createConnection();
+        keeper.start();
+        return new Broker(AdministeredObjects.ofCorduroy(url), keeper);
+    }
+
+    private static Path users(Path folder) throws IOException {
+        Path file = folder.resolve("users");
+        Users.none()
+                .with(USER, PasswordHash.of(PASSWORD, 1, new SecureRandom()))
+                .write(file);
+        return file;
+    }
+
+    private static AutoCloseable classic(Path folder, String connector) throws Exception {
+        SimpleAuthenticationPlugin logins =
+                new SimpleAuthenticationPlugin(List.of(new AuthenticationUser(USER, PASSWORD, "users")));
+        logins.setAnonymousAccessAllowed(true);
+        BrokerService classic = new BrokerService();
+        classic.setBrokerName(folder.getFileName().toString());
+        classic.setPersistent(false);
+        classic.setUseJmx(false);
+        classic.setUseShutdownHook(false);
+        classic.setDataDirectoryFile(folder.toFile());
+        classic.setPlugins(new BrokerPlugin[] {logins});
+        classic.addConnector(connector);
+        classic.start();
+        return classic::stop;
+    }
+}
