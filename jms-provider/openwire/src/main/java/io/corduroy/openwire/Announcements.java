@@ -7,6 +7,7 @@ import io.corduroy.openwire.message.Destinations;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.transport.Link;
 import jakarta.jms.JMSException;
@@ -14,7 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Announces the temporary destinations that a client is asked to reply to. It refuses to send to any other but its own. */
+/** Announces the temporary destinations that a client is asked to reply to, or opens a producer for. It refuses to send to any other but its own. */
 final class Announcements {
     private static final int MOST = 50_000;
 
@@ -37,20 +38,23 @@ final class Announcements {
     }
 
     void announce(@Nullable Destination replyTo) throws JMSException {
-        if (watcher == null
-                || replyTo == null
-                || !replyTo.isTemporary()
-                || connection.owns(Destinations.toGateway(replyTo))) {
+        if (replyTo != null && replyTo.isTemporary()) {
+            announce(replyTo, Destinations.toGateway(replyTo));
+        }
+    }
+
+    void announce(Destination destination, DestinationName name) {
+        if (watcher == null || !destination.isTemporary() || connection.owns(name)) {
             return;
         }
-        if (!announced.remove(replyTo)) {
+        if (!announced.remove(destination)) {
             while (announced.size() >= (gateway.isCrowded() ? MOST_IF_CROWDED : MOST)) {
                 retract(announced.iterator().next());
             }
             connection.addHandles(1);
-            tell(replyTo, true);
+            tell(destination, true);
         }
-        announced.add(replyTo);
+        announced.add(destination);
     }
 
     /** Returns whether the failure says that a temporary destination is gone. */

@@ -13,6 +13,7 @@ import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.WireMessage;
+import io.corduroy.protocol.DestinationName;
 import jakarta.jms.JMSException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,14 +69,21 @@ final class Producers {
         if (destination == null) {
             replies.succeed(info);
         } else {
+            DestinationName name = Destinations.toGateway(destination);
             connection.resolve(
-                    Destinations.toGateway(destination), Completion.of(done -> replies.succeed(info), failure -> {
-                        if (announcements.retractIfGone(destination, failure)) {
-                            replies.succeed(info); // the send throws, as on Classic
-                        } else {
-                            replies.fail(info, failure);
-                        }
-                    }));
+                    name,
+                    Completion.of(
+                            done -> {
+                                announcements.announce(destination, name);
+                                replies.succeed(info);
+                            },
+                            failure -> {
+                                if (announcements.retractIfGone(destination, failure)) {
+                                    replies.succeed(info); // the send throws, as on Classic
+                                } else {
+                                    replies.fail(info, failure);
+                                }
+                            }));
         }
     }
 

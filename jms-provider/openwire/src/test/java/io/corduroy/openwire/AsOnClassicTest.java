@@ -1,0 +1,39 @@
+package io.corduroy.openwire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import jakarta.jms.Destination;
+import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import jakarta.jms.TemporaryQueue;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Quick cases from the long comparisons with Classic. */
+class AsOnClassicTest extends ListenerFixture {
+    @Test
+    void aProducerReachesAnotherConnectionsTemporaryWithoutAReplyHeader() throws Exception {
+        Session owner = session();
+        Session other = session();
+        for (Destination temporary : List.<Destination>of(owner.createTemporaryQueue(), owner.createTemporaryTopic())) {
+            MessageConsumer consumer = owner.createConsumer(temporary);
+
+            other.createProducer(temporary).send(other.createTextMessage("a"));
+
+            assertThat(show(next(consumer))).isEqualTo("a");
+        }
+    }
+
+    @Test
+    void aProducerDoesNotReviveADeletedTemporary() throws Exception {
+        TemporaryQueue deleted = session().createTemporaryQueue();
+        deleted.delete();
+        Session other = session();
+        MessageProducer producer = other.createProducer(deleted);
+
+        assertThatThrownBy(() -> producer.send(other.createMessage())).isInstanceOf(InvalidDestinationException.class);
+    }
+}
