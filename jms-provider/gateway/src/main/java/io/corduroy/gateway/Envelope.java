@@ -29,6 +29,10 @@ record Envelope(
     static Envelope of(OutboundMessage message, ServerFrame.Welcome welcome, long nowMs) throws JMSException {
         if (welcome.userIdRequired() && !welcome.user().isEmpty()) {
             message.fields.property(SenderProperties.USER_ID, welcome.user());
+        } else if (message.claimedUser != null
+                && !welcome.userIdRequired()
+                && welcome.user().isEmpty()) {
+            message.fields.property(SenderProperties.USER_ID, message.claimedUser);
         }
         long delayMs =
                 ScheduleProperties.delayMs(message.scheduling::get, Times.until(nowMs, message.deliveryTimeMs), nowMs);

@@ -14,11 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutboundMessage {
     /** Set for each delivery, so a forwarded message must not keep them. */
     private static final Set<String> NOT_STORED = Set.of(
-            SenderProperties.USER_ID,
-            "JMSXDeliveryCount",
-            Streams.PARTITION_PROPERTY,
-            Streams.OFFSET_PROPERTY,
-            VendorProperties.SCHEDULED_DELAY);
+            "JMSXDeliveryCount", Streams.PARTITION_PROPERTY, Streams.OFFSET_PROPERTY, VendorProperties.SCHEDULED_DELAY);
 
     /** Headers and the uncompressed body. Properties go through {@link #property}. */
     public final MessageFields fields = new MessageFields();
@@ -40,6 +36,10 @@ public final class OutboundMessage {
 
     final Map<String, @Nullable Object> scheduling = new HashMap<>(0);
 
+    /** The application's JMSXUserID, which only a server without authentication stores. */
+    @Nullable
+    Object claimedUser;
+
     public OutboundMessage(DestinationName destination) {
         this.destination = destination;
     }
@@ -49,7 +49,9 @@ public final class OutboundMessage {
         if (name.startsWith("AMQ_SCHED") || name.startsWith("_AMQ_SCHED")) {
             scheduling.put(name, value);
         }
-        if (!NOT_STORED.contains(name)) {
+        if (name.equals(SenderProperties.USER_ID)) {
+            claimedUser = value;
+        } else if (!NOT_STORED.contains(name)) {
             fields.property(name, value);
         }
     }

@@ -88,8 +88,8 @@ final class Consumers {
         } else {
             subscription = durable(info.subscriptionName(), info.noLocal());
         }
-        return new ConsumerTarget(
-                name, subscription, Objects.toString(info.selector(), "").strip(), info.exclusive(), 0);
+        String selector = Objects.toString(info.selector(), "");
+        return new ConsumerTarget(name, subscription, selector.isBlank() ? "" : selector, info.exclusive(), 0);
     }
 
     /** The empty name is stored as Corduroy's own client stores it. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
@@ -14,6 +15,28 @@ import org.junit.jupiter.api.Test;
 
 /** Quick cases from the long comparisons with Classic. */
 class AsOnClassicTest extends ListenerFixture {
+    @Test
+    void aSelectorsFinalLineBreakEndsItsComment() throws Exception {
+        send("a");
+
+        assertThat(show(next(session().createConsumer(queue, "JMSPriority = 4 -- usual\n"))))
+                .isEqualTo("a");
+    }
+
+    @Test
+    void withoutAuthenticationAMessageKeepsTheApplicationsUser() throws Exception {
+        Session session = session();
+        MessageConsumer consumer = session.createConsumer(queue);
+        for (Object user : List.of("clerk", 7)) {
+            Message message = session.createMessage();
+            message.setObjectProperty("JMSXUserID", user);
+
+            session.createProducer(queue).send(message);
+
+            assertThat(next(consumer).getObjectProperty("JMSXUserID")).isEqualTo(user);
+        }
+    }
+
     @Test
     void aProducerReachesAnotherConnectionsTemporaryWithoutAReplyHeader() throws Exception {
         Session owner = session();

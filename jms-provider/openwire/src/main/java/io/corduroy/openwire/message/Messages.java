@@ -135,9 +135,13 @@ public final class Messages {
             MessageId id = MessageIds.of(message, header, brokerSequenceId);
             checked(id.textView(), "JMSMessageID");
             Map<String, @Nullable Object> properties = message.properties();
-            String userId = properties.get(SenderProperties.USER_ID) instanceof String user ? user : null;
+            Object storedUser = properties.get(SenderProperties.USER_ID);
+            String userId = storedUser instanceof String user ? user : null;
             extras.addPropertiesTo(properties);
             properties.remove(SenderProperties.USER_ID); // also one among the extras, which the broker has not checked
+            if (storedUser != null && userId == null) {
+                properties.put(SenderProperties.USER_ID, storedUser);
+            }
             Origin origin = message.origin();
             failureCause(origin).ifPresent(cause -> properties.put(FAILURE_CAUSE, cause));
             Optional<DestinationName> replyTo = head.replyTo();
