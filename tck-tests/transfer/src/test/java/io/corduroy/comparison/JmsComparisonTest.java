@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JmsComparisonTest {
-    private static final Path PAGE = Path.of("../../docs/reference/jms-differences.md");
+    static final Path PAGE = Path.of("../../docs/reference/jms-differences.md");
     private static final Path RESULTS = Path.of("target/jms-comparison.txt");
 
     /** A busy machine can make a call seem blocked, so an unexplained difference is tried again with longer waits. */

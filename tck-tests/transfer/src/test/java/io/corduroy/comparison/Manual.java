@@ -59,6 +59,11 @@ final class Manual {
                 : explains(result, "Classic", result.classic()) && explains(result, "Artemis", result.artemis());
     }
 
+    /** Whether a row covers a difference from Classic, whatever Artemis does. */
+    boolean explainsForClassic(String call, String corduroy, String classic) {
+        return explains(new Result(call, corduroy, classic, classic), "Classic", classic);
+    }
+
     private boolean explains(Result result, String peer, String outcome) {
         if (outcome.equals(result.corduroy())) {
             return true;

@@ -60,7 +60,7 @@ final class Outcomes {
         } else if (value instanceof String text) {
             return '"' + plain(text) + '"';
         } else if (value instanceof Long number) {
-            return Math.abs((double) number - System.currentTimeMillis()) < HOUR_MS ? "now" : number + "L";
+            return isNow(number) ? "now" : number + "L";
         } else if (value instanceof Number || value instanceof Character) {
             return value.getClass().getSimpleName().toLowerCase(Locale.ROOT) + " " + plain(value.toString());
         } else if (value instanceof byte[] bytes) {
@@ -90,9 +90,16 @@ final class Outcomes {
         return value instanceof Message ? "message" : OK;
     }
 
+    private static boolean isNow(long timeMs) {
+        return Math.abs((double) timeMs - System.currentTimeMillis()) < HOUR_MS;
+    }
+
     private static String plain(String text) {
         if (text.length() > 200) {
             return text.length() + " characters";
+        }
+        if (text.matches("\\d{13}") && isNow(Long.parseLong(text))) {
+            return "now";
         }
         if (GENERATED_ID.matcher(text).matches()) {
             return "generated";
