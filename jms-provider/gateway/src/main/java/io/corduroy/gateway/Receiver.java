@@ -13,6 +13,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.Times;
+import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
@@ -115,7 +116,11 @@ public final class Receiver {
                         mode,
                         MAX_IN_TRANSIT,
                         MAX_IN_TRANSIT_BYTES,
-                        target.streamOptions()),
+                        browses
+                                ? target.streamOptions()
+                                : new ConsumerOptions(target.streamOptions())
+                                        .withKeepsCopies()
+                                        .map()),
                 completion.after(open -> {
                     source = target.name();
                     completion.onDone(open);
@@ -364,6 +369,11 @@ public final class Receiver {
         return id;
     }
 
+    /** Whether the messages of a rolled-back branch are still on their way back. */
+    boolean awaitsLost() {
+        return !lost.isEmpty();
+    }
+
     boolean holdsAny(Predicate<Delivery> which) {
         return unsettled.stream().anyMatch(each -> which.test(each.delivery));
     }
@@ -380,6 +390,7 @@ public final class Receiver {
         for (Unsettled message : messages) {
             message.state = held.containsAll(message.delivery.range()) ? State.HELD : State.LOST;
             if (message.state == State.LOST) {
+                message.counted = true;
                 lost.put(message.delivery.range(), message);
             }
         }
@@ -422,7 +433,9 @@ public final class Receiver {
         }
         closed = true;
         host.addHandles(-HANDLES);
-        List<LaneRange> settled = take(seen);
+        List<LaneRange> settled = take(seen.stream()
+                .filter(each -> !each.counted || outcome != Outcome.RETURNED)
+                .toList());
         LaneRangeSet unseen = new LaneRangeSet();
         unseen.addAll(take(List.copyOf(unsettled)));
         host.steps.await(completion, done -> {

@@ -30,6 +30,9 @@ public final class Unsettled {
 
     State state = State.HELD;
 
+    /** Whether the broker has counted this delivery, with the rollback of a prepared branch. */
+    boolean counted;
+
     @Nullable
     Cancellable expiry;
 

@@ -29,6 +29,9 @@ public final class XaBranches {
     /** Lets the next call of a replay arrive before the response to this one. */
     private static final int REPLAY_MS = 200;
 
+    private static final int RETURN_MS = 5_000;
+    private static final int POLL_MS = 5;
+
     private final GatewayEngine host;
     private final EngineCalls calls;
     private final BranchRequests broker;
@@ -180,12 +183,24 @@ public final class XaBranches {
                         receiver.wake();
                     }
                     afterStep(id, branch);
-                    host.steps.run(() -> done.accept(outcome));
+                    whenBack(
+                            branch.rolledBack ? receivers : List.of(),
+                            host.nowMs() + RETURN_MS,
+                            () -> done.accept(outcome));
                 },
                 next -> {
                     leave(branch);
                     request.accept(next);
                 });
+    }
+
+    /** The client redelivers its copies on the response, and can commit them only once the broker has returned them. */
+    private void whenBack(List<Receiver> receivers, long deadlineMs, Runnable respond) {
+        if (receivers.stream().anyMatch(Receiver::awaitsLost) && host.nowMs() < deadlineMs) {
+            host.schedule(POLL_MS, () -> whenBack(receivers, deadlineMs, respond));
+        } else {
+            host.steps.run(respond);
+        }
     }
 
     private void leave(Branch branch) {

@@ -107,7 +107,7 @@ final class Consumers {
         boolean consumes =
                 ack.kind() == Command.MessageAck.Kind.STANDARD || ack.kind() == Command.MessageAck.Kind.INDIVIDUAL;
         Transaction transaction =
-                consumes && ack.transactionId() != null ? transactions.find(ack.transactionId()) : null;
+                consumes && ack.transactionId() != null ? transactions.acknowledging(ack.transactionId()) : null;
         OpenWireConsumer consumer = open.get(ack.consumerId());
         if (consumer != null && consumer.acknowledge(ack, transaction)) {
             return;

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
 
 /** Translates a connection's local transactions and XA calls. */
 final class Transactions {
@@ -25,6 +26,12 @@ final class Transactions {
     private final Replies replies;
     private final Map<Id.TransactionId, Transaction> local = new HashMap<>();
     private final XaBranches branches;
+
+    /**
+     * Branches that have acknowledged, and whether they turned out read-only, as those of non-durable subscribers do. The client
+     * must not learn that, or it could not redeliver their messages after a rollback.
+     */
+    private final Map<Id.TransactionId, Boolean> readOnly = new HashMap<>();
 
     Transactions(GatewayConnection connection, Replies replies, boolean reconnected) {
         this.connection = connection;
@@ -48,12 +55,43 @@ final class Transactions {
         }
     }
 
+    /** Like {@link #find}, for an acknowledgment. */
+    Transaction acknowledging(Id.TransactionId id) throws JMSException {
+        Transaction open = find(id);
+        if (id instanceof Id.XaTransactionId && readOnly.put(id, false) == null) {
+            connection.addHandles(1);
+        }
+        return open;
+    }
+
+    /** Returns whether the branch was read-only. */
+    private boolean drop(Id.TransactionId xid) {
+        Boolean was = readOnly.remove(xid);
+        connection.addHandles(was == null ? 0 : -1);
+        return Boolean.TRUE.equals(was);
+    }
+
+    private void prepare(Command.TransactionInfo info, Id.XaTransactionId xid) throws XAException {
+        branches.prepare(branchOf(xid), outcome -> {
+            boolean hidden = outcome.code() == XAResource.XA_RDONLY && readOnly.replace(xid, true) != null;
+            if (!hidden) {
+                drop(xid);
+            }
+            unlessFailed(
+                            info,
+                            vote -> replies.link()
+                                    .send(new Command.IntegerResponse(
+                                            info.commandId(), hidden ? XAResource.XA_OK : vote)))
+                    .accept(outcome);
+        });
+    }
+
     void execute(Command.TransactionInfo info) throws JMSException, XAException {
         Id.TransactionId id = info.transactionId();
         if (id == null) {
             recover(info);
         } else if (id instanceof Id.XaTransactionId xid) {
-            executeXa(info, branchOf(xid));
+            executeXa(info, xid);
         } else {
             executeLocal(info, id);
         }
@@ -76,7 +114,16 @@ final class Transactions {
         }
     }
 
-    private void executeXa(Command.TransactionInfo info, BranchId id) {
+    private void executeXa(Command.TransactionInfo info, Id.XaTransactionId xid) throws XAException {
+        BranchId id = branchOf(xid);
+        boolean decides = switch (info.operation()) {
+            case COMMIT_ONE_PHASE, COMMIT_TWO_PHASE, ROLLBACK -> true;
+            default -> false;
+        };
+        if (decides && drop(xid)) {
+            replies.succeed(info);
+            return;
+        }
         Consumer<XAOutcome> done = unlessFailed(info, code -> replies.succeed(info));
         switch (info.operation()) {
             case BEGIN -> {
@@ -84,12 +131,7 @@ final class Transactions {
                 replies.succeed(info);
             }
             case END -> branches.end(id, () -> replies.succeed(info));
-            case PREPARE ->
-                branches.prepare(
-                        id,
-                        unlessFailed(
-                                info,
-                                vote -> replies.link().send(new Command.IntegerResponse(info.commandId(), vote))));
+            case PREPARE -> prepare(info, xid);
             case COMMIT_ONE_PHASE -> branches.commit(id, true, done);
             case COMMIT_TWO_PHASE -> branches.commit(id, false, done);
             case ROLLBACK -> branches.rollback(id, done);

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -23,15 +24,26 @@ class OpenWireModelTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
+    /** Groups during a commit, and rollbacks of prepared branches: with competitors, before a close, and of non-durable subscribers. */
+    @Test
+    void rareHistories() throws Exception {
+        steady(
+                new Findings("OpenWireModelTest#onePartition", " -Pfull"),
+                LongStream.of(216, 223, 225, 328, 421, 506, 947)
+                        .mapToObj(Generator::history)
+                        .toList(),
+                1);
+    }
+
     @Test
     @Tag("full")
     void onePartition() throws Exception {
-        steady(new Findings("OpenWireModelTest#onePartition", " -Pfull"), 0, 1);
+        steady(new Findings("OpenWireModelTest#onePartition", " -Pfull"), share(0), 1);
     }
 
     @Test
     void fourPartitions() throws Exception {
-        steady(new Findings("OpenWireModelTest#fourPartitions", ""), 1_000_000, 4);
+        steady(new Findings("OpenWireModelTest#fourPartitions", ""), share(1_000_000), 4);
     }
 
     /** The clients' own node stays up, and has to hide that another is killed or stopped. */
@@ -54,8 +66,11 @@ class OpenWireModelTest {
         findings.assertNone();
     }
 
-    private void steady(Findings findings, long offset, int partitions) throws Exception {
-        List<History> all = Findings.histories(offset, HISTORIES * 2 / 5, ClassicClient::runs);
+    private static List<History> share(long offset) {
+        return Findings.histories(offset, HISTORIES * 2 / 5, ClassicClient::runs);
+    }
+
+    private void steady(Findings findings, List<History> all, int partitions) throws Exception {
         for (List<History> histories : CorduroyModelTest.split(all, PER_SERVER)) {
             try (Corduroy server = start(1, partitions)) {
                 Provider client = new ClassicClient(server, addresses.get(0));

@@ -287,6 +287,7 @@ public final class Deliveries {
                     subscription.destination());
         }
         consumer.settleFormer(held);
+        draft.holder.onAcknowledged(consumer);
         for (LaneRange range : held) {
             release(delivery, range, draft.holder);
             draft.acknowledgments += range.count();

@@ -326,7 +326,8 @@ public final class Subscriptions {
     private static RedeliveryPolicy parse(ConsumerOptions options) throws Refused {
         try {
             options.checkSeenClaims();
-            return RedeliveryPolicy.of(options.redeliverySettings());
+            RedeliveryPolicy policy = RedeliveryPolicy.of(options.redeliverySettings());
+            return options.keepsCopies() ? policy.keepingCopies() : policy;
         } catch (InvalidArgumentException e) {
             throw Refused.invalid(String.valueOf(e.getMessage()));
         }

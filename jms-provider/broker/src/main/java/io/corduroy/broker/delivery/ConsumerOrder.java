@@ -18,6 +18,9 @@ import java.util.List;
 final class ConsumerOrder {
     /** Dispatched to it and not settled; maintained by {@link Holdings}. */
     final LaneRangeSet held = new LaneRangeSet();
+    /** Rolled back, and for no other consumer, because its client has copies. */
+    final LaneRangeSet kept = new LaneRangeSet();
+
     /** Reserved because it returned them unseen, or to the previous leader. Settling a later message, which it got before them, does not end that. */
     private LaneRangeSet returned = new LaneRangeSet();
 
@@ -106,6 +109,9 @@ final class ConsumerOrder {
 
     /** Records a delivery. Returns whether that ends an earlier reservation, lapsed or not. */
     boolean onDispatched(int lane, long sequence) {
+        if (!kept.isEmpty()) {
+            kept.remove(lane, sequence, sequence);
+        }
         boolean ended = removeUpTo(returned, lane, sequence);
         ended |= removeUpTo(reserved, lane, sequence);
         return removeUpTo(lapsed, lane, sequence) || ended;
@@ -166,6 +172,7 @@ final class ConsumerOrder {
     /** Continues from the same consumer on the previous link, whose deliveries may have been lost with that link. */
     void follow(ConsumerOrder before) {
         lapsed = before.lapsed.copy();
+        kept.addAll(before.kept.toList());
         seen.cover(before.seen);
         passed.cover(before.passed);
         reserved = before.held.copy(); // it has just been opened, and has no reservations of its own

@@ -20,6 +20,8 @@ public final class Consumers {
     /** Per lane, no consumer's scan is beyond this sequence; empty before the first scan. */
     private long[] furthestScan = {};
 
+    private boolean anyKept;
+
     Consumers() {}
 
     List<Consumer> all() {
@@ -71,6 +73,21 @@ public final class Consumers {
                 each.order.endReservations(ranges);
             }
         }
+    }
+
+    /** Lets only one consumer get these messages next, while it is open. Returns whether it is. */
+    public boolean keep(Predicate<Consumer> which, List<LaneRange> ranges) {
+        Consumer keeper = firstCurrent(which);
+        if (keeper != null) {
+            anyKept = true;
+            keeper.order.kept.addAll(ranges);
+        }
+        return keeper != null;
+    }
+
+    /** Whether {@link #keep} has ever succeeded. */
+    boolean mayKeep() {
+        return anyKept;
     }
 
     /** Nothing from this sequence on is reserved for an open consumer. */

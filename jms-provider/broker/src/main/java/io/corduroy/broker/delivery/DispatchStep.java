@@ -266,8 +266,9 @@ final class DispatchStep {
             return Step.BLOCKED;
         }
         reserverUndecided = false;
-        Consumer reserver = null;
-        if (timers.isLateFor(consumer, lane, sequence, group != Groups.NONE)) {
+        Consumer keeper = timers.keeperOf(lane, sequence);
+        Consumer reserver = keeper == consumer ? null : keeper;
+        if (keeper == null && timers.isLateFor(consumer, lane, sequence, group != Groups.NONE)) {
             otherSelectors += delivery.consumers().all().size() / RESERVATIONS_PER_SELECTOR;
             reserver = timers.reservedFor(consumer, lane, sequence, group != Groups.NONE, other -> {
                 Verdict verdict = test(other.selector(), consumer, lane, sequence, origin);

@@ -57,6 +57,17 @@ final class DispatchTimers {
         return other;
     }
 
+    /** The consumer that {@linkplain Consumers#keep keeps} a message; null if there is none. */
+    @Nullable
+    Consumer keeperOf(int lane, long sequence) {
+        if (!consumers.mayKeep() || subscription.nextDeliveryCount(lane, sequence) == 1) {
+            return null;
+        }
+        Consumer keeper = consumers.firstCurrent(each -> each.order.kept.contains(lane, sequence));
+        skippedReserved |= keeper != null;
+        return keeper;
+    }
+
     private boolean hasRolledBack(Consumer consumer, int lane, long sequence) {
         return subscription.releaser(lane, sequence) == consumer.sessionName().fingerprint();
     }

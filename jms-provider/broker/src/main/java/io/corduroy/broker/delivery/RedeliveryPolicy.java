@@ -15,7 +15,7 @@ import java.util.TreeMap;
  */
 public final class RedeliveryPolicy {
     /** No overrides. */
-    public static final RedeliveryPolicy OF_DESTINATION = new RedeliveryPolicy(Map.of());
+    public static final RedeliveryPolicy OF_DESTINATION = new RedeliveryPolicy(Map.of(), false);
 
     private static final Set<DestinationSetting> ALLOWED = EnumSet.of(
             DestinationSetting.MAX_DELIVERIES,
@@ -27,7 +27,10 @@ public final class RedeliveryPolicy {
 
     private final Map<String, String> changes;
 
-    private RedeliveryPolicy(Map<String, String> changes) {
+    private final boolean keepsCopies;
+
+    private RedeliveryPolicy(Map<String, String> changes, boolean keepsCopies) {
+        this.keepsCopies = keepsCopies;
         this.changes = changes;
     }
 
@@ -46,7 +49,17 @@ public final class RedeliveryPolicy {
                 throw new InvalidArgumentException("setting \"" + key + "\" is the destination's, not a consumer's");
             }
         }
-        return new RedeliveryPolicy(Map.copyOf(changes));
+        return new RedeliveryPolicy(Map.copyOf(changes), false);
+    }
+
+    /** This policy for a consumer that redelivers its own copies after a rollback. */
+    public RedeliveryPolicy keepingCopies() {
+        return new RedeliveryPolicy(changes, true);
+    }
+
+    /** Whether the consumer does that. */
+    public boolean keepsCopies() {
+        return keepsCopies;
     }
 
     /** This policy without a redelivery delay. */
@@ -67,7 +80,7 @@ public final class RedeliveryPolicy {
     private RedeliveryPolicy with(DestinationSetting setting, String value) {
         Map<String, String> changed = new TreeMap<>(changes);
         changed.put(setting.key(), value);
-        return new RedeliveryPolicy(changed);
+        return new RedeliveryPolicy(changed, keepsCopies);
     }
 
     /** Whether a redelivery delay blocks the consumer. */

@@ -1,6 +1,9 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.state.Subscription;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the messages acknowledged in an undecided transaction. Once the session abandons the transaction, they may
@@ -8,6 +11,7 @@ import io.corduroy.broker.state.Subscription;
  */
 public final class UndecidedSession implements Holder {
     private final SessionName session;
+    private @Nullable Set<SessionName> through;
     private boolean givenUp;
     private Selection kept = (subscription, lane, sequence) -> false;
 
@@ -21,6 +25,14 @@ public final class UndecidedSession implements Holder {
     /** Creates the holder for a session's current transaction. */
     public UndecidedSession(SessionName session) {
         this.session = session;
+    }
+
+    /** A consumer has acknowledged in the transaction. One that keeps its copies may go on in their groups. */
+    public void onAcknowledged(Consumer consumer) {
+        if (consumer.redelivery().keepsCopies()) {
+            through = through == null ? new HashSet<>(2) : through;
+            through.add(consumer.sessionName());
+        }
     }
 
     /** Records that the session has abandoned the transaction. */
@@ -40,6 +52,7 @@ public final class UndecidedSession implements Holder {
 
     @Override
     public boolean isFollowedBy(Consumer consumer) {
-        return !givenUp && session.isFollowedBy(consumer);
+        return !givenUp
+                && (session.isFollowedBy(consumer) || (through != null && through.contains(consumer.sessionName())));
     }
 }

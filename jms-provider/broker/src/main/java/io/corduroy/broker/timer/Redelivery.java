@@ -171,6 +171,18 @@ public final class Redelivery {
         return returning.contains(subscription, lane, sequence);
     }
 
+    /** Releases a rolled-back transaction's messages. An open consumer that keeps copies gets them back at once. */
+    public void rollBack(
+            Subscription subscription,
+            RedeliveryPolicy policy,
+            List<LaneRange> ranges,
+            SessionName session,
+            Predicate<Consumer> returnedThem) {
+        boolean kept =
+                policy.keepsCopies() && dispatcher.of(subscription).consumers().keep(returnedThem, ranges);
+        release(subscription, kept ? policy.withoutDelay().withoutLimit() : policy, ranges, session, returnedThem);
+    }
+
     private void release(Subscription subscription, long dueMs, long releaser, List<LaneRange> ranges) {
         List<LaneRange> durable = ranges.stream()
                 .filter(range -> subscription.isDurable(range.lane()))

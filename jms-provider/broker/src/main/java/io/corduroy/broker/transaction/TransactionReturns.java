@@ -181,7 +181,7 @@ final class TransactionReturns {
     /** A seen message returns with a higher delivery count, once the record of that count is applied. */
     private void returnAcknowledged(TransactionDraft draft, TransactionDraft.HeldBefore held, List<LaneRange> ranges) {
         if (!held.subscription().isDeleted()) {
-            redelivery.release(
+            redelivery.rollBack(
                     held.subscription(),
                     held.redelivery(),
                     ranges,

@@ -193,6 +193,7 @@ public final class Transactions {
         if (draft == null) {
             return false;
         }
+        draft.holder.onAcknowledged(consumer);
         if (!draft.hasAcknowledged(subscription, lane, sequence)) {
             LaneRange one = new LaneRange(lane, sequence, sequence);
             draft.acknowledged.add(

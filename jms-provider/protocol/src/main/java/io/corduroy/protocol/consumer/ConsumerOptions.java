@@ -24,6 +24,7 @@ public record ConsumerOptions(Map<String, String> map) {
     private static final String START_OFFSETS = "stream.offsets";
     private static final String SEEN_CLAIMS = "consumer.seen-claims";
     private static final String REOPENS = "consumer.reopens";
+    private static final String KEEPS_COPIES = "consumer.keeps-copies";
     private static final String EXTENDS = "wildcard.extends";
     private static final String NEWEST_FIRST = "browse.newest-first";
     private static final String ONLY_MESSAGE = "browse.only";
@@ -39,7 +40,7 @@ public record ConsumerOptions(Map<String, String> map) {
         if (rest.remove(StreamStart.OPTION) != null) {
             rest.remove(START_OFFSETS);
         }
-        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, REOPENS, EXTENDS)
+        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, REOPENS, EXTENDS, KEEPS_COPIES)
                 .forEach(rest::remove);
         return rest;
     }
@@ -120,6 +121,18 @@ public record ConsumerOptions(Map<String, String> map) {
 
     public ConsumerOptions withReopens() {
         return with(REOPENS, "true");
+    }
+
+    /**
+     * Since version 4: the consumer acknowledges through other sessions, and redelivers its own copies after their rollback. Those
+     * messages and their groups therefore stay with it.
+     */
+    public boolean keepsCopies() {
+        return map.containsKey(KEEPS_COPIES);
+    }
+
+    public ConsumerOptions withKeepsCopies() {
+        return with(KEEPS_COPIES, "true");
     }
 
     /** An open non-durable wildcard subscriber extends to an added partition, and fails if it may have missed messages. */
