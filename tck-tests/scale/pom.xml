@@ -49,6 +49,12 @@
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-cli</artifactId>
         </dependency>
+        <dependency>
+            <groupId>org.apache.activemq</groupId>
+            <artifactId>activemq-client</artifactId>
+            <version>${activemq.version}</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

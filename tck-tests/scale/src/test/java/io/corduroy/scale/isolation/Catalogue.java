@@ -8,8 +8,13 @@ import java.util.regex.Pattern;
 interface Catalogue {
 
     /** Every catalogue. The test and the benchmark run them in this order. */
-    List<Catalogue> ALL =
-            List.of(new IdleServer(), new FrameInputs(), new KafkaInputs(), new HttpInputs(), new VerbInputs());
+    List<Catalogue> ALL = List.of(
+            new IdleServer(),
+            new FrameInputs(),
+            new KafkaInputs(),
+            new OpenWireInputs(),
+            new HttpInputs(),
+            new VerbInputs());
 
     /** All entry points of this kind, taken from the product's own tables, so that a new one appears here by itself. */
     Set<String> entryPoints();

@@ -15,14 +15,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A server process on loopback with a 128 MiB heap, one partition, and the HTTP and Kafka listeners. */
+/** A server process on loopback with one partition, all listeners, and by default a 128 MiB heap. */
 final class Target implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
 
-    /** The heap, and the options that the launcher passes. */
+    /** The options that the launcher passes. */
     private static final List<String> JVM_OPTIONS = List.of(
-            "-Xms128m",
-            "-Xmx128m",
             "-XX:+AlwaysPreTouch",
             "-XX:+UseG1GC",
             "-XX:-ClassUnloadingWithConcurrentMark",
@@ -38,17 +36,25 @@ final class Target implements AutoCloseable {
     private final List<String> settings;
     private final int httpPort = LocalPorts.reserve();
     private final int kafkaPort = LocalPorts.reserve();
+    private final int openWirePort = LocalPorts.reserve();
     private final BrokerProcess process;
 
     Target(Path directory, List<String> settings) throws IOException {
+        this(directory, 128, settings);
+    }
+
+    Target(Path directory, int heapMib, List<String> settings) throws IOException {
         this.directory = directory;
         this.settings = settings;
         List<String> options = new ArrayList<>();
         options.addAll(List.of("--set", "http.address=" + HOST + ":" + httpPort));
         options.addAll(List.of("--set", "kafka.address=" + HOST + ":" + kafkaPort));
         options.addAll(List.of("--set", "kafka.initial-rebalance-delay=0s"));
+        options.addAll(List.of("--set", "openwire.address=" + HOST + ":" + openWirePort));
         settings.forEach(setting -> options.addAll(List.of("--set", setting)));
-        this.process = new BrokerProcess(directory.resolve("data"), JVM_OPTIONS, options);
+        List<String> jvmOptions = new ArrayList<>(JVM_OPTIONS);
+        jvmOptions.addAll(List.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m"));
+        this.process = new BrokerProcess(directory.resolve("data"), jvmOptions, options);
         process.start();
     }
 
@@ -72,6 +78,10 @@ final class Target implements AutoCloseable {
 
     InetSocketAddress kafkaAddress() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), kafkaPort);
+    }
+
+    InetSocketAddress openWireAddress() {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), openWirePort);
     }
 
     InetSocketAddress httpAddress() {
