@@ -55,15 +55,28 @@ public final class BufferBudget {
         return input.hasWaiters();
     }
 
-    void chargeOutput(long bytes) {
+    /** The memory that is left for input. While it is negative, no large frame is read. */
+    public long freeInputBytes() {
+        return input.freeBytes();
+    }
+
+    /** The input and output that is counted now. */
+    public long usedBytes() {
+        return input.usedBytes() + outputBytes.get();
+    }
+
+    /** Counts data that waits to be sent, or releases it if negative. */
+    public void chargeOutput(long bytes) {
         outputBytes.addAndGet(bytes);
     }
 
-    boolean isOutputScarce() {
+    /** Whether over half of the memory for output is in use. */
+    public boolean isOutputScarce() {
         return outputBytes.get() > maxOutputBytes / 2;
     }
 
-    boolean isOutputExhausted() {
+    /** Whether the memory for output is used up. */
+    public boolean isOutputExhausted() {
         return outputBytes.get() > maxOutputBytes;
     }
 }

@@ -70,6 +70,14 @@ final class InputBudget {
         return usedBytes > limitBytes / 2;
     }
 
+    synchronized long freeBytes() {
+        return limitBytes - usedBytes;
+    }
+
+    synchronized long usedBytes() {
+        return usedBytes;
+    }
+
     synchronized boolean hasWaiters() {
         return !waiting.isEmpty();
     }

@@ -57,10 +57,14 @@ class AuthorizationMatrixTest {
     /** Before the name of a user who has no rules, and gets the rights through the roles in an access token. */
     private static final String BEARER = "bearer-";
 
+    /** Before the name of a user's OpenWire connection. */
+    private static final String OPENWIRE = "openwire-";
+
     private final TokenIssuer issuer = new TokenIssuer(0);
-    private final SecuredNode server = new SecuredNode(
-            Stream.concat(Stream.of("http.address=127.0.0.1:0"), TokenIssuer.settings(issuer.port()).stream())
-                    .toArray(String[]::new));
+    private final SecuredNode server = new SecuredNode(Stream.concat(
+                    Stream.of("http.address=127.0.0.1:0", "openwire.address=127.0.0.1:0"),
+                    TokenIssuer.settings(issuer.port()).stream())
+            .toArray(String[]::new));
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Loops loops = Loops.start("matrix", 1);
@@ -268,6 +272,55 @@ class AuthorizationMatrixTest {
     }
 
     @Test
+    void messagingThroughOpenWire() throws Exception {
+        for (String user : users) {
+            connections.put(OPENWIRE + user, server.connectOpenWire(user, SecuredNode.PASSWORD));
+            connections.put(
+                    OPENWIRE + BEARER + user,
+                    server.connectOpenWire("", Objects.requireNonNull(tokens.get(BEARER + user))));
+        }
+        Session owner = connection(OPENWIRE + "admin").createSession();
+        Queue queue = owner.createQueue("app.spread");
+        Topic topic = owner.createTopic("app.a");
+        Queue replies = owner.createTemporaryQueue();
+        openWire("send", "send", (session, user) -> send(session, queue));
+        check(
+                "send with a token",
+                "send",
+                user -> attempt(OPENWIRE + BEARER + user, (session, name) -> send(session, queue)));
+        openWire(
+                "send anonymously",
+                "send",
+                (session, user) -> session.createProducer(null).send(queue, session.createMessage()));
+        openWire("send to a composite", "", (session, user) -> send(session, session.createQueue("app.b,secret")));
+        openWire("receive", "consume", (session, user) -> session.createConsumer(queue));
+        openWire(
+                "browse",
+                "browse",
+                (session, user) -> session.createBrowser(queue).getEnumeration().hasMoreElements());
+        openWire("publish", "send", (session, user) -> send(session, topic));
+        openWire("subscribe", "consume", (session, user) -> session.createConsumer(topic));
+        openWire("subscribe to all topics", "", (session, user) -> session.createConsumer(session.createTopic(">")));
+        openWire("subscribe durably and unsubscribe", "consume", (session, user) -> {
+            session.createDurableSubscriber(topic, user).close();
+            session.unsubscribe(user);
+        });
+        openWire(
+                "create on first use",
+                "create+send manage+send",
+                (session, user) -> send(session, session.createQueue("app." + user)));
+        openWire("reply", "send", (session, user) -> send(session, replies));
+        openWire("use a temporary queue", "create", (session, user) -> {
+            var temporary = session.createTemporaryQueue();
+            send(session, temporary);
+            session.createConsumer(temporary).close();
+            temporary.delete();
+        });
+
+        assertThat(wrongCells).isEmpty();
+    }
+
+    @Test
     void messagingWithTokens() throws Exception {
         Queue queue = connection("admin").createSession().createQueue("app.b");
         check("send", "send", user -> attempt(BEARER + user, (session, name) -> send(session, queue)));
@@ -380,6 +433,10 @@ class AuthorizationMatrixTest {
 
     private void jms(String name, String sufficient, JmsOperation operation) throws Exception {
         check(name, sufficient, user -> attempt(user, operation));
+    }
+
+    private void openWire(String name, String sufficient, JmsOperation operation) throws Exception {
+        check(name, sufficient, user -> attempt(OPENWIRE + user, operation));
     }
 
     private String attempt(String user, JmsOperation operation) {

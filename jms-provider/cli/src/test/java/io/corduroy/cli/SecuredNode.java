@@ -17,8 +17,10 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.activemq.ActiveMQConnectionFactory;
 import picocli.CommandLine;
 
 /** A listening node on which every user's password is "secret", and everyone is in the group "staff". */
@@ -90,7 +92,17 @@ final class SecuredNode implements AutoCloseable {
     }
 
     Connection connect(String user, String password, String options) throws JMSException {
-        Connection connection = new CorduroyConnectionFactory(url + options).createConnection(user, password);
+        return started(new CorduroyConnectionFactory(url + options).createConnection(user, password));
+    }
+
+    /** The same through ActiveMQ Classic's client. */
+    Connection connectOpenWire(String user, String password) throws JMSException {
+        String address = "tcp://" + node.openWireAddress().orElseThrow()
+                + "?jms.watchTopicAdvisories=false&jms.clientID=" + UUID.randomUUID();
+        return started(new ActiveMQConnectionFactory(address).createConnection(user, password));
+    }
+
+    private Connection started(Connection connection) throws JMSException {
         connections.add(connection);
         connection.start();
         return connection;

@@ -9,11 +9,15 @@ final class Backlog {
     /** Fewer than any broker deduplicates after a failover. */
     private static final int MAX_CALLS = 1_000;
 
+    /** Calls that open or close something. Each may hold long texts. */
+    private static final int MAX_LOOKUPS = 16;
+
     private static final int MAX_BYTES = 4 << 20;
 
     private final Link<?> socket;
     private final BufferBudget buffers;
     private int calls;
+    private int lookups;
     private int sends;
     private long bytes;
     private boolean paused;
@@ -46,8 +50,14 @@ final class Backlog {
         }
     }
 
+    /** Call just before {@link #add} or {@link #remove}. */
+    void countLookups(int change) {
+        lookups += change;
+    }
+
     private boolean isAbove(int part) {
         return calls > MAX_CALLS / part
+                || lookups > MAX_LOOKUPS / part
                 || (sends > 1
                         && (bytes > MAX_BYTES / part || (bytes > BufferBudget.FREE_BYTES && buffers.isInputScarce())));
     }

@@ -13,8 +13,14 @@ public final class Gateway {
     /** An eighth of the heap, at about 512 bytes each. */
     private static final int HEAP_PER_HANDLE = 4_096;
 
+    /** A connection with no more is not closed for what others hold, until all have twice their limit. */
+    private static final int ORDINARY_HANDLES = 2_000;
+
+    private static final int FEW_HANDLES = 32;
+
     final ListenerContext context;
     final String protocol;
+    final AtomicLong compressedBytes = new AtomicLong();
     private final long heapBytes = Runtime.getRuntime().maxMemory();
     private final int maxMessageBytes;
     private final AtomicLong assemblingBytes = new AtomicLong();
@@ -47,6 +53,16 @@ public final class Gateway {
         return handles.get() > heapBytes / HEAP_PER_HANDLE / 2;
     }
 
+    /** What the connections have charged to the memory limits; 0 when all have ended. */
+    public long chargedBytes() {
+        return context.buffers().usedBytes() + assemblingBytes.get() + handles.get() * HEAP_PER_HANDLE / 8;
+    }
+
+    /** Messages that wait to be inflated do not count, or they could wait for each other. */
+    boolean mayInflate() {
+        return context.buffers().freeInputBytes() + compressedBytes.get() >= 0;
+    }
+
     /** Reserves memory for a large body on its way to a client. */
     boolean tryAssemble(long bytes) {
         long total = assemblingBytes.addAndGet(bytes);
@@ -61,8 +77,10 @@ public final class Gateway {
         assemblingBytes.addAndGet(-bytes);
     }
 
-    /** Counts unsettled messages and other small state; returns false if there is too much. */
-    boolean addHandles(long count) {
-        return handles.addAndGet(count) <= heapBytes / HEAP_PER_HANDLE;
+    /** Counts unsettled messages and other small state; returns how many one connection may have now. */
+    long addHandles(long count) {
+        long total = handles.addAndGet(count);
+        long most = heapBytes / HEAP_PER_HANDLE;
+        return total <= most ? most : total <= 2 * most ? ORDINARY_HANDLES : FEW_HANDLES;
     }
 }

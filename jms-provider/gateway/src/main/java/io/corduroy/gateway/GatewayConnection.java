@@ -42,7 +42,6 @@ public final class GatewayConnection {
     private final Set<DestinationName> temporaries = new HashSet<>();
     private final List<Completion<Nothing>> closers = new ArrayList<>(0);
     private long patientUntilMs = Long.MIN_VALUE;
-    private boolean closed;
 
     public GatewayConnection(Gateway gateway, Link<?> socket, Login login, Listener listener) {
         host = new GatewayEngine(gateway, socket, login, listener);
@@ -166,6 +165,7 @@ public final class GatewayConnection {
     /** Call when the socket has become writable. */
     public void onWritable() {
         List.copyOf(host.receivers.values()).forEach(Receiver::wake);
+        host.onWritable();
     }
 
     /**
@@ -173,7 +173,7 @@ public final class GatewayConnection {
      * treats receivers that are still open as crashed.
      */
     public void close(Completion<Nothing> completion) {
-        if (closed) {
+        if (host.ended) {
             host.whenDisconnected(() -> completion.onDone(Nothing.NOTHING));
             return;
         }
@@ -203,10 +203,10 @@ public final class GatewayConnection {
     }
 
     private void end(boolean confirmed) {
-        if (closed) {
+        if (host.ended) {
             return;
         }
-        closed = true;
+        host.ended = true;
         host.receivers.values().forEach(Receiver::discard);
         host.receivers.clear();
         host.engine.close();

@@ -13,6 +13,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.listener.EngineHost;
+import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.Link;
 import java.util.ArrayList;
@@ -38,8 +39,11 @@ final class GatewayEngine extends EngineHost {
     /** After this the client is disconnected, so that it can try a node that is not cut off. */
     private static final int RECONNECT_TIMEOUT_MS = 30_000;
 
-    /** A connection with fewer is not closed for what others hold. */
-    private static final int FREE_HANDLES = 2_000;
+    /** Sessions are reused, so they count until the connection ends. */
+    private static final int SESSION_HANDLES = 2;
+
+    /** With less, a client that reads is not closed for what others hold. */
+    private static final int FREE_UNSENT_BYTES = 4 << 20;
 
     final Gateway gateway;
     final Link<?> socket;
@@ -52,12 +56,17 @@ final class GatewayEngine extends EngineHost {
     final Set<Sender> senders = new HashSet<>();
     private final GatewayConnection.Listener listener;
     private ServerFrame.@Nullable Welcome welcome;
+    private boolean failed;
     private int lastSessionId;
     private int lastConsumerId;
     private long handles;
+    private long unsentBytes;
 
     /** Whether the client gets no more messages or errors. */
     boolean closing;
+
+    /** Whether the engine is closed, so that every call fails. */
+    boolean ended;
 
     GatewayEngine(Gateway gateway, Link<?> socket, Login login, GatewayConnection.Listener listener) {
         super(
@@ -71,8 +80,8 @@ final class GatewayEngine extends EngineHost {
         steps = new Steps(this, backlog);
         IntSupplier sessionIds = () -> ++lastSessionId;
         names = Names.interpreting(engine, sessionIds, this::nextConsumerId);
-        sendingSessions = new SessionPool(engine, sessionIds);
-        receivingSessions = new SessionPool(engine, sessionIds);
+        sendingSessions = new SessionPool(engine, this::nextPooledSession);
+        receivingSessions = new SessionPool(engine, this::nextPooledSession);
     }
 
     private static EngineConfig configOf(Gateway gateway, Login login) {
@@ -92,6 +101,11 @@ final class GatewayEngine extends EngineHost {
                 500);
     }
 
+    private int nextPooledSession() {
+        addHandles(SESSION_HANDLES);
+        return ++lastSessionId;
+    }
+
     int nextConsumerId() {
         return ++lastConsumerId;
     }
@@ -109,7 +123,7 @@ final class GatewayEngine extends EngineHost {
             return;
         }
         handles += count;
-        if (!gateway.addHandles(count) && count > 0 && handles > FREE_HANDLES) {
+        if (handles > gateway.addHandles(count) && count > 0) {
             onConnectionFailed(Failure.refused(
                     ErrorCode.RESOURCE_EXHAUSTED,
                     "this connection has too many unacknowledged messages or open resources for the server's heap;"
@@ -117,7 +131,20 @@ final class GatewayEngine extends EngineHost {
         }
     }
 
+    /** Counts deliveries that wait for the socket. They count double, because that budget is sized for direct memory. */
+    void addUnsent(long bytes) {
+        unsentBytes += bytes;
+        BufferBudget buffers = gateway.context.buffers();
+        buffers.chargeOutput(2 * bytes);
+        if (bytes > 0 && buffers.isOutputExhausted() && (!socket.isWritable() || unsentBytes > FREE_UNSENT_BYTES)) {
+            onConnectionFailed(Failure.refused(
+                    ErrorCode.RESOURCE_EXHAUSTED,
+                    "the memory for unsent messages is used up; lower the prefetch, or give the server more heap"));
+        }
+    }
+
     void beginClosing() {
+        onWritable();
         closing = true;
         gateway.addHandles(-handles);
         handles = 0;
@@ -193,7 +220,8 @@ final class GatewayEngine extends EngineHost {
     @Override
     public void onConnectionFailed(Failure failure) {
         run(() -> {
-            if (!closing) {
+            if (!closing && !failed) {
+                failed = true;
                 listener.onFailed(failure);
             }
         });

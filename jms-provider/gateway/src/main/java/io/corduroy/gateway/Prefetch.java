@@ -89,7 +89,7 @@ final class Prefetch {
 
     void add(Delivery delivery) {
         delivery.addTo(waiting);
-        host.gateway.context.buffers().chargeInput(delivery.sizeBytes());
+        host.addUnsent(delivery.sizeBytes());
     }
 
     /** A message whose body is being fetched is not overtaken. */
@@ -101,7 +101,7 @@ final class Prefetch {
     void removeFirst() {
         Delivery first = first();
         waiting.remove(first);
-        host.gateway.context.buffers().chargeInput(-first.sizeBytes());
+        host.addUnsent(-first.sizeBytes());
         Assembly done = assembly;
         assembly = null;
         if (done != null) {
@@ -118,7 +118,7 @@ final class Prefetch {
         LaneRangeSet removed = new LaneRangeSet();
         waiting.stream().filter(which).forEach(each -> {
             removed.add(each.range());
-            host.gateway.context.buffers().chargeInput(-each.sizeBytes());
+            host.addUnsent(-each.sizeBytes());
         });
         waiting.removeIf(which);
         return removed.toList();

@@ -66,6 +66,9 @@ public final class Receiver {
     /** Null until the receiver is open. */
     private @Nullable DestinationName source;
 
+    /** Credit does not count bytes, so it starts small and grows while the messages are small. */
+    private int window = 4;
+
     private int id;
     private long credit;
     private int taken;
@@ -157,7 +160,7 @@ public final class Receiver {
             taken++;
         } else if (returnsSurplus && prefetch.size() >= credit && undecided == 0) {
             return false;
-        } else {
+        } else if (host.socket.isOpen() || closed) { // otherwise it returns when the connection ends
             arrivals++;
             prefetch.add(delivery);
         }
@@ -188,7 +191,7 @@ public final class Receiver {
             ready = passFirst(from);
         }
         long wanted = host.socket.isWritable() ? Math.max(credit, browses ? 1 : lost.size()) : 0;
-        int most = host.gateway.context.buffers().isInputScarce() ? 1 : MAX_IN_TRANSIT;
+        int most = host.gateway.context.buffers().isOutputScarce() ? 1 : window;
         host.engine.demand(id, taken, (int) Math.min(wanted, most));
         taken = 0;
         reportOldest();
@@ -252,6 +255,8 @@ public final class Receiver {
                 host.engine.release(id, true, List.of(first.range()), Completion.ignored());
             }
         }
+        window = Math.min(
+                Math.min(window + 2, MAX_IN_TRANSIT), 2 + MAX_IN_TRANSIT_BYTES / Math.max(1, first.sizeBytes()));
         prefetch.removeFirst();
         taken++;
         return true;

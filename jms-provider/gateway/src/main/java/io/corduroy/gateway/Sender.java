@@ -7,16 +7,24 @@ import io.corduroy.client.engine.Route;
 import io.corduroy.client.send.SessionRoutes;
 import io.corduroy.protocol.DestinationName;
 import jakarta.jms.JMSException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Sends messages to any destination, in order. A full destination holds up only the senders that send to it. */
 public final class Sender {
     private static final int HANDLES = 4;
+    private static final int RETRY_MS = 20;
+
+    /** Makes a message that may be far larger than its frame. */
+    public interface Inflation {
+        OutboundMessage inflate() throws JMSException;
+    }
 
     final SessionRoutes routes = new SessionRoutes();
     private final GatewayEngine host;
     private final int key;
     private SessionPool.@Nullable Session session;
+    private int countedRoutes;
     private int unfinished;
     private boolean closed;
 
@@ -29,21 +37,50 @@ public final class Sender {
 
     /** Completes when the message is confirmed. A failure other than that of the conversion dooms the transaction. */
     public void send(OutboundMessage message, @Nullable Transaction transaction, Completion<Nothing> completion) {
+        admit(() -> message, transaction, completion).ifPresent(send -> host.steps.add(send::start));
+    }
+
+    /** The same for a compressed message. Like a large frame it waits for memory, and other connections run before each one. */
+    public void sendInflated(
+            int compressedBytes, Inflation message, @Nullable Transaction transaction, Completion<Nothing> completion) {
+        unfinished++;
+        host.backlog.add(compressedBytes);
+        host.gateway.compressedBytes.addAndGet(compressedBytes);
+        host.steps.add(next -> whenRoom(0, () -> {
+            unfinished--;
+            host.gateway.compressedBytes.addAndGet(-compressedBytes);
+            host.backlog.remove(compressedBytes);
+            admit(message, transaction, completion).ifPresentOrElse(send -> send.start(next), next);
+            releaseIfDone();
+        }));
+    }
+
+    private void whenRoom(int delayMs, Runnable action) {
+        host.schedule(delayMs, () -> {
+            if (!host.gateway.mayInflate() && !host.ended) {
+                whenRoom(RETRY_MS, action);
+            } else {
+                action.run();
+            }
+        });
+    }
+
+    private Optional<Send> admit(Inflation message, @Nullable Transaction transaction, Completion<Nothing> completion) {
         Envelope envelope;
         try {
-            envelope = Envelope.of(message, host.welcome(), host.gateway.nowMs());
+            envelope = Envelope.of(message.inflate(), host.welcome(), host.gateway.nowMs());
         } catch (JMSException e) {
             completion.onFailed(Failure.invalid(String.valueOf(e.getMessage())));
-            return;
+            return Optional.empty();
         }
         int bytes = envelope.encoded().remaining();
         unfinished++;
         host.backlog.add(bytes);
-        host.steps.add(new Send(host, this, envelope, transaction, completion.precededBy(() -> {
+        return Optional.of(new Send(host, this, envelope, transaction, completion.precededBy(() -> {
             unfinished--;
             host.backlog.remove(bytes);
             releaseIfDone();
-        }))::start);
+        })));
     }
 
     /** Unconfirmed sends continue. */
@@ -54,7 +91,7 @@ public final class Sender {
 
     private void releaseIfDone() {
         if (closed && unfinished == 0 && host.senders.remove(this)) {
-            host.addHandles(-HANDLES);
+            host.addHandles(-HANDLES - countedRoutes);
             if (session != null) {
                 host.sendingSessions.give(session);
             }
@@ -80,6 +117,8 @@ public final class Sender {
                     ? route.withOwnShare(Math.floorMod(key, route.spread().size()))
                     : route;
             routes.put(name, routes.continuing(name, own));
+            host.addHandles(routes.size() - countedRoutes);
+            countedRoutes = routes.size();
             completion.onDone(Nothing.NOTHING);
         }));
     }

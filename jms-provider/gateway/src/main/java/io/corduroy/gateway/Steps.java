@@ -39,7 +39,11 @@ final class Steps {
 
     /** A step whose outcome the next one waits for. */
     <T> void await(Completion<T> completion, Consumer<Completion<T>> step) {
-        add(done -> step.accept(outside(completion.precededBy(done))));
+        backlog.countLookups(1);
+        add(done -> step.accept(outside(completion.precededBy(() -> {
+            backlog.countLookups(-1);
+            done.run();
+        }))));
     }
 
     /** A step whose outcome only the end of the connection waits for. */

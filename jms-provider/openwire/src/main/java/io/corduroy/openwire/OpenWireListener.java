@@ -5,6 +5,7 @@ import io.corduroy.gateway.Gateway;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Negotiation;
 import io.corduroy.openwire.wire.OpenWireCodec;
+import io.corduroy.server.config.Settings;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.ListenerService;
 import io.corduroy.transport.LinkOptions;
@@ -23,6 +24,7 @@ public final class OpenWireListener implements ListenerService {
     private static final int HEADER_BYTES = 64 << 10;
 
     private static final int MAX_INACTIVITY_MS = 30_000;
+    private static final int MIN_AWAITED_LOGINS = 100;
 
     /** For the service loader. */
     public OpenWireListener() {}
@@ -35,10 +37,15 @@ public final class OpenWireListener implements ListenerService {
     /** The login has no deadline, because Classic's client logs in only when its connection is first used. */
     @Override
     public TcpListener start(ListenerContext context, InetSocketAddress address) throws IOException {
-        Gateway gateway = new Gateway(context, protocol());
+        return start(new Gateway(context, protocol()), context, address);
+    }
+
+    static TcpListener start(Gateway gateway, ListenerContext context, InetSocketAddress address) throws IOException {
         int maxFrameBytes = gateway.maxMessageBytes() + HEADER_BYTES;
         Command.WireFormatInfo offer = Negotiation.offer(MAX_INACTIVITY_MS, maxFrameBytes, CorduroyMetaData.product());
         Successions successions = new Successions();
+        AwaitedLogins logins = new AwaitedLogins(
+                Math.max(MIN_AWAITED_LOGINS, context.config().get(Settings.LISTEN_MAX_CONNECTIONS) / 2));
         RefusalLog refusals = new RefusalLog();
         LinkOptions options = context.linkOptions()
                 .withHandshake(0, LOGIN_FRAME_BYTES)
@@ -49,6 +56,6 @@ public final class OpenWireListener implements ListenerService {
                         address,
                         context.buffers(),
                         context.sockets(),
-                        link -> new OpenWireSocket(gateway, offer, successions, refusals, link));
+                        link -> new OpenWireSocket(gateway, offer, successions, logins, refusals, link));
     }
 }

@@ -10,6 +10,7 @@ import io.corduroy.gateway.Login;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.Negotiation;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
@@ -28,6 +29,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     private final Gateway gateway;
     private final Command.WireFormatInfo offer;
     private final Successions successions;
+    private final AwaitedLogins logins;
     private final RefusalLog refusals;
     private final Link<Command> link;
     private @Nullable Replies replies;
@@ -37,15 +39,20 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     private String key = "";
     private boolean faultTolerant;
 
+    /** Reading is paused meanwhile, but the previous connection or a disconnect can resume it. */
+    private boolean loggingIn;
+
     OpenWireSocket(
             Gateway gateway,
             Command.WireFormatInfo offer,
             Successions successions,
+            AwaitedLogins logins,
             RefusalLog refusals,
             Link<Command> link) {
         this.gateway = gateway;
         this.offer = offer;
         this.successions = successions;
+        this.logins = logins;
         this.refusals = refusals;
         this.link = link;
     }
@@ -53,6 +60,19 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     @Override
     public void onOpen(Link<Command> opened) {
         link.send(offer);
+        awaitLogin();
+    }
+
+    private void awaitLogin() {
+        logins.add(this)
+                .ifPresent(
+                        oldest -> oldest.link
+                                .loop()
+                                .execute(
+                                        () -> oldest.refuse(
+                                                ErrorCode.RESOURCE_EXHAUSTED,
+                                                new JMSException(
+                                                        "too many connections have not logged in, and this is the oldest; start connections sooner, or raise listen.max-connections"))));
     }
 
     @Override
@@ -72,6 +92,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
         } else if (command instanceof Command.RemoveInfo remove && remove.objectId() instanceof Id.ConnectionId) {
             commands.closeConsumers(remove.lastDeliveredSequenceId());
             logOut(replies.to(command));
+            awaitLogin();
         } else {
             commands.execute(command);
         }
@@ -104,7 +125,8 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
             refuse(
                     CloseReason.Kind.PROTOCOL_ERROR,
                     Replies.unsupported("a network of brokers", "use a cluster, or \"corduroy migrate\""));
-        } else if (command instanceof Command.ConnectionInfo info) {
+        } else if (command instanceof Command.ConnectionInfo info && !loggingIn) {
+            loggingIn = true;
             link.pauseReading();
             faultTolerant = info.faultTolerant();
             key = Successions.keyOf(info, link);
@@ -129,12 +151,15 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
         connection = opening;
         opening.open(Completion.of(
                 done -> {
+                    loggingIn = false;
+                    logins.remove(this);
                     commands = new Commands(gateway, opening, client, info);
                     link.raiseFrameLimit();
                     client.succeed(info);
                     link.resumeReading();
                 },
                 failure -> {
+                    loggingIn = false;
                     logOut(Completion.ignored());
                     if (faultTolerant && (failure.code().passes() || failure.kind() != Failure.Kind.REFUSED)) {
                         link.close(failure.text()); // the client tries the next node
@@ -226,6 +251,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
 
     @Override
     public void onClosed(Link<Command> closed, CloseReason reason) {
+        logins.remove(this);
         logOut(Completion.ignored());
     }
 }

@@ -14,6 +14,7 @@ import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.WireMessage;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.transport.BufferBudget;
 import jakarta.jms.JMSException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -104,11 +105,13 @@ final class Producers {
                     && message.persistent()
                     && transaction == null
                     && !message.destination().isTemporary();
-            session.sender()
-                    .send(
-                            Messages.toGateway(message, deduplicated, gateway.nowMs(), gateway.maxMessageBytes()),
-                            transaction,
-                            completionOf(sent, transaction));
+            Sender.Inflation plain =
+                    () -> Messages.toGateway(message, deduplicated, gateway.nowMs(), gateway.maxMessageBytes());
+            if (Messages.inflatesBeyond(message, BufferBudget.FREE_BYTES)) {
+                session.sender().sendInflated(message.sizeBytes(), plain, transaction, completionOf(sent, transaction));
+            } else {
+                session.sender().send(plain.inflate(), transaction, completionOf(sent, transaction));
+            }
         } catch (JMSException e) {
             returnWindow(sent);
             if (transaction == null || send.responseRequired()) {

@@ -1,6 +1,13 @@
 package io.corduroy.openwire;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.gateway.Gateway;
+import io.corduroy.harness.Await;
+import io.corduroy.harness.OpenWireClient;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.EmbeddedBroker;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -10,7 +17,11 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +42,7 @@ abstract class ListenerFixture {
 
     private final List<Connection> connections = new ArrayList<>();
     final EmbeddedBroker broker = start();
+    final Gateway gateway = ObservedListener.newest();
     Queue queue = new ActiveMQQueue("unused");
 
     private static EmbeddedBroker start() {
@@ -52,11 +64,36 @@ abstract class ListenerFixture {
             connection.close();
         }
         connections.clear();
+        Await.atMost(WAIT_MS, () -> gateway.chargedBytes() == 0);
+        assertThat(gateway.chargedBytes())
+                .as("memory that ended connections have left charged")
+                .isZero();
     }
 
     @AfterAll
     void stop() {
         broker.close();
+    }
+
+    /** A raw client that has negotiated. */
+    OpenWireClient raw() throws IOException {
+        return new OpenWireClient(address(), 0);
+    }
+
+    InetSocketAddress address() {
+        return new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), URI.create(url("")).getPort());
+    }
+
+    ActiveMQQueue wireQueue() {
+        return (ActiveMQQueue) queue;
+    }
+
+    void createQueue(Map<String, String> settings) throws JMSException {
+        Map<String, String> arguments = new HashMap<>(settings);
+        arguments.put("name", queue.getQueueName());
+        ((AdminConnection) started(new CorduroyConnectionFactory(broker.url()).createConnection()))
+                .administer(AdminVerb.QUEUE_CREATE, arguments);
     }
 
     String url(String options) {

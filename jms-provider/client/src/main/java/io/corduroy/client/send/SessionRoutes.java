@@ -37,6 +37,10 @@ public final class SessionRoutes {
         return tableOf(name).get(name);
     }
 
+    public synchronized int size() {
+        return temporary.size() + named.size();
+    }
+
     /** The route of a partitioned queue is never evicted: it keeps the session's messages in order. */
     public synchronized void put(DestinationName name, Route route) {
         Map<DestinationName, Route> table = tableOf(name);

@@ -13,9 +13,10 @@ public final class Destinations {
     /** The name as an application of Corduroy's client would write it. */
     public static DestinationName toGateway(Destination destination) throws InvalidDestinationException {
         String name = destination.name().trim();
-        if (name.isEmpty() || name.length() > DestinationName.MAX_NAME_LENGTH) {
-            throw new InvalidDestinationException("the name of a destination has " + name.length()
-                    + " characters, expected 1 to " + DestinationName.MAX_NAME_LENGTH);
+        if (name.isEmpty() || destination.name().length() > DestinationName.MAX_NAME_LENGTH) {
+            throw new InvalidDestinationException("the name of a destination has "
+                    + (name.isEmpty() ? 0 : destination.name().length()) + " characters, expected 1 to "
+                    + DestinationName.MAX_NAME_LENGTH);
         }
         if (destination.isTemporary() && name.contains(",")) {
             throw new InvalidDestinationException(

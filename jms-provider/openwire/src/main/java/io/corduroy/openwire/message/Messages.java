@@ -71,6 +71,20 @@ public final class Messages {
         }
     }
 
+    /** Whether a body is compressed and has more than so many plain bytes. It inflates no more than those. */
+    public static boolean inflatesBeyond(WireMessage message, int bytes) {
+        ByteBuffer content = message.content();
+        try {
+            return message.compressed()
+                    && content != null
+                    && Inflation.inflate(message.kind(), content.duplicate(), bytes)
+                                    .remaining()
+                            > bytes;
+        } catch (MalformedFrameException e) {
+            return false; // the conversion reports it
+        }
+    }
+
     private static void copyHeaders(WireMessage message, MessageFields fields) throws JMSException {
         Optional.ofNullable(checked(message.correlationId(), "JMSCorrelationID"))
                 .ifPresent(fields::correlationId);

@@ -14,4 +14,7 @@ public interface Channel {
         send(lastFrame);
         close(reason);
     }
+
+    /** The engine's client takes messages again. */
+    default void onWritable() {}
 }

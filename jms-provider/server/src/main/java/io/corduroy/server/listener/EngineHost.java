@@ -106,6 +106,11 @@ public abstract class EngineHost implements EngineOutbox {
         wakeAt(Long.MAX_VALUE);
     }
 
+    /** Lets partitions dispatch again after the client's socket was unwritable. */
+    public void onWritable() {
+        links.values().forEach(Channel::onWritable);
+    }
+
     /** Runs a task once no link is left. After {@link ClientEngine#close}, the client identifier is then free. */
     public void whenDisconnected(Runnable task) {
         if (unclosedLinks == 0) {

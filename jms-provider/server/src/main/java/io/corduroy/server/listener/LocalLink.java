@@ -1,6 +1,7 @@
 package io.corduroy.server.listener;
 
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.CloseReason;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The server's end of a hosted engine's connection to its own node. Both ends share a loop and pass frames by reference: the
@@ -24,6 +26,10 @@ public final class LocalLink implements Link<Frame> {
     /** How long partitions may take to complete a client's last frame. */
     private static final int LINGER_MS = 2_000;
 
+    private static final int MAX_QUEUED_BYTES = 256 << 10;
+
+    private final Optional<Link<?>> socket;
+    private final AtomicLong queuedBytes = new AtomicLong();
     private final Loop loop;
     private final Channel client;
     private final HandlerCalls<Frame> handler;
@@ -41,7 +47,8 @@ public final class LocalLink implements Link<Frame> {
     private boolean paused = true;
     private boolean ended;
 
-    private LocalLink(Loop loop, LinkHandler<Frame> server, Channel client) {
+    private LocalLink(Loop loop, Optional<Link<?>> socket, LinkHandler<Frame> server, Channel client) {
+        this.socket = socket;
         this.loop = loop;
         this.client = client;
         this.handler = HandlerCalls.connecting(this, server, this::endLater);
@@ -49,9 +56,17 @@ public final class LocalLink implements Link<Frame> {
 
     /** Connects a client on the loop; returns its channel to the server. */
     public static Channel connect(Loop loop, LinkHandler<Frame> server, Channel client) {
-        LocalLink link = new LocalLink(loop, server, client);
+        return start(new LocalLink(loop, Optional.empty(), server, client));
+    }
+
+    /** The same for an engine that serves a socket. Credit does not count bytes, so dispatch also waits for that socket. */
+    static Channel behind(Link<?> socket, LinkHandler<Frame> server, Channel client) {
+        return start(new LocalLink(socket.loop(), Optional.of(socket), server, client));
+    }
+
+    private static Channel start(LocalLink link) {
         LoopTasks.queue(
-                loop,
+                link.loop,
                 () -> { // after the end of a link that this one replaces
                     link.resumeReading();
                     link.handler.onOpen();
@@ -60,6 +75,11 @@ public final class LocalLink implements Link<Frame> {
     }
 
     private final class ToServer implements Channel {
+        @Override
+        public void onWritable() {
+            LoopTasks.queue(loop, LocalLink.this::resumeDispatch);
+        }
+
         @Override
         public void send(Frame frame) {
             unread.add(frame);
@@ -105,6 +125,7 @@ public final class LocalLink implements Link<Frame> {
     @Override
     public void send(Frame frame) {
         if (open) {
+            queuedBytes.addAndGet(countedBytes(frame));
             toClient.add(frame);
             askToDeliver();
         }
@@ -123,9 +144,26 @@ public final class LocalLink implements Link<Frame> {
             if (frame == null || ended) {
                 return;
             }
+            int bytes = countedBytes(frame);
             client.send(frame);
+            long left = queuedBytes.addAndGet(-bytes);
+            if (left <= MAX_QUEUED_BYTES && left + bytes > MAX_QUEUED_BYTES) {
+                resumeDispatch();
+            }
         }
         askToDeliver();
+    }
+
+    private int countedBytes(Frame frame) {
+        return socket.isPresent() && frame instanceof ServerFrame.Deliver delivery
+                ? delivery.message().remaining()
+                : 0;
+    }
+
+    private void resumeDispatch() {
+        if (isWritable()) {
+            handler.onWritable();
+        }
     }
 
     private void endLater(CloseReason reason) {
@@ -161,7 +199,11 @@ public final class LocalLink implements Link<Frame> {
 
     @Override
     public boolean isWritable() {
-        return open;
+        return open
+                && queuedBytes.get() <= MAX_QUEUED_BYTES
+                && (socket.isEmpty()
+                        || socket.get().isWritable()
+                        || !socket.get().isOpen());
     }
 
     @Override

@@ -50,7 +50,7 @@ public final class UserLinks {
                 loop::nowNs);
         GatewayClient client = new GatewayClient(protocol, socket.peer(), user, login::authenticate);
         return (to, engine) -> to == node
-                ? LocalLink.connect(loop, acceptor.acceptGateway(client), engine)
+                ? LocalLink.behind(socket, acceptor.acceptGateway(client), engine)
                 : remote.orElseThrow().connect(loop, to, client, engine);
     }
 }

@@ -47,9 +47,9 @@ class IdleConnectionsTest {
     void allStayUsable(Protocol protocol, @TempDir Path directory) throws Exception {
         List<Idle> clients = new ArrayList<>();
         try (Target target = new Target(directory, 512, List.of());
-                                Connection publisher = target.factory().createConnection()) {
-Bystander bystander = new Bystander(target.url(), target.process().pid());
-bystander.await(1);
+                Connection publisher = target.factory().createConnection()) {
+            Bystander bystander = new Bystander(target.url(), target.process().pid());
+            bystander.await(1);
             long before = ServerHeap.usedBytes(target.process().pid());
             for (int i = 0; i < CONNECTIONS; i++) {
                 clients.add(protocol.subscribe(target, "news"));
@@ -63,7 +63,7 @@ bystander.await(1);
                 assertThat(client.receive().call()).isNotNull();
             }
             bystander.await(10);
-bystander.close();
+            bystander.close();
             assertThat(each).isLessThan(MAX_BYTES_EACH);
             assertThat(target.log()).doesNotContain(" ERROR ");
         } finally {

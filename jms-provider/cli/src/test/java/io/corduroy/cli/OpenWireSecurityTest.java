@@ -1,0 +1,173 @@
+package io.corduroy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.corduroy.harness.OpenWireClient;
+import io.corduroy.server.Node;
+import io.corduroy.server.config.NodeConfig;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSSecurityException;
+import jakarta.jms.Queue;
+import jakarta.jms.Session;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.Base64;
+import java.util.List;
+import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.ActiveMQSslConnectionFactory;
+import org.apache.activemq.command.ActiveMQMessage;
+import org.apache.activemq.command.ActiveMQTempQueue;
+import org.apache.activemq.command.ActiveMQTopic;
+import org.apache.activemq.command.Command;
+import org.apache.activemq.command.ConnectionInfo;
+import org.apache.activemq.command.ConsumerInfo;
+import org.apache.activemq.command.DestinationInfo;
+import org.apache.activemq.command.MessageDispatch;
+import org.apache.activemq.command.RemoveInfo;
+import org.apache.activemq.command.RemoveSubscriptionInfo;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Logins and ownership over OpenWire. {@link AuthorizationMatrixTest} has the rights and the tokens. */
+@Timeout(120)
+class OpenWireSecurityTest {
+    private static final Path KEYS = Path.of("../../cluster/transport/src/test/resources/tls");
+    private static final String STORE_PASSWORD = "changeit";
+    private static final String LISTENER = "openwire.address=127.0.0.1:0";
+
+    /** Who the broker says has sent a message that claims to be from "admin". */
+    private static String sender(Connection connection) throws Exception {
+        try (connection) {
+            connection.start();
+            Session session = connection.createSession();
+            Queue queue = session.createTemporaryQueue();
+            ActiveMQMessage message = (ActiveMQMessage) session.createMessage();
+            message.setUserID("admin");
+            message.setProperty("JMSXUserID", "admin");
+            session.createProducer(queue).send(message);
+            ActiveMQMessage received =
+                    (ActiveMQMessage) session.createConsumer(queue).receive(60_000);
+            assertThat(received.getProperties()).doesNotContainValue("admin");
+            return String.valueOf(received.getStringProperty("JMSXUserID"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void thePasswordIsCheckedAndTheSenderCannotBeForged(boolean populated) throws Exception {
+        try (SecuredNode server = new SecuredNode(LISTENER, "login.populate-user-id=" + populated)) {
+            String url = "tcp://" + server.node.openWireAddress().orElseThrow();
+            for (String each : List.of(url, "failover:" + url)) {
+                ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(each);
+
+                assertThatThrownBy(() -> sender(factory.createConnection("ann", "wrong")))
+                        .isInstanceOf(JMSSecurityException.class);
+                assertThat(sender(factory.createConnection("ann", SecuredNode.PASSWORD)))
+                        .isEqualTo(populated ? "ann" : "null");
+            }
+        }
+    }
+
+    @Test
+    void aCertificateNamesTheUser(@TempDir Path directory) throws Exception {
+        byte[] certificate = KeyStore.getInstance(KEYS.resolve("client.p12").toFile(), STORE_PASSWORD.toCharArray())
+                .getCertificate("it")
+                .getEncoded();
+        Path trusted = Files.writeString(
+                directory.resolve("client.pem"),
+                "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(certificate)
+                        + "\n-----END CERTIFICATE-----\n");
+        NodeConfig config =
+                NodeConfig.parse("test", """
+                listen: {address: "127.0.0.1:0"}
+                login: {certificate: cn, populate-user-id: true}
+                tls: {enabled: true, key-store: %s, key-store-password: %s, trusted: %s, client-auth: want}
+                """.formatted(KEYS.resolve("listener.p12"), STORE_PASSWORD, trusted));
+        try (Node node = Node.start(config.withAssignment(LISTENER))) {
+            node.listen();
+            ActiveMQSslConnectionFactory factory = new ActiveMQSslConnectionFactory(
+                    "ssl://" + node.openWireAddress().orElseThrow());
+            factory.setTrustStore(KEYS.resolve("listener.p12").toString());
+            factory.setTrustStorePassword(STORE_PASSWORD);
+            assertThatThrownBy(() -> sender(factory.createConnection())).isInstanceOf(JMSSecurityException.class);
+
+            factory.setKeyStore(KEYS.resolve("client.p12").toString());
+            factory.setKeyStorePassword(STORE_PASSWORD);
+
+            assertThat(sender(factory.createConnection())).isEqualTo("client");
+        }
+    }
+
+    @Test
+    void anotherConnectionsIdsGiveNoAccessToWhatItOwns() throws Exception {
+        try (SecuredNode server = new SecuredNode(LISTENER);
+                OpenWireClient ann = connect(server);
+                OpenWireClient bob = connect(server)) {
+            server.administer(
+                    "acl grant user:admin admin",
+                    "acl grant group:staff send,consume,create --on *",
+                    "acl grant group:staff create --on temporary:*",
+                    "acl enable");
+            ActiveMQTempQueue temporary = new ActiveMQTempQueue(ann.id(), 1);
+            DestinationInfo create = new DestinationInfo(ann.id(), DestinationInfo.ADD_OPERATION_TYPE, temporary);
+            ConsumerInfo durable = ann.consumer(new ActiveMQTopic("news"), 1);
+            durable.setSubscriptionName("s");
+            RemoveSubscriptionInfo unsubscribe = new RemoveSubscriptionInfo();
+            unsubscribe.setConnectionId(ann.id());
+            unsubscribe.setClientId("shop");
+            unsubscribe.setSubscriptionName("s");
+            for (Command command : List.of(
+                    login(ann, "ann", "shop"),
+                    create,
+                    durable,
+                    durable.createRemoveCommand(),
+                    ann.message(temporary, 1))) {
+                ann.must(command);
+            }
+            ConnectionInfo guessed = login(ann, "ann", "shop");
+            guessed.setPassword("wrong");
+
+            assertThat(bob.ask(guessed)).contains("JMSSecurityException");
+            assertThat(bob.ask(login(ann, "bob", "shop"))).contains("InvalidClientIDException");
+            bob.must(login(ann, "bob", "other"));
+            for (Command command : List.of(
+                    create,
+                    ann.consumer(temporary, 1),
+                    new DestinationInfo(ann.id(), DestinationInfo.REMOVE_OPERATION_TYPE, temporary),
+                    unsubscribe)) {
+                assertThat(bob.ask(command)).as(command.toString()).startsWith("jakarta.jms.");
+            }
+            bob.must(new RemoveInfo(ann.id()));
+            ann.must(ann.consumer(temporary, 1));
+            assertThat(ann.next(MessageDispatch.class).getMessage()).isNotNull();
+
+            ann.must(new RemoveInfo(ann.id()));
+            bob.must(login(ann, "bob", "shop"));
+            assertThat(bob.ask(durable)).contains("JMSSecurityException");
+            assertThat(bob.ask(unsubscribe)).contains("JMSSecurityException");
+        }
+    }
+
+    private static OpenWireClient connect(SecuredNode server) throws IOException {
+        int port = URI.create("tcp://" + server.node.openWireAddress().orElseThrow())
+                .getPort();
+        return new OpenWireClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+    }
+
+    private static ConnectionInfo login(OpenWireClient withIdOf, String user, String clientId) {
+        ConnectionInfo info = withIdOf.login();
+        info.setUserName(user);
+        info.setPassword(SecuredNode.PASSWORD);
+        info.setClientId(clientId);
+        return info;
+    }
+}

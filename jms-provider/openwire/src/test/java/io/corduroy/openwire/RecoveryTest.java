@@ -1,0 +1,157 @@
+package io.corduroy.openwire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.corduroy.harness.Await;
+import io.corduroy.harness.OpenWireClient;
+import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.Session;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.apache.activemq.ActiveMQConnection;
+import org.apache.activemq.command.ActiveMQMessage;
+import org.apache.activemq.command.ActiveMQQueue;
+import org.apache.activemq.command.ActiveMQTempQueue;
+import org.apache.activemq.command.DataArrayResponse;
+import org.apache.activemq.command.MessageAck;
+import org.apache.activemq.command.MessageDispatch;
+import org.apache.activemq.command.TransactionInfo;
+import org.apache.activemq.command.XATransactionId;
+import org.junit.jupiter.api.Test;
+
+/** Clients that crash, reconnect or disagree with the broker. */
+class RecoveryTest extends ListenerFixture {
+    private MessageDispatch first(OpenWireClient client, int prefetch) throws IOException {
+        client.must(client.consumer(wireQueue(), prefetch));
+        return client.next(MessageDispatch.class);
+    }
+
+    private static String text(MessageDispatch dispatch) throws JMSException {
+        return ((Message) dispatch.getMessage()).getBody(String.class);
+    }
+
+    private void awaitEnd() {
+        Await.until("the connections have ended", () -> gateway.chargedBytes() == 0);
+    }
+
+    @Test
+    void aCrashingConsumersMessageBecomesADeadLetterAndItsPrefetchDoesNot() throws Exception {
+        createQueue(Map.of("max-deliveries", "3", "dead-letter-queue", "crashed"));
+        send("bad", "b", "c");
+        closeConnections();
+        int crashes = 0;
+        for (; crashes < 10; crashes++) {
+            try (OpenWireClient client = raw().logIn()) {
+                if (!text(first(client, 10)).equals("bad")) {
+                    break;
+                }
+                client.next(MessageDispatch.class);
+                client.next(MessageDispatch.class);
+            }
+            awaitEnd();
+        }
+
+        assertThat(crashes).isEqualTo(3);
+        MessageConsumer consumer = session().createConsumer(queue);
+        assertThat(List.of(show(next(consumer)), show(next(consumer)))).containsExactly("b*", "c*");
+        assertThat(show(next(session().createConsumer(new ActiveMQQueue("crashed")))))
+                .startsWith("bad");
+    }
+
+    @Test
+    void aMessageThatOnlyTheClientFindsExpiredNeitherLoopsNorIsLost() throws Exception {
+        Session session = session();
+        session.createProducer(queue).send(session.createTextMessage("a"), Message.DEFAULT_DELIVERY_MODE, 4, 3_600_000);
+        send("b");
+        try (OpenWireClient client = raw().logIn()) {
+            client.must(new MessageAck(first(client, 1), MessageAck.EXPIRED_ACK_TYPE, 1));
+
+            assertThat(text(client.next(MessageDispatch.class))).isEqualTo("b");
+            client.must(client.login().createRemoveCommand());
+        }
+        assertThat(rest()).containsExactly("a", "b*");
+    }
+
+    @Test
+    void theKindUnmatchedConsumesButAnUnknownMessageConsumesNothing() throws Exception {
+        send("a", "b");
+        try (OpenWireClient client = raw().logIn()) {
+            client.must(new MessageAck(first(client, 1), MessageAck.UNMATCHED_ACK_TYPE, 1));
+            MessageAck unknown = new MessageAck(client.next(MessageDispatch.class), MessageAck.STANDARD_ACK_TYPE, 1);
+            unknown.setLastMessageId(client.message(wireQueue(), 0).getMessageId());
+
+            assertThat(client.ask(unknown)).contains("no longer assigned");
+            client.must(client.login().createRemoveCommand());
+        }
+        assertThat(rest()).containsExactly("b*");
+    }
+
+    @Test
+    void aReconnectReplacesTheStaleConnection() throws Exception {
+        send("a");
+        try (OpenWireClient stale = raw().logIn();
+                OpenWireClient fresh = raw()) {
+            first(stale, 1);
+
+            fresh.must(stale.login());
+
+            stale.awaitClose();
+            assertThat(text(first(fresh, 1))).isEqualTo("a");
+        }
+    }
+
+    @Test
+    void preparedBranchesOutliveTheConnectionAndOthersRollBack() throws Exception {
+        send("prepared", "open");
+        XATransactionId prepared;
+        try (OpenWireClient client = raw().logIn()) {
+            client.must(client.consumer(wireQueue(), 2));
+            for (int i = 0; i < 2; i++) {
+                MessageAck ack = new MessageAck(client.next(MessageDispatch.class), MessageAck.STANDARD_ACK_TYPE, 1);
+                ack.setTransactionId(client.branch(i));
+                ActiveMQMessage result = client.message(new ActiveMQQueue("results"), i + 1);
+                result.setTransactionId(client.branch(i));
+                client.send(client.step(client.branch(i), TransactionInfo.BEGIN), ack, result);
+            }
+            prepared = client.branch(0);
+            client.must(client.step(prepared, TransactionInfo.PREPARE));
+        }
+        try (MessageConsumer consumer = session().createConsumer(queue);
+                OpenWireClient client = raw().logIn()) {
+            assertThat(show(next(consumer))).isEqualTo("open*");
+            client.send(client.step(prepared, TransactionInfo.RECOVER));
+            assertThat(client.next(DataArrayResponse.class).getData()).containsExactly(prepared);
+            client.must(client.step(prepared, TransactionInfo.COMMIT_TWO_PHASE));
+        }
+
+        assertThat(rest()).isEmpty();
+        MessageConsumer results = session("jms.prefetchPolicy.all=0", Session.AUTO_ACKNOWLEDGE)
+                .createConsumer(new ActiveMQQueue("results"));
+        assertThat(next(results).getBody(byte[].class)).hasSize(1);
+        assertThat(results.receiveNoWait()).isNull();
+    }
+
+    @Test
+    void aDeletedReplyQueueIsRetracted() throws Exception {
+        Session asking = session();
+        ActiveMQTempQueue replies = (ActiveMQTempQueue) asking.createTemporaryQueue();
+        Message request = asking.createMessage();
+        request.setJMSReplyTo(replies);
+        asking.createProducer(queue).send(request);
+        ActiveMQConnection service = (ActiveMQConnection) classic("");
+        Session serving = service.createSession();
+        next(serving.createConsumer(queue));
+        assertThat(service.isDeleted(replies)).isFalse();
+
+        replies.delete();
+
+        assertThatThrownBy(() -> serving.createProducer(null).send(replies, serving.createMessage()))
+                .isInstanceOf(InvalidDestinationException.class);
+        assertThat(service.isDeleted(replies)).isTrue();
+    }
+}
