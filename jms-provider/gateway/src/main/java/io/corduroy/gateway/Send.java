@@ -47,6 +47,10 @@ final class Send implements SendCompletion {
     }
 
     void start(Runnable next) {
+        if (transaction == null && sender.committing) {
+            sender.afterCommit = () -> start(next);
+            return;
+        }
         awaited = 1;
         submitted = 0;
         failure = null;
@@ -70,12 +74,17 @@ final class Send implements SendCompletion {
                         .isEmpty();
     }
 
+    /** Later calls do not wait for the commit: it may need the room that their acknowledgments make. */
     private void commitCopies(SessionPool.Session session, Completion<Nothing> stepped) {
         if (hasOwnTransaction()) {
-            host.engine.commit(session.id(), stepped);
-        } else {
-            stepped.onDone(Nothing.NOTHING);
+            awaited++;
+            sender.committing = true;
+            host.engine.commit(
+                    session.id(),
+                    host.steps.outside(Completion.<Nothing>of(done -> countDown(), this::onFailed)
+                            .precededBy(sender::onCommitEnded)));
         }
+        stepped.onDone(Nothing.NOTHING);
     }
 
     private void undoCopies(SessionPool.Session session, Failure why, Completion<Nothing> stepped) {

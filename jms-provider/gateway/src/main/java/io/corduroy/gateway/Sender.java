@@ -28,6 +28,12 @@ public final class Sender {
     private int unfinished;
     private boolean closed;
 
+    /** Whether the session commits the copies for a composite. The next send waits for that. */
+    boolean committing;
+
+    @Nullable
+    Runnable afterCommit;
+
     Sender(GatewayEngine host, int key) {
         this.host = host;
         this.key = key;
@@ -95,6 +101,15 @@ public final class Sender {
             if (session != null) {
                 host.sendingSessions.give(session);
             }
+        }
+    }
+
+    void onCommitEnded() {
+        committing = false;
+        Runnable waiting = afterCommit;
+        afterCommit = null;
+        if (waiting != null) {
+            host.run(waiting);
         }
     }
 

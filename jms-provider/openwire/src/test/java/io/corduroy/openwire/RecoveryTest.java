@@ -44,19 +44,15 @@ class RecoveryTest extends ListenerFixture {
         createQueue(Map.of("max-deliveries", "3", "dead-letter-queue", "crashed"));
         send("bad", "b", "c");
         closeConnections();
-        int crashes = 0;
-        for (; crashes < 10; crashes++) {
+        for (int crashes = 0; crashes < 3; crashes++) {
             try (OpenWireClient client = raw().logIn()) {
-                if (!text(first(client, 10)).equals("bad")) {
-                    break;
-                }
+                assertThat(text(first(client, 10))).isEqualTo("bad");
                 client.next(MessageDispatch.class);
                 client.next(MessageDispatch.class);
             }
             awaitEnd();
         }
 
-        assertThat(crashes).isEqualTo(3);
         MessageConsumer consumer = session().createConsumer(queue);
         assertThat(List.of(show(next(consumer)), show(next(consumer)))).containsExactly("b*", "c*");
         assertThat(show(next(session().createConsumer(new ActiveMQQueue("crashed")))))

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -195,8 +196,13 @@ public final class OpenWireClient implements AutoCloseable {
     }
 
     private Optional<Command> find(Predicate<Command> wanted) throws IOException {
+        long startNs = System.nanoTime();
         try {
             for (int i = 0; ; i++) {
+                if (Duration.ofNanos(System.nanoTime() - startNs).toMillis()
+                        > TIMEOUT_MS) { // heartbeats defeat the timeout of a read
+                    throw new IOException("the awaited command did not arrive");
+                }
                 if (i == skipped.size()) {
                     skipped.add((Command) format.unmarshal(in));
                 }
