@@ -84,6 +84,10 @@ record Contender(
             artemisPair(),
             classic("classic", true),
             classic("classic-store-first", false),
+            classicClient(
+                    "corduroy-openwire",
+                    (index, ports, data, durability) ->
+                            corduroy(data, ports.get(0) + 1, durability, "openwire.address=127.0.0.1:" + ports.get(0))),
             new Contender(
                     "openmq",
                     "openmq",
@@ -101,6 +105,17 @@ record Contender(
                     (index, ports, data, durability) -> started(KAFKA).command(index, ports, data, Durability.OS)));
 
     private static Contender classic(String name, boolean dispatchesWhileStoring) {
+        return classicClient(
+                name,
+                (index, ports, data, durability) -> List.of(
+                        "io.corduroy.contender.ClassicServer",
+                        data.toString(),
+                        Integer.toString(ports.get(0)),
+                        durability.name(),
+                        Boolean.toString(dispatchesWhileStoring)));
+    }
+
+    private static Contender classicClient(String name, StartCommand server) {
         return new Contender(
                 name,
                 "classic",
@@ -111,12 +126,7 @@ record Contender(
                 List.of(),
                 List.of("-Xms64M"),
                 1,
-                (index, ports, data, durability) -> List.of(
-                        "io.corduroy.contender.ClassicServer",
-                        data.toString(),
-                        Integer.toString(ports.get(0)),
-                        durability.name(),
-                        Boolean.toString(dispatchesWhileStoring)));
+                server);
     }
 
     private static Contender kafka(String name, StartCommand server) {
@@ -349,8 +359,9 @@ record Contender(
         return command;
     }
 
+    /** Whether the server is Corduroy, whatever the client is. */
     private boolean isOurs() {
-        return Path.of(module).endsWith("corduroy");
+        return name.startsWith("corduroy");
     }
 
     /** The class path that its build recorded, plus the jars of an unpacked distribution. */
