@@ -52,6 +52,8 @@
         <!-- The listener uses internal classes of kafka-clients, which move between releases. -->
         <kafka.version>4.4.0</kafka.version>
         <spring-boot3.version>3.5.16</spring-boot3.version>
+        <!-- The ActiveMQ Classic that this Spring Boot manages. -->
+        <spring-boot3-activemq.version>6.1.8</spring-boot3-activemq.version>
         <spring-boot4.version>4.2.0</spring-boot4.version>
         <jsr305.version>3.0.2</jsr305.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -74,6 +76,7 @@
         <jazzer.version>0.30.0</jazzer.version>
         <artemis.version>2.56.0</artemis.version>
         <artemis-javax.version>2.42.0</artemis-javax.version>
+        <activemq-java8.version>5.15.16</activemq-java8.version>
         <activemq.version>6.3.1</activemq.version>
         <activemq-javax.version>5.16.7</activemq-javax.version>
         <joram-tests.version>6.2.8</joram-tests.version>

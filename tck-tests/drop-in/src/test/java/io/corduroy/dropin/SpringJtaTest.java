@@ -2,9 +2,6 @@ package io.corduroy.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.arjuna.ats.arjuna.common.ObjectStoreEnvironmentBean;
-import com.arjuna.ats.arjuna.common.arjPropertyManager;
-import com.arjuna.common.internal.util.propertyservice.BeanPopulator;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import jakarta.jms.ConnectionFactory;
@@ -18,7 +15,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.messaginghub.pooled.jms.JmsPoolXAConnectionFactory;
@@ -33,24 +29,11 @@ class SpringJtaTest {
     private static final int MESSAGES = 60;
     private static final long WAIT_MS = TimeUnit.SECONDS.toMillis(30);
 
-    private final TransactionManager manager = com.arjuna.ats.jta.TransactionManager.transactionManager();
+    private final TransactionManager manager = Narayana.manager();
     private final JtaTransactionManager spring = new JtaTransactionManager(manager);
 
     @TempDir
-    static Path log;
-
-    @TempDir
     Path directory;
-
-    @BeforeAll
-    static void keepTheTransactionLogHere() throws Exception {
-        arjPropertyManager.getCoreEnvironmentBean().setNodeIdentifier("spring");
-        arjPropertyManager.getObjectStoreEnvironmentBean().setObjectStoreDir(log.toString());
-        for (String store : new String[] {"stateStore", "communicationStore"}) {
-            BeanPopulator.getNamedInstance(ObjectStoreEnvironmentBean.class, store)
-                    .setObjectStoreDir(log.toString());
-        }
-    }
 
     private String url(String name) {
         return "corduroy:embedded:" + directory.resolve(name) + "?node.partitions=2";

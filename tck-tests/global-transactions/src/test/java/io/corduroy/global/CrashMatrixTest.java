@@ -90,14 +90,14 @@ class CrashMatrixTest {
     private void run(String secondUrl, Look second, Look secondInDoubt, boolean stopsForJudgment) throws Exception {
         List<String> wrong = new ArrayList<>();
         int runs = 0;
-        try (WorkerProcess worker = new WorkerProcess(directory, List.of(broker.url(), secondUrl), broker)) {
+        try (WorkerProcess worker = new WorkerProcess(directory, List.of(broker.url(), secondUrl))) {
             broker.start();
             int each = points().size() * Victim.values().length;
             fill(REPETITIONS * each);
             for (int repetition = 1; repetition <= REPETITIONS; repetition++) {
                 for (CrashPoint point : points()) {
                     for (Victim victim : Victim.values()) {
-                        String outcome = worker.move(point, victim);
+                        String outcome = worker.move(point, victim, broker);
                         runs++;
                         worker.recover();
                         if (stopsForJudgment) {
@@ -217,7 +217,7 @@ class CrashMatrixTest {
         }
     }
 
-    private static List<String> rows(String url, String query) throws SQLException {
+    static List<String> rows(String url, String query) throws SQLException {
         List<String> found = new ArrayList<>();
         try (var connection = DriverManager.getConnection(url, "sa", "");
                 var result = connection.createStatement().executeQuery(query)) {

@@ -1,7 +1,7 @@
 package io.corduroy.global;
 
-import io.corduroy.client.CorduroyXAConnectionFactory;
 import jakarta.jms.JMSException;
+import jakarta.jms.XAConnectionFactory;
 import jakarta.jms.XASession;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -30,7 +30,7 @@ interface SecondResource {
     }
 
     private static SecondResource broker(String url) {
-        CorduroyXAConnectionFactory factory = new CorduroyXAConnectionFactory(url);
+        XAConnectionFactory factory = Worker.factoryOf(url);
         return () -> {
             var connection = factory.createXAConnection();
             XASession session = connection.createXASession();

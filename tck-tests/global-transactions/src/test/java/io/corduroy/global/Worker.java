@@ -20,6 +20,7 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.Queue;
 import jakarta.jms.TextMessage;
 import jakarta.jms.XAConnection;
+import jakarta.jms.XAConnectionFactory;
 import jakarta.jms.XASession;
 import jakarta.transaction.TransactionManager;
 import java.io.BufferedReader;
@@ -33,6 +34,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import javax.transaction.xa.XAResource;
+import org.apache.activemq.ActiveMQXAConnectionFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,15 +55,22 @@ final class Worker {
 
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
-    private final CorduroyXAConnectionFactory first;
+    private final XAConnectionFactory first;
     private final SecondResource second;
     private final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
 
     private Optional<Thread> dying = Optional.empty();
 
     private Worker(String firstUrl, String secondUrl) throws Exception {
-        first = new CorduroyXAConnectionFactory(firstUrl);
+        first = factoryOf(firstUrl);
         second = SecondResource.of(secondUrl);
+    }
+
+    /** Corduroy's client for its own URLs, otherwise ActiveMQ Classic's. */
+    static XAConnectionFactory factoryOf(String url) {
+        return url.startsWith("corduroy:")
+                ? new CorduroyXAConnectionFactory(url)
+                : new ActiveMQXAConnectionFactory(url);
     }
 
     /** Runs until its input ends. */

@@ -27,15 +27,13 @@ final class WorkerProcess implements AutoCloseable {
 
     private final Path directory;
     private final List<String> urls;
-    private final BrokerProcess broker;
     private @Nullable Process process;
     private @Nullable BufferedReader output;
     private @Nullable Writer input;
 
-    WorkerProcess(Path directory, List<String> urls, BrokerProcess broker) {
+    WorkerProcess(Path directory, List<String> urls) {
         this.directory = directory;
         this.urls = urls;
-        this.broker = broker;
     }
 
     private void ensureStarted() throws IOException {
@@ -63,13 +61,13 @@ final class WorkerProcess implements AutoCloseable {
     }
 
     /** Moves a message while a process is killed; returns the application's result, or that it died. */
-    String move(CrashPoint point, Victim victim) throws IOException, InterruptedException {
+    String move(CrashPoint point, Victim victim, BrokerProcess broker) throws IOException, InterruptedException {
         ensureStarted();
         tell("move " + point + " " + victim);
         String response = hear();
         if (response.equals("kill")) {
             broker.kill();
-            Thread starter = new Thread(this::startBroker, "starts-the-broker-again");
+            Thread starter = new Thread(() -> start(broker), "starts-the-broker-again");
             starter.start();
             tell("dead");
             response = hear();
@@ -78,7 +76,14 @@ final class WorkerProcess implements AutoCloseable {
         return response;
     }
 
-    private void startBroker() {
+    /** Moves a message while only the worker dies. */
+    String crashAt(CrashPoint point) throws IOException {
+        ensureStarted();
+        tell("move " + point + " " + Victim.MANAGER);
+        return hear();
+    }
+
+    private static void start(BrokerProcess broker) {
         try {
             broker.start();
         } catch (IOException e) {
