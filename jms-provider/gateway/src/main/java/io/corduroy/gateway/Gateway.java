@@ -20,6 +20,7 @@ public final class Gateway {
 
     final ListenerContext context;
     final String protocol;
+    final OpenBranches openBranches = new OpenBranches();
     final AtomicLong compressedBytes = new AtomicLong();
     private final long heapBytes = Runtime.getRuntime().maxMemory();
     private final int maxMessageBytes;

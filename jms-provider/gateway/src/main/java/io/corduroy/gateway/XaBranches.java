@@ -2,10 +2,12 @@ package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.EngineCalls;
+import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.xa.BranchCompletion;
 import io.corduroy.client.engine.xa.BranchRequests;
 import io.corduroy.client.engine.xa.XAOutcome;
 import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +43,7 @@ public final class XaBranches {
     private final class Branch {
         final Transaction work = new Transaction(host);
         final BranchCompletion completion;
+        final OpenBranches.Workers workers;
         final boolean mayBeReplayed = replaying;
         Map<Integer, List<LaneRange>> stillHeld = Map.of();
         boolean rolledBack;
@@ -54,6 +57,7 @@ public final class XaBranches {
 
         Branch(BranchId id) {
             completion = new BranchCompletion(id);
+            workers = host.gateway.openBranches.enter(id, XaBranches.this);
         }
     }
 
@@ -172,6 +176,9 @@ public final class XaBranches {
     }
 
     private void step(BranchId id, Branch branch, Consumer<XAOutcome> done, Consumer<Consumer<XAOutcome>> request) {
+        if (!branch.sealed) {
+            failIfJoined(id, branch);
+        }
         branch.sealed = true;
         branch.busy = true;
         List<Receiver> receivers = List.copyOf(branch.work.accepted.keySet());
@@ -201,6 +208,30 @@ public final class XaBranches {
         } else {
             host.steps.run(respond);
         }
+    }
+
+    private void failIfJoined(BranchId id, Branch branch) {
+        host.gateway.openBranches.leave(id, this).forEach(other -> other.abandon(id));
+        if (branch.workers.isJoined()) {
+            branch.work.fail(
+                    Failure.refused(
+                            ErrorCode.TRANSACTION_ROLLED_BACK,
+                            "several connections have worked in this XA branch; use one connection for it, or give each its own resource in the transaction manager"));
+        }
+    }
+
+    /** Rolls back this connection's part of a branch that another has ended. Any thread. */
+    private void abandon(BranchId id) {
+        host.socket.loop().execute(() -> {
+            if (!host.closing && find(id).isPresent()) {
+                rollback(id, undone -> {});
+            }
+        });
+    }
+
+    /** The connection is closing, which rolls back its unprepared work. */
+    public void close() {
+        branches.keySet().forEach(id -> host.gateway.openBranches.leave(id, this));
     }
 
     private void leave(Branch branch) {

@@ -131,5 +131,6 @@ final class Commands {
 
     void onEnded() {
         consumers.cancelPulls();
+        transactions.close();
     }
 }

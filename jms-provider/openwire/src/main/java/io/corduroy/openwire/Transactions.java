@@ -97,6 +97,10 @@ final class Transactions {
         }
     }
 
+    void close() {
+        branches.close();
+    }
+
     private void executeLocal(Command.TransactionInfo info, Id.TransactionId id) throws JMSException {
         switch (info.operation()) {
             case BEGIN -> {
