@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
 final class GatewayEngine extends EngineHost {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayEngine.class);
 
+    /** A round waits 3 s for the leader that checks the client ID, and an election can take longer. */
+    private static final int LOGIN_ROUNDS = 5;
+
     /** After this the client is disconnected, so that it can try a node that is not cut off. */
     private static final int RECONNECT_TIMEOUT_MS = 30_000;
 
@@ -95,7 +98,7 @@ final class GatewayEngine extends EngineHost {
                 0,
                 true,
                 login.product(),
-                1,
+                LOGIN_ROUNDS,
                 RECONNECT_TIMEOUT_MS,
                 20,
                 500);

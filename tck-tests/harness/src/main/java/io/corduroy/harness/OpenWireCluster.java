@@ -56,6 +56,11 @@ public final class OpenWireCluster implements AutoCloseable {
         return List.copyOf(urls);
     }
 
+    /** The node with this ID, from 1. */
+    public BrokerProcess node(int id) {
+        return nodes.get(id - 1);
+    }
+
     @Override
     public void close() {
         nodes.forEach(BrokerProcess::close);
