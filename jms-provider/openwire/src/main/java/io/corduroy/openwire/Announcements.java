@@ -12,17 +12,29 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.transport.Link;
 import jakarta.jms.JMSException;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Announces the temporary destinations that a client is asked to reply to, or opens a producer for. It refuses to send to any other but its own. */
+/**
+ * Announces the temporary destinations that a client is asked to reply to or opens a producer for, and those of its
+ * {@link Siblings}. It refuses to send to any other but its own.
+ */
 final class Announcements {
     private static final int MOST = 50_000;
 
     /** A queue consumer's default prefetch. */
     private static final int MOST_IF_CROWDED = 1_000;
 
+    /** Together, the siblings stay below {@link #MOST_IF_CROWDED}. */
+    private static final int MOST_SHARED = 30;
+
     private final Gateway gateway;
+    private final Siblings siblings;
+    private final Siblings.Key key;
+    private final Set<Destination> shared = new LinkedHashSet<>();
     private final GatewayConnection connection;
     private final Link<Command> link;
     private final Set<Destination> announced = new LinkedHashSet<>();
@@ -31,10 +43,60 @@ final class Announcements {
     /** The advisory consumer that a client opens by itself. */
     Id.@Nullable ConsumerId watcher;
 
-    Announcements(Gateway gateway, GatewayConnection connection, Link<Command> link) {
+    Announcements(
+            Gateway gateway, GatewayConnection connection, Link<Command> link, Siblings siblings, Id.ConnectionId id) {
         this.gateway = gateway;
         this.connection = connection;
         this.link = link;
+        this.siblings = siblings;
+        key = Siblings.Key.of(connection.user(), id);
+    }
+
+    void watch(Id.ConsumerId id) {
+        watcher = id;
+        if (siblings.join(key, this)) {
+            onEachSibling(sibling -> {
+                List<Destination> existing = List.copyOf(sibling.shared);
+                execute(() -> existing.forEach(this::addIfRead));
+            });
+        }
+    }
+
+    void onCreated(Destination own) {
+        if (shared.size() < MOST_SHARED && shared.add(own)) {
+            onEachSibling(sibling -> sibling.addIfRead(own));
+        }
+    }
+
+    void onDeleted(Destination own) {
+        if (shared.remove(own)) {
+            onEachSibling(sibling -> sibling.retract(own));
+        }
+    }
+
+    void onEnded() {
+        watcher = null;
+        List.copyOf(shared).forEach(this::onDeleted);
+        siblings.leave(key, this);
+    }
+
+    private void onEachSibling(Consumer<Announcements> action) {
+        siblings.of(key, this).forEach(sibling -> sibling.execute(() -> action.accept(sibling)));
+    }
+
+    private void execute(Runnable task) {
+        try {
+            link.loop().execute(task);
+        } catch (RejectedExecutionException e) {
+            // the node is stopping
+        }
+    }
+
+    /** Others must not fill the buffer of a client that does not read. */
+    private void addIfRead(Destination temporary) {
+        if (link.isWritable()) {
+            add(temporary);
+        }
     }
 
     void announce(@Nullable Destination replyTo) throws JMSException {
@@ -44,7 +106,13 @@ final class Announcements {
     }
 
     void announce(Destination destination, DestinationName name) {
-        if (watcher == null || !destination.isTemporary() || connection.owns(name)) {
+        if (destination.isTemporary() && !connection.owns(name)) {
+            add(destination);
+        }
+    }
+
+    private void add(Destination destination) {
+        if (watcher == null) {
             return;
         }
         if (!announced.remove(destination)) {

@@ -9,6 +9,7 @@ import io.corduroy.openwire.message.Destinations;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import java.util.Objects;
@@ -21,14 +22,20 @@ final class Commands {
     private final Transactions transactions;
     private final Producers producers;
     private final Consumers consumers;
+    private final Announcements announcements;
     private final String temporaryPrefix;
 
-    Commands(Gateway gateway, GatewayConnection connection, Replies replies, Command.ConnectionInfo info) {
+    Commands(
+            Gateway gateway,
+            Siblings siblings,
+            GatewayConnection connection,
+            Replies replies,
+            Command.ConnectionInfo info) {
         this.connection = connection;
         this.replies = replies;
         temporaryPrefix = info.connectionId().value() + ":";
         boolean reconnected = info.failoverReconnect();
-        Announcements announcements = new Announcements(gateway, connection, replies.link());
+        announcements = new Announcements(gateway, connection, replies.link(), siblings, info.connectionId());
         transactions = new Transactions(connection, replies, reconnected);
         producers = new Producers(gateway, connection, replies, transactions, announcements, info);
         consumers = new Consumers(
@@ -114,15 +121,34 @@ final class Commands {
                 throw new InvalidDestinationException(
                         "the name of a temporary destination must begin with its connection's ID");
             }
-            connection.createTemporary(name, restoring(info));
+            Completion<Nothing> created = restoring(info);
+            connection.createTemporary(name, created.after(done -> {
+                announcements.onCreated(info.destination());
+                created.onDone(done);
+            }));
         } else if (info.add()) {
             connection.resolve(name, replies.to(info));
         } else if (info.destination().isTemporary()) {
-            connection.deleteTemporary(name, replies.to(info));
+            deleteTemporary(info, name);
         } else {
             throw Replies.unsupported(
                     "destroyDestination", "use \"corduroy queue delete\" or \"corduroy topic delete\"");
         }
+    }
+
+    /** Deleting one's own again succeeds, as on Classic. */
+    private void deleteTemporary(Command.DestinationInfo info, DestinationName name) {
+        Runnable deleted = () -> {
+            announcements.onDeleted(info.destination());
+            replies.succeed(info);
+        };
+        connection.deleteTemporary(name, Completion.of(done -> deleted.run(), failure -> {
+            if (failure.code() == ErrorCode.DESTINATION_UNKNOWN && name.name().startsWith(temporaryPrefix)) {
+                deleted.run();
+            } else {
+                replies.fail(info, failure);
+            }
+        }));
     }
 
     void closeConsumers(long lastDelivered) {
@@ -130,6 +156,7 @@ final class Commands {
     }
 
     void onEnded() {
+        announcements.onEnded();
         consumers.cancelPulls();
         transactions.close();
     }

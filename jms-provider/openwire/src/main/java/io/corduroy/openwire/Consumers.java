@@ -51,7 +51,7 @@ final class Consumers {
     void open(Command.ConsumerInfo info, Completion<Nothing> completion) throws JMSException {
         Id.ConsumerId id = info.consumerId();
         if (id.sessionId() < 0 && info.destination().isTemporariesAdvisory()) {
-            announcements.watcher = id;
+            announcements.watch(id);
             completion.onDone(Nothing.NOTHING);
         } else if (open.containsKey(id)) { // a failover client both restores and repeats it
             connection.afterCalls(() -> completion.onDone(Nothing.NOTHING));

@@ -44,6 +44,7 @@ public final class OpenWireListener implements ListenerService {
         int maxFrameBytes = gateway.maxMessageBytes() + HEADER_BYTES;
         Command.WireFormatInfo offer = Negotiation.offer(MAX_INACTIVITY_MS, maxFrameBytes, CorduroyMetaData.product());
         Successions successions = new Successions();
+        Siblings siblings = new Siblings();
         AwaitedLogins logins = new AwaitedLogins(
                 Math.max(MIN_AWAITED_LOGINS, context.config().get(Settings.LISTEN_MAX_CONNECTIONS) / 2));
         RefusalLog refusals = new RefusalLog();
@@ -56,6 +57,6 @@ public final class OpenWireListener implements ListenerService {
                         address,
                         context.buffers(),
                         context.sockets(),
-                        link -> new OpenWireSocket(gateway, offer, successions, logins, refusals, link));
+                        link -> new OpenWireSocket(gateway, offer, successions, siblings, logins, refusals, link));
     }
 }

@@ -29,6 +29,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     private final Gateway gateway;
     private final Command.WireFormatInfo offer;
     private final Successions successions;
+    private final Siblings siblings;
     private final AwaitedLogins logins;
     private final RefusalLog refusals;
     private final Link<Command> link;
@@ -46,12 +47,14 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
             Gateway gateway,
             Command.WireFormatInfo offer,
             Successions successions,
+            Siblings siblings,
             AwaitedLogins logins,
             RefusalLog refusals,
             Link<Command> link) {
         this.gateway = gateway;
         this.offer = offer;
         this.successions = successions;
+        this.siblings = siblings;
         this.logins = logins;
         this.refusals = refusals;
         this.link = link;
@@ -153,7 +156,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
                 done -> {
                     loggingIn = false;
                     logins.remove(this);
-                    commands = new Commands(gateway, opening, client, info);
+                    commands = new Commands(gateway, siblings, opening, client, info);
                     link.raiseFrameLimit();
                     client.succeed(info);
                     link.resumeReading();

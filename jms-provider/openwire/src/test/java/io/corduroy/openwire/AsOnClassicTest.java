@@ -3,6 +3,8 @@ package io.corduroy.openwire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.harness.Await;
+import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.Message;
@@ -11,10 +13,27 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import java.util.List;
+import org.apache.activemq.ActiveMQConnection;
+import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.command.ActiveMQTempQueue;
 import org.junit.jupiter.api.Test;
 
 /** Quick cases from the long comparisons with Classic. */
 class AsOnClassicTest extends ListenerFixture {
+    @Test
+    void theConnectionsOfAProcessKnowEachOthersTemporaries() throws Exception {
+        var factory = new ActiveMQConnectionFactory(url(""));
+        var earlier = (ActiveMQConnection) started(factory.createConnection());
+        Connection owner = started(factory.createConnection());
+        var temporary = (ActiveMQTempQueue) owner.createSession().createTemporaryQueue();
+        var later = (ActiveMQConnection) started(factory.createConnection());
+
+        Await.until("both know it", () -> !earlier.isDeleted(temporary) && !later.isDeleted(temporary));
+        assertThat(((ActiveMQConnection) classic("")).isDeleted(temporary)).isTrue();
+        owner.close();
+        Await.until("both know that it is gone", () -> earlier.isDeleted(temporary) && later.isDeleted(temporary));
+    }
+
     @Test
     void aSelectorsFinalLineBreakEndsItsComment() throws Exception {
         send("a");
@@ -54,6 +73,7 @@ class AsOnClassicTest extends ListenerFixture {
     void aProducerDoesNotReviveADeletedTemporary() throws Exception {
         TemporaryQueue deleted = session().createTemporaryQueue();
         deleted.delete();
+        deleted.delete(); // Classic accepts a repeat
         Session other = session();
         MessageProducer producer = other.createProducer(deleted);
 

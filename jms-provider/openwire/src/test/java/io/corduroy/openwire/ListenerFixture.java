@@ -107,7 +107,9 @@ abstract class ListenerFixture {
     }
 
     Connection classic(String options) throws JMSException {
-        return started(new ActiveMQConnectionFactory(url(options)).createConnection());
+        ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(url(options));
+        factory.setConnectionIDPrefix("ID:" + UUID.randomUUID()); // as if from a process of its own
+        return started(factory.createConnection());
     }
 
     Session session(String options, int mode) throws JMSException {
