@@ -67,7 +67,8 @@ final class HostedClient extends EngineHost {
     }
 
     static HostedClient open(Node node, Loop loop, String user, String password, String clientId) {
-        Map<String, Object> answers = Map.of("loop", loop, "peer", PEER, "peerCertificate", Optional.empty());
+        Map<String, Object> answers =
+                Map.of("isWritable", true, "loop", loop, "peer", PEER, "peerCertificate", Optional.empty());
         Link<?> socket = (Link<?>) Proxy.newProxyInstance(
                 Link.class.getClassLoader(),
                 new Class<?>[] {Link.class},
