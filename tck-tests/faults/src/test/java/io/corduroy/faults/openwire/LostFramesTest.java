@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cuts a failover client's connection at each frame of an exchange. What it replays must take effect once. */
@@ -33,21 +34,25 @@ class LostFramesTest {
     }
 
     @Test
+    @Tag("full")
     void aDurableSubscriberContinues() throws Exception {
         cutEach(6, Exchange::subscribe);
     }
 
     @Test
+    @Tag("full")
     void aTemporaryQueueReturns() throws Exception {
         cutEach(4, Exchange::useTemporary);
     }
 
     @Test
+    @Tag("full")
     void localTransactionsForwardOnce() throws Exception {
         cutEach(9, Exchange::forward);
     }
 
     @Test
+    @Tag("full")
     void branchesForwardOnceInOnePhase() throws Exception {
         cutEach(8, exchange -> exchange.forwardInBranches(true));
     }
@@ -58,6 +63,7 @@ class LostFramesTest {
     }
 
     @Test
+    @Tag("full")
     void aReplayedBranchSendsOnceOrNotAtAll() throws Exception {
         cutEach(10, Exchange::sendInBranches);
     }
