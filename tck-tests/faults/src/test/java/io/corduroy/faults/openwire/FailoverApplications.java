@@ -71,9 +71,9 @@ final class FailoverApplications implements AutoCloseable {
         }
     }
 
-    /** Without a pause, a kill is likely to meet unconfirmed sends. */
-    void hurry(boolean on) {
-        pauseMs = on ? 0 : 50;
+    /** Sets the time between two sends of a producer. */
+    void pace(long betweenMs) {
+        pauseMs = betweenMs;
     }
 
     void awaitProgress() {

@@ -44,16 +44,19 @@ class FailoverKillsTest {
             }
             for (int kill = 1; kill <= KILLS; kill++) {
                 int victim = kill <= ports.size() ? kill : servers.anyLeader(random);
-                applications.hurry(true);
+                applications.pace(0); // so that the kill meets unconfirmed sends
                 applications.awaitProgress();
                 servers.kill(victim);
                 long killedNs = System.nanoTime();
-                applications.hurry(false);
+                applications.pace(50);
                 applications.awaitProgress();
                 System.out.println("kill " + kill + ", node " + victim + ": all go on after "
                         + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killedNs) + " ms");
-                servers.start(victim);
-                Await.until("each node sees all others", servers::areTogether);
+                if (kill < KILLS) {
+                    applications.pace(500);
+                    servers.start(victim);
+                    Await.until("each node sees all others", servers::areTogether);
+                }
             }
             applications.awaitProgress();
             applications.finishAndCheck(servers.url());
