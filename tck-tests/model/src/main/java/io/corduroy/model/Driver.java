@@ -213,6 +213,8 @@ final class Driver {
                 connections.add(connection);
                 if (clientId != null) {
                     setClientId(connection, clientId);
+                } else if (disrupted && provider.logsInLazily()) {
+                    setClientId(connection, names.prefix() + "-" + connections.size());
                 }
                 return connection;
             } catch (JMSException e) {

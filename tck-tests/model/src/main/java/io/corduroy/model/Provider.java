@@ -29,6 +29,11 @@ interface Provider extends AutoCloseable {
     /** The session mode for individual acknowledgment. */
     int individualMode(History history);
 
+    /** Whether a connection logs in only when it is first used. */
+    default boolean logsInLazily() {
+        return false;
+    }
+
     default boolean sendsAsynchronously() {
         return true;
     }

@@ -45,6 +45,11 @@ record ClassicClient(Corduroy servers, String address) implements Provider {
     }
 
     @Override
+    public boolean logsInLazily() {
+        return true;
+    }
+
+    @Override
     public boolean sendsAsynchronously() {
         return false;
     }
