@@ -21,6 +21,7 @@ public final class Gateway {
     final ListenerContext context;
     final String protocol;
     final OpenBranches openBranches = new OpenBranches();
+    final BranchClaims claims;
     final AtomicLong compressedBytes = new AtomicLong();
     private final long heapBytes = Runtime.getRuntime().maxMemory();
     private final int maxMessageBytes;
@@ -30,6 +31,7 @@ public final class Gateway {
     public Gateway(ListenerContext context, String protocol) {
         this.context = context;
         this.protocol = protocol;
+        this.claims = new BranchClaims(context, protocol, openBranches);
         this.maxMessageBytes =
                 (int) Math.min(context.config().get(GatewaySettings.MAX_MESSAGE_SIZE), heapBytes / HEAP_PER_MESSAGE);
     }

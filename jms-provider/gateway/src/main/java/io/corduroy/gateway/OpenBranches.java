@@ -1,6 +1,8 @@
 package io.corduroy.gateway;
 
+import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.ErrorCode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +14,10 @@ import java.util.Set;
  * {@code isSameRM}, and completes it through one connection, which would commit only its own part. Any thread.
  */
 final class OpenBranches {
+    static final Failure JOINED = Failure.refused(
+            ErrorCode.TRANSACTION_ROLLED_BACK,
+            "several connections have worked in this XA branch; use one connection for it, or give each its own resource in the transaction manager");
+
     private final Map<BranchId, Workers> open = new HashMap<>();
 
     /** The connections in one branch. */
@@ -32,6 +38,11 @@ final class OpenBranches {
             workers.joined = true;
         }
         return workers;
+    }
+
+    synchronized List<XaBranches> workersOf(BranchId id) {
+        Workers workers = open.get(id);
+        return workers == null ? List.of() : List.copyOf(workers.present);
     }
 
     /** Returns the connections that remain. */

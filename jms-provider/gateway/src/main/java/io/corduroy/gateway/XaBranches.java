@@ -2,12 +2,10 @@ package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.EngineCalls;
-import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.xa.BranchCompletion;
 import io.corduroy.client.engine.xa.BranchRequests;
 import io.corduroy.client.engine.xa.XAOutcome;
 import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -91,6 +89,21 @@ public final class XaBranches {
     /** A session has ended its work. If a prepare arrives before the action has run, it is a replay. */
     public void end(BranchId id, Runnable respond) {
         Branch branch = branches.get(id);
+        if (branch == null || !host.gateway.claims.appliesTo(id)) {
+            respondToEnd(branch, respond);
+            return;
+        }
+        branch.unansweredEnds++;
+        host.gateway.claims.claim(
+                id,
+                problem -> host.socket.loop().execute(() -> {
+                    branch.unansweredEnds--;
+                    problem.ifPresent(branch.work::fail);
+                    respondToEnd(branch, respond);
+                }));
+    }
+
+    private void respondToEnd(@Nullable Branch branch, Runnable respond) {
         if (branch == null || !branch.mayBeReplayed) {
             respond.run();
             return;
@@ -213,15 +226,12 @@ public final class XaBranches {
     private void failIfJoined(BranchId id, Branch branch) {
         host.gateway.openBranches.leave(id, this).forEach(other -> other.abandon(id));
         if (branch.workers.isJoined()) {
-            branch.work.fail(
-                    Failure.refused(
-                            ErrorCode.TRANSACTION_ROLLED_BACK,
-                            "several connections have worked in this XA branch; use one connection for it, or give each its own resource in the transaction manager"));
+            branch.work.fail(OpenBranches.JOINED);
         }
     }
 
     /** Rolls back this connection's part of a branch that another has ended. Any thread. */
-    private void abandon(BranchId id) {
+    void abandon(BranchId id) {
         host.socket.loop().execute(() -> {
             if (!host.closing && find(id).isPresent()) {
                 rollback(id, undone -> {});

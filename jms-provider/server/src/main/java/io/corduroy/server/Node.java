@@ -304,7 +304,14 @@ public final class Node implements AutoCloseable {
             connectGateways(mode.peerPort().get());
         }
         resources.onClose("the protocol listeners", listeners::close);
-        listeners.start(loops, ClientLinks.options(config), acceptor, authenticator, userLinks, host.clockMs);
+        listeners.start(
+                loops,
+                ClientLinks.options(config),
+                acceptor,
+                authenticator,
+                userLinks,
+                administration().nodeQueries()::ask,
+                host.clockMs);
         Optional<HttpService> service = NodeHttp.service(config);
         if (service.isPresent()) {
             HttpService.Context context = new HttpService.Context(

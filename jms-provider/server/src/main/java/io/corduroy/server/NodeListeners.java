@@ -97,6 +97,7 @@ final class NodeListeners {
             FrontDoor acceptor,
             Authenticator authenticator,
             UserLinks userLinks,
+            ListenerContext.Queries queries,
             LongSupplier clockMs)
             throws IOException {
         if (config.get(KafkaSettings.ADVERTISED).isPresent()
@@ -118,7 +119,8 @@ final class NodeListeners {
                             clockMs,
                             foreignSockets(),
                             userLinks,
-                            buffers));
+                            buffers,
+                            queries));
         }
     }
 

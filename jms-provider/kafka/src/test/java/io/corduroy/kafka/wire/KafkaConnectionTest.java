@@ -182,7 +182,8 @@ class KafkaConnectionTest {
                 System::currentTimeMillis,
                 SocketLimit.none(),
                 new UserLinks(1, acceptor, Authenticator.ANYBODY),
-                new BufferBudget(BUDGET_BYTES, BUDGET_BYTES));
+                new BufferBudget(BUDGET_BYTES, BUDGET_BYTES),
+                (node, name, arguments) -> CompletableFuture.completedFuture(List.of()));
     }
 
     /** Responds only to Attach. */

@@ -9,7 +9,9 @@ import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loops;
 import io.corduroy.transport.SocketLimit;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -34,4 +36,12 @@ public record ListenerContext(
         LongSupplier clockMs,
         SocketLimit sockets,
         UserLinks userLinks,
-        BufferBudget buffers) {}
+        BufferBudget buffers,
+        Queries queries) {
+
+    /** Calls a handler in another node's {@link FrontDoor#queryHandlers}. */
+    public interface Queries {
+        /** Fails if the node does not respond or has no such handler. */
+        CompletionStage<List<Map<String, String>>> ask(int node, String name, Map<String, String> arguments);
+    }
+}
