@@ -142,7 +142,7 @@ final class MigrateConfig extends Action {
         out.println("  " + (result.passwords().isPresent() ? login : "") + "corduroy definitions import "
                 + directory.resolve(ConfigImport.DEFINITIONS) + " --url " + result.url());
         result.deferredListeners()
-                .forEach((key, address) -> out.println("  then change " + key + " from loopback to " + address
+                .forEach((key, address) -> out.println("  then, if it differs, set " + key + " to " + address
                         + " and restart: no access rule applies before the import"));
         out.flush();
     }

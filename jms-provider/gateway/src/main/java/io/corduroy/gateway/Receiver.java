@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +38,7 @@ public final class Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
     private static final int MAX_IN_TRANSIT = 1_024;
     private static final int MAX_IN_TRANSIT_BYTES = 1 << 20;
+    private static final int MAX_PRIMING_MS = 100;
     private static final int HANDLES = 8;
 
     /** A receiver's events. */
@@ -82,8 +84,10 @@ public final class Receiver {
     private @Nullable Runnable drained;
     private boolean draining;
 
-    /** Branches that are being decided. Their rollback can bring a message back before its response. */
-    int undecided;
+    /** Messages of branches that are being decided. A rollback can bring them back before its response. */
+    private final LaneRangeSet deciding = new LaneRangeSet();
+
+    private final LaneRangeSet backEarly = new LaneRangeSet();
 
     Receiver(GatewayEngine host, boolean browses, Listener listener) {
         this.host = host;
@@ -153,12 +157,28 @@ public final class Receiver {
         wake();
     }
 
+    /** Runs an action once the first available messages are passed on, or after a short wait. */
+    public void whenPrimed(Runnable action) {
+        AtomicBoolean ran = new AtomicBoolean();
+        Runnable once = () -> {
+            if (!ran.getAndSet(true)) {
+                action.run();
+            }
+        };
+        host.schedule(MAX_PRIMING_MS, once);
+        host.steps.run(() -> host.engine.drain(
+                id, host.steps.outside(Completion.<Nothing>ignored().precededBy(once))));
+    }
+
     boolean offer(Delivery delivery) {
         Unsettled again = lost.isEmpty() ? null : lost.remove(delivery.range());
         if (again != null) {
             again.state = State.HELD;
             taken++;
-        } else if (returnsSurplus && prefetch.size() >= credit && undecided == 0) {
+        } else if (deciding.contains(delivery.lane(), delivery.sequence())) {
+            backEarly.add(delivery.range());
+            taken++;
+        } else if (returnsSurplus && prefetch.size() >= credit) {
             return false;
         } else if (host.socket.isOpen() || closed) { // otherwise it returns when the connection ends
             arrivals++;
@@ -233,9 +253,6 @@ public final class Receiver {
     /** Returns false if the message has to wait. */
     private boolean passFirst(DestinationName from) {
         Delivery first = prefetch.first();
-        if (undecided > 0 && first.deliveryCount() > 1) {
-            return false;
-        }
         try {
             EncodedMessage head = EncodedMessage.of(first.message());
             ByteBuffer body = prefetch.bodyOfFirst(head);
@@ -383,7 +400,20 @@ public final class Receiver {
         return unsettled.stream().anyMatch(each -> which.test(each.delivery));
     }
 
+    /** From now on the broker may take these messages back. */
+    void onDeciding(List<Unsettled> messages) {
+        deciding.addAll(Unsettled.rangesOf(messages));
+    }
+
+    /** The branch waits for its decision, which may come through another connection. Its client then keeps no copies. */
+    void onStillPrepared(List<Unsettled> messages) {
+        deciding.removeAll(Unsettled.rangesOf(messages));
+    }
+
     void onCommitted(List<Unsettled> messages) {
+        if (!deciding.isEmpty()) {
+            deciding.removeAll(Unsettled.rangesOf(messages));
+        }
         messages.forEach(this::forget);
         afterSettlement();
     }
@@ -393,17 +423,14 @@ public final class Receiver {
         LaneRangeSet held = new LaneRangeSet();
         held.addAll(stillHeld);
         for (Unsettled message : messages) {
-            message.state = held.containsAll(message.delivery.range()) ? State.HELD : State.LOST;
+            LaneRange range = message.delivery.range();
+            message.counted |= !held.containsAll(range);
+            message.state = held.containsAll(range) || backEarly.containsAll(range) ? State.HELD : State.LOST;
             if (message.state == State.LOST) {
-                message.counted = true;
-                lost.put(message.delivery.range(), message);
+                lost.put(range, message);
             }
-        }
-        for (LaneRange back : prefetch.remove(each -> lost.containsKey(each.range()))) {
-            for (long sequence = back.firstSequence(); sequence <= back.lastSequence(); sequence++) {
-                Objects.requireNonNull(lost.remove(new LaneRange(back.lane(), sequence, sequence))).state = State.HELD;
-                taken++;
-            }
+            deciding.remove(range);
+            backEarly.remove(range);
         }
         if (closed) {
             settle(messages, Outcome.RETURNED, Completion.ignored());

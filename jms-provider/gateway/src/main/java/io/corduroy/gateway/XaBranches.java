@@ -195,13 +195,9 @@ public final class XaBranches {
         branch.sealed = true;
         branch.busy = true;
         List<Receiver> receivers = List.copyOf(branch.work.accepted.keySet());
-        receivers.forEach(receiver -> receiver.undecided++);
+        branch.work.accepted.forEach(Receiver::onDeciding);
         ask(
                 outcome -> {
-                    for (Receiver receiver : receivers) {
-                        receiver.undecided--;
-                        receiver.wake();
-                    }
                     afterStep(id, branch);
                     whenBack(
                             branch.rolledBack ? receivers : List.of(),
@@ -266,6 +262,8 @@ public final class XaBranches {
             } else {
                 branch.work.onCommitted();
             }
+        } else {
+            branch.work.accepted.forEach(Receiver::onStillPrepared);
         }
         Runnable decision = branch.earlyDecision;
         branch.earlyDecision = null;

@@ -62,7 +62,10 @@ final class Consumers {
                     new OpenWireConsumer(info, replies, announcements, new Dispatches(firstSequence, settles));
             open.put(id, consumer);
             consumer.attach(connection.receiver(
-                    source, info.browser(), consumer, Completion.of(completion::onDone, failure -> {
+                    source,
+                    info.browser(),
+                    consumer,
+                    Completion.of(done -> consumer.whenPrimed(() -> completion.onDone(done)), failure -> {
                         open.remove(id, consumer);
                         completion.onFailed(failure);
                     })));

@@ -53,6 +53,15 @@ final class OpenWireConsumer implements Receiver.Listener {
         return Objects.requireNonNull(receiver);
     }
 
+    /** With a prefetch, {@code receiveNoWait} finds only what has arrived. */
+    void whenPrimed(Runnable action) {
+        if (prefetch > 0 && !browses && dispatches.settles) {
+            replies.link().loop().atEndOfTurn(() -> receiver().whenPrimed(action));
+        } else {
+            action.run();
+        }
+    }
+
     void setPrefetch(int messages) {
         prefetch = messages;
         if (messages > 0 || !pulling) {

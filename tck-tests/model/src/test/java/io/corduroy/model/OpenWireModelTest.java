@@ -29,7 +29,7 @@ class OpenWireModelTest {
     void rareHistories() throws Exception {
         steady(
                 new Findings("OpenWireModelTest#onePartition", " -Pfull"),
-                LongStream.of(216, 223, 225, 328, 421, 506, 947)
+                LongStream.of(216, 223, 225, 328, 421, 506, 914, 947, 1011, 1_001_299)
                         .mapToObj(Generator::history)
                         .toList(),
                 1);
