@@ -144,7 +144,7 @@ final class PartitionComponents {
         copies = new DeadLetterCopies(logs, state, journal, dispatcher, outboxes);
         DeadLetterRouter removals = new DeadLetterRouter(state, journal, placement, outboxes, copies);
         redelivery = new Redelivery(state, journal, removals, dispatcher, config.memoryBytes());
-        inDoubt = new InDoubtTransactions(state, journal, effects);
+        inDoubt = new InDoubtTransactions(state, journal, effects, dispatcher);
         TransactionCoordinator coordinator = new TransactionCoordinator(state.preparations(), journal, effects);
         transactions = new Transactions(context, inDoubt, coordinator, redelivery);
         clients = new AttachedClients(context, awaited, slices);

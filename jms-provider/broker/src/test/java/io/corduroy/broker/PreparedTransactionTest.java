@@ -12,6 +12,8 @@ import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One partition coordinates a multi-partition transaction, and prepared participants follow its decision. */
 class PreparedTransactionTest {
@@ -143,6 +145,23 @@ class PreparedTransactionTest {
         assertThat(left(1)).containsExactly("out");
         assertThat(left(2)).containsExactly("out");
         assertNothingIsRemembered();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSoleSuccessorWaitsForTheOutcomeDuringTheGracePeriod(boolean reachable) {
+        work();
+        prepare();
+        partitions.loses = () -> true;
+        TestClient successor = TestClient.attached(partitions.of(2));
+        successor.send(successor.producer(1), queues[1], "later");
+        vanish();
+        successor.consume(1, queues[1], 10);
+
+        partitions.loses = () -> !reachable;
+        partitions.advance(reachable ? 2_000 : 12_000);
+
+        assertThat(successor.takeTexts()).isEqualTo(reachable ? List.of("in", "later") : List.of("later"));
     }
 
     @Test

@@ -74,7 +74,9 @@ public final class Diagnosis {
         Consumer exclusive = delivery.consumers().exclusive();
         if (open.isEmpty()) {
             add("no-consumer", ready, "No consumer is connected.");
-        } else if (delivery.isWithholding() || open.stream().allMatch(Consumer::waitsForPredecessor)) {
+        } else if (delivery.isWithholding()
+                || delivery.awaitsOutcome()
+                || open.stream().allMatch(Consumer::waitsForPredecessor)) {
             add("recovering", ready, "Dispatch waits up to delivery.grace-period for a disconnected consumer.");
         } else if (open.stream().anyMatch(each -> each.canTake() && !each.exhausted)) {
             add("flowing", ready, "They are being dispatched.");

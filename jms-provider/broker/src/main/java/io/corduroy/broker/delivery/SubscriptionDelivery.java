@@ -38,6 +38,7 @@ public final class SubscriptionDelivery
     private int pauses;
 
     private boolean awaitsClients;
+    private int awaitedOutcomes;
 
     SubscriptionDelivery(Dispatcher dispatcher, Subscription subscription) {
         this.dispatcher = dispatcher;
@@ -506,6 +507,21 @@ public final class SubscriptionDelivery
         signal();
     }
 
+    /** A departed client's undecided commit holds messages. A sole consumer waits for {@link #onOutcome}. */
+    public void awaitOutcome() {
+        awaitedOutcomes++;
+    }
+
+    /** Ends one such wait. */
+    public void onOutcome() {
+        awaitedOutcomes--;
+        signal();
+    }
+
+    boolean awaitsOutcome() {
+        return awaitedOutcomes > 0 && consumers.openCount() == 1;
+    }
+
     /** Dispatch pauses until {@link #onReadEnded}. */
     @Override
     public void onReadStarted() {
@@ -535,7 +551,10 @@ public final class SubscriptionDelivery
         }
         Consumer exclusive = consumers.exclusive();
         for (Consumer each : consumers.all()) {
-            each.exhausted = standsBy(each, exclusive) || each.waitsForPredecessor() || redeliveries.isBlocked(each);
+            each.exhausted = awaitsOutcome()
+                    || standsBy(each, exclusive)
+                    || each.waitsForPredecessor()
+                    || redeliveries.isBlocked(each);
         }
         steps.scan.begin();
         int left = budget;

@@ -1,11 +1,14 @@
 package io.corduroy.broker.transaction;
 
 import io.corduroy.broker.attachment.TransactionDraft;
+import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Prepared;
+import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.Transaction;
 import io.corduroy.broker.state.TransactionName;
 import io.corduroy.broker.timer.PartitionTimers;
@@ -14,8 +17,10 @@ import io.corduroy.protocol.ClientInstanceId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +36,8 @@ public final class InDoubtTransactions {
     private final PartitionState state;
     private final Journal journal;
     private final Effects shell;
+    private final Dispatcher dispatcher;
+    private long graceMs;
     /** By the partition's number of the transaction. */
     private final NumberMap<Part> parts = new NumberMap<>();
     /** Those whose end is not appended; for look-ups only. */
@@ -53,6 +60,16 @@ public final class InDoubtTransactions {
         /** Responds to the client's rollback. */
         private Runnable whenDecided = () -> {};
 
+        /** The subscriptions whose messages it holds for a client that is gone. */
+        private final Set<SubscriptionDelivery> waiting = new LinkedHashSet<>(0);
+
+        private long waitEndMs = PartitionTimers.NEVER;
+
+        private void endWait() {
+            waiting.forEach(SubscriptionDelivery::onOutcome);
+            waiting.clear();
+        }
+
         private Part(TransactionDraft draft) {
             this.draft = draft;
         }
@@ -70,7 +87,8 @@ public final class InDoubtTransactions {
         }
     }
 
-    public InDoubtTransactions(PartitionState state, Journal journal, Effects shell) {
+    public InDoubtTransactions(PartitionState state, Journal journal, Effects shell, Dispatcher dispatcher) {
+        this.dispatcher = dispatcher;
         this.state = state;
         this.journal = journal;
         this.shell = shell;
@@ -78,6 +96,7 @@ public final class InDoubtTransactions {
 
     /** Restores the parts of earlier epochs. A client that can resume has the grace period to deliver the outcome. */
     public void onEpochStarted(long graceMs, Function<Transaction, TransactionDraft> drafts) {
+        this.graceMs = graceMs;
         state.transactions().forEach(open -> {
             Prepared prepared = open.prepared();
             if (prepared != null && prepared.branch() != null) {
@@ -87,7 +106,7 @@ public final class InDoubtTransactions {
                 boolean mayReturn = !state.preparations().isLeftBehind(open)
                         && open.client().resumable();
                 if (!mayReturn) {
-                    part.giveUp();
+                    orphan(part);
                 }
                 askAt(part, journal.nowMs() + (mayReturn ? graceMs : 0));
             }
@@ -154,10 +173,30 @@ public final class InDoubtTransactions {
     public void onGone(ClientInstanceId instance) {
         parts.forEach(part -> {
             if (part.draft.name.instance().equals(instance) && !part.ending) {
-                part.giveUp();
+                orphan(part);
                 askAt(part, journal.nowMs());
             }
         });
+    }
+
+    /** The client's successor must not pass messages that a rollback returns. An XA branch may stay undecided for long. */
+    private void orphan(Part part) {
+        part.giveUp();
+        if (part.draft.isXaBranch() || part.waitEndMs != PartitionTimers.NEVER) {
+            return;
+        }
+        part.waitEndMs = journal.nowMs() + graceMs;
+        part.draft.acknowledged.forEach(each -> awaitOutcome(part, each.subscription()));
+        Transaction open = state.transactions().get(part.draft.id);
+        if (open != null) {
+            open.forEachAcknowledged((number, range) -> awaitOutcome(part, state.subscription(number)));
+        }
+    }
+
+    private void awaitOutcome(Part part, @Nullable Subscription subscription) {
+        if (subscription != null && !subscription.isDeleted() && part.waiting.add(dispatcher.of(subscription))) {
+            dispatcher.of(subscription).awaitOutcome();
+        }
     }
 
     /** Looks up a part by this partition's transaction ID. */
@@ -181,7 +220,12 @@ public final class InDoubtTransactions {
             if (draft.branch != null) {
                 byBranch.remove(draft.branch); // they end together
             }
-            journal.whenApplied(() -> parts.remove(draft.id));
+            journal.whenApplied(() -> {
+                parts.remove(draft.id);
+                if (!part.waiting.isEmpty()) {
+                    journal.whenApplied(part::endWait); // the releases follow the outcome
+                }
+            });
         }
     }
 
@@ -213,6 +257,9 @@ public final class InDoubtTransactions {
             nextAskMs = Math.min(nextAskMs, part.askAtMs);
         });
         for (Part part : due) {
+            if (part.waitEndMs <= journal.nowMs()) {
+                part.endWait();
+            }
             shell.askOutcome(part.draft.coordinator, part.draft.name);
         }
     }
