@@ -9,6 +9,7 @@ import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.client.large.BodyDownload;
 import io.corduroy.gateway.Unsettled.State;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.Origin;
@@ -86,6 +87,9 @@ public final class Receiver {
 
     /** Messages of branches that are being decided. A rollback can bring them back before its response. */
     private final LaneRangeSet deciding = new LaneRangeSet();
+
+    /** Messages of branches that wait for their decision. */
+    private final LaneRangeSet prepared = new LaneRangeSet();
 
     private final LaneRangeSet backEarly = new LaneRangeSet();
 
@@ -178,6 +182,11 @@ public final class Receiver {
         } else if (deciding.contains(delivery.lane(), delivery.sequence())) {
             backEarly.add(delivery.range());
             taken++;
+        } else if (prepared.contains(delivery.lane(), delivery.sequence())) {
+            host.onConnectionFailed(
+                    Failure.refused(
+                            ErrorCode.NOT_LEADER,
+                            "a prepared branch of this connection was rolled back elsewhere, so its copies of the messages are void; reconnect"));
         } else if (returnsSurplus && prefetch.size() >= credit) {
             return false;
         } else if (host.socket.isOpen() || closed) { // otherwise it returns when the connection ends
@@ -403,10 +412,12 @@ public final class Receiver {
     /** From now on the broker may take these messages back. */
     void onDeciding(List<Unsettled> messages) {
         deciding.addAll(Unsettled.rangesOf(messages));
+        prepared.removeAll(Unsettled.rangesOf(messages));
     }
 
-    /** The branch waits for its decision, which may come through another connection. Its client then keeps no copies. */
+    /** The branch waits for its decision, which may come through another connection. */
     void onStillPrepared(List<Unsettled> messages) {
+        prepared.addAll(Unsettled.rangesOf(messages));
         deciding.removeAll(Unsettled.rangesOf(messages));
     }
 

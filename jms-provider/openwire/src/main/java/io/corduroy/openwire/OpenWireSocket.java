@@ -154,6 +154,9 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
         connection = opening;
         opening.open(Completion.of(
                 done -> {
+                    if (!link.isOpen()) {
+                        return;
+                    }
                     loggingIn = false;
                     logins.remove(this);
                     commands = new Commands(gateway, siblings, opening, client, info);

@@ -9,11 +9,15 @@ import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
+import org.apache.activemq.ActiveMQConnection;
 import org.apache.activemq.ActiveMQXAConnectionFactory;
 import org.apache.activemq.command.XATransactionId;
+import org.apache.activemq.util.ServiceSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,5 +83,28 @@ class JoinedBranchTest extends ListenerFixture {
         xid.setGlobalTransactionId(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
         xid.setBranchQualifier(new byte[] {1});
         return xid;
+    }
+
+    /** The client would redeliver its copy beside the broker's. */
+    @Test
+    void aRollbackThroughAnotherConnectionEndsTheOneThatHasTheMessages() throws Exception {
+        send("a");
+        XAConnection receiving = new ActiveMQXAConnectionFactory(url(NO_DELAY)).createXAConnection();
+        try {
+            CompletableFuture<JMSException> failure = new CompletableFuture<>();
+            receiving.setExceptionListener(failure::complete);
+            receiving.start();
+            XASession session = receiving.createXASession();
+            Xid xid = newXid();
+            receiveIn(session, xid, session.createConsumer(queue));
+            session.getXAResource().prepare(xid);
+
+            connect().createXASession().getXAResource().rollback(xid);
+
+            assertThat(failure.get(WAIT_MS, TimeUnit.MILLISECONDS)).isNotNull();
+            assertThat(show(next(session().createConsumer(queue)))).isEqualTo("a*");
+        } finally {
+            ServiceSupport.dispose(((ActiveMQConnection) receiving).getTransport());
+        }
     }
 }
