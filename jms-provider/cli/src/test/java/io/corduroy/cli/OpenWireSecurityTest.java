@@ -139,13 +139,11 @@ class OpenWireSecurityTest {
             assertThat(bob.ask(guessed)).contains("JMSSecurityException");
             assertThat(bob.ask(login(ann, "bob", "shop"))).contains("InvalidClientIDException");
             bob.must(login(ann, "bob", "other"));
-            for (Command command : List.of(
-                    create,
-                    ann.consumer(temporary, 1),
-                    new DestinationInfo(ann.id(), DestinationInfo.REMOVE_OPERATION_TYPE, temporary),
-                    unsubscribe)) {
+            for (Command command : List.of(create, ann.consumer(temporary, 1), unsubscribe)) {
                 assertThat(bob.ask(command)).as(command.toString()).startsWith("jakarta.jms.");
             }
+            // Under this connection ID it passes as a repeated deletion, and must have no effect.
+            bob.must(new DestinationInfo(ann.id(), DestinationInfo.REMOVE_OPERATION_TYPE, temporary));
             bob.must(new RemoveInfo(ann.id()));
             ann.must(ann.consumer(temporary, 1));
             assertThat(ann.next(MessageDispatch.class).getMessage()).isNotNull();

@@ -48,6 +48,10 @@ public final class Transaction {
         }
     }
 
+    public boolean hasAccepted() {
+        return !accepted.isEmpty();
+    }
+
     /** Makes the commit fail. */
     public void fail(Failure why) {
         doom = doom == null ? why : doom;

@@ -48,6 +48,11 @@ final class Commands {
     void execute(Command command) {
         try {
             if (command instanceof Command.Send send) {
+                if (send.transactionId() instanceof Id.LocalTransactionId id
+                        && connection.isAwaitingPredecessor()
+                        && consumers.takeRestored(send.producerId().sessionId())) {
+                    transactions.requireAcknowledgment(id);
+                }
                 producers.send(send);
             } else if (command instanceof Command.MessageAck ack) {
                 consumers.acknowledge(ack);

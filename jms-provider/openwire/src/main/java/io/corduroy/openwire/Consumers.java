@@ -14,10 +14,12 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import jakarta.jms.JMSException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Opens, finds and closes a connection's consumers. */
@@ -31,6 +33,13 @@ final class Consumers {
     private final Announcements announcements;
     private final String clientId;
     private final long firstSequence;
+
+    /** Sessions that have opened a consumer right after a reconnect, and not sent in a transaction since. */
+    private final Set<Long> restored = new HashSet<>();
+
+    /** A client restores its consumers before it replays transactions. */
+    private boolean restoring = true;
+
     private final Map<Id.ConsumerId, OpenWireConsumer> open = new LinkedHashMap<>();
 
     Consumers(
@@ -61,6 +70,9 @@ final class Consumers {
             OpenWireConsumer consumer =
                     new OpenWireConsumer(info, replies, announcements, new Dispatches(firstSequence, settles));
             open.put(id, consumer);
+            if (restoring && settles && connection.isAwaitingPredecessor()) {
+                restored.add(id.sessionId());
+            }
             consumer.attach(connection.receiver(
                     source,
                     info.browser(),
@@ -99,6 +111,11 @@ final class Consumers {
     SubscriptionSpec durable(String name, boolean noLocal) {
         return new SubscriptionSpec(
                 SubscriptionSpec.Kind.UNSHARED_DURABLE, clientId, name.isEmpty() ? "(empty)" : name, noLocal);
+    }
+
+    boolean takeRestored(long sessionId) {
+        restoring = false;
+        return restored.remove(sessionId);
     }
 
     Optional<OpenWireConsumer> find(Id.ConsumerId id) {

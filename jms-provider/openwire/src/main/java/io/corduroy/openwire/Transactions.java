@@ -1,5 +1,6 @@
 package io.corduroy.openwire;
 
+import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.xa.XAOutcome;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.gateway.GatewayConnection;
@@ -8,13 +9,16 @@ import io.corduroy.gateway.XaBranches;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.ErrorCode;
 import jakarta.jms.JMSException;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import javax.transaction.xa.XAException;
@@ -25,6 +29,7 @@ final class Transactions {
     private final GatewayConnection connection;
     private final Replies replies;
     private final Map<Id.TransactionId, Transaction> local = new HashMap<>();
+    private final Set<Id.TransactionId> unacknowledged = new HashSet<>();
     private final XaBranches branches;
 
     /**
@@ -53,6 +58,11 @@ final class Transactions {
         } catch (XAException e) {
             throw JmsExceptions.withCause(new JMSException(e.getMessage()), e);
         }
+    }
+
+    /** A replay has the sends of a transaction but not its acknowledgments, and must not commit without them. */
+    void requireAcknowledgment(Id.TransactionId id) {
+        unacknowledged.add(id);
     }
 
     /** Like {@link #find}, for an acknowledgment. */
@@ -108,6 +118,11 @@ final class Transactions {
                 replies.succeed(info);
             }
             case COMMIT_ONE_PHASE -> {
+                if (unacknowledged.remove(id) && !find(id).hasAccepted()) {
+                    find(id).fail(Failure.refused(
+                            ErrorCode.TRANSACTION_ROLLED_BACK,
+                            "its acknowledgments may have been lost in the failover"));
+                }
                 find(id).commit(replies.to(info));
                 local.remove(id);
             }

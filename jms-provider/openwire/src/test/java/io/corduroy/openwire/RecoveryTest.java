@@ -17,7 +17,9 @@ import org.apache.activemq.ActiveMQConnection;
 import org.apache.activemq.command.ActiveMQMessage;
 import org.apache.activemq.command.ActiveMQQueue;
 import org.apache.activemq.command.ActiveMQTempQueue;
+import org.apache.activemq.command.ConnectionInfo;
 import org.apache.activemq.command.DataArrayResponse;
+import org.apache.activemq.command.LocalTransactionId;
 import org.apache.activemq.command.MessageAck;
 import org.apache.activemq.command.MessageDispatch;
 import org.apache.activemq.command.TransactionInfo;
@@ -149,5 +151,26 @@ class RecoveryTest extends ListenerFixture {
         assertThatThrownBy(() -> serving.createProducer(null).send(replies, serving.createMessage()))
                 .isInstanceOf(InvalidDestinationException.class);
         assertThat(service.isDeleted(replies)).isTrue();
+    }
+
+    @Test
+    void aReplayedTransactionDoesNotCommitItsSendsWithoutItsAcknowledgments() throws Exception {
+        send("a");
+        try (OpenWireClient client = raw()) {
+            ConnectionInfo login = client.login();
+            login.setFailoverReconnect(true);
+            client.must(login);
+            first(client, 1);
+            LocalTransactionId id = new LocalTransactionId(client.id(), 1);
+            ActiveMQMessage forwarded = client.message(wireQueue(), 1);
+            forwarded.setTransactionId(id);
+            client.send(client.step(id, TransactionInfo.BEGIN), forwarded);
+
+            assertThat(client.ask(client.step(id, TransactionInfo.COMMIT_ONE_PHASE)))
+                    .contains("TransactionRolledBackException");
+            client.must(login.createRemoveCommand());
+        }
+
+        assertThat(rest()).containsExactly("a*");
     }
 }
