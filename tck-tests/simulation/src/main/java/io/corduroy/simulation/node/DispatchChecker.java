@@ -149,6 +149,8 @@ public final class DispatchChecker {
 
     public void onDisconnected(ClientInstanceId client, boolean orderly) {
         if (withoutGracePeriod.remove(client) || orderly) {
+            // Until the partition handles this, it may still dispatch to the closed link.
+            consumers.forEach((key, consumer) -> consumer.closed |= key.client.equals(client));
             endClients(client::equals);
         }
     }
