@@ -317,7 +317,12 @@ final class Links {
 
     /** Passes a rejection to the uplink if it is permanent or no other link is left; otherwise closes the link. */
     private List<ServerFrame> onRefused(NodeLink link, Refused refusal) {
-        boolean isBusy = refusal.code() == ErrorCode.RESOURCE_EXHAUSTED && link != first && heldWelcome == null;
+        // Only one leader decides on a client identifier. Another node may have a link of a client that is leaving.
+        boolean isStale = refusal.code() == ErrorCode.CLIENT_ID_IN_USE
+                && needsClientIdCheck()
+                && link != linkedLeader(clientIdPartition());
+        boolean isBusy =
+                (refusal.code() == ErrorCode.RESOURCE_EXHAUSTED || isStale) && link != first && heldWelcome == null;
         if (!(refusal.code().passes() || isBusy)
                 || (link == first && findReplacement().isEmpty())) {
             return List.of(refusal);

@@ -415,6 +415,31 @@ class LinksTest {
         assertThat(passed.get(0)).isInstanceOf(Welcome.class);
     }
 
+    /** That node may still have a link of the identifier's previous owner, or of a client that is about to be refused. */
+    @Test
+    void retriesAnotherNodeThatFindsTheClientIdInUse() {
+        int judge = MetadataImage.partitionOf(new DestinationName(DestinationName.Kind.QUEUE, "shop"), 2);
+        connect("shop", judge == 1 ? new int[] {1, 2} : new int[] {2, 1});
+        attach(3 - judge);
+        links.onOpened(2);
+
+        assertThat(links.onFrame(2, new Refused(ErrorCode.CLIENT_ID_IN_USE, "in use"), 0))
+                .isEmpty();
+        links.onTimer(PartitionRoute.RETRY_MS);
+
+        assertThat(network.said).endsWith("2: closed", "3: to host2:1");
+    }
+
+    @Test
+    void failsIfTheNextLeaderFindsTheClientIdInUse() {
+        connect("shop", 1);
+        epoch++;
+        links.onFrame(1, new Image(image(3)), 5);
+        Refused refusal = new Refused(ErrorCode.CLIENT_ID_IN_USE, "in use");
+
+        assertThat(links.onFrame(2, refusal, 5)).containsExactly(refusal);
+    }
+
     @Test
     void claimsTheClientIdAgainAtTheNextLeader() {
         connect("shop", 1);
