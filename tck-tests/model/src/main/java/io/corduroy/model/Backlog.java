@@ -286,6 +286,9 @@ final class Backlog {
         if ((copy.passedBy & consumer.session.bit) != 0 && !copy.delayed && !mayPass(consumer, copy)) {
             throw violation("order", consumer, copy, "after a later message");
         }
+        if (consumers.stream().anyMatch(other -> other != consumer && other.closing)) {
+            copy.mayPass |= copy.passedBy & consumer.session.bit; // as if that close had returned already
+        }
         for (Copy ahead : waiting.headSet(copy, false)) {
             if (!consumer.selector.selects(ahead.sent)) {
                 continue;

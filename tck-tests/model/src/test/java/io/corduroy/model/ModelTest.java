@@ -93,6 +93,31 @@ class ModelTest {
     }
 
     @Test
+    void aRecoveryMayRepeatALateArrivalWhetherOrNotTheCloseHadReturned() {
+        for (boolean returned : List.of(true, false)) {
+            model = modelWith(Redelivery.IMMEDIATE);
+            Consumer first = open();
+            Consumer second = open();
+            send(0, 1);
+            deliver(second, 1, 1);
+            if (returned) {
+                close(first);
+                deliver(second, 0, 1);
+            } else {
+                model.closing(first.session, List.of(first), true);
+                deliver(second, 0, 1);
+                close(first);
+            }
+
+            model.rollBack(second.session, 0);
+
+            deliver(second, 1, 2);
+            deliver(second, 0, 2);
+            assertThat(model.due(null)).isEmpty();
+        }
+    }
+
+    @Test
     void aGroupStaysWithItsConsumerUntilItsEndIsAcknowledged() {
         Consumer first = open();
         Consumer second = open();
