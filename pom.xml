@@ -79,6 +79,8 @@
         <activemq-java8.version>5.15.16</activemq-java8.version>
         <activemq.version>6.3.1</activemq.version>
         <activemq-javax.version>5.16.7</activemq-javax.version>
+        <protonj2.version>1.5.0</protonj2.version>
+        <qpid-jms.version>2.10.0</qpid-jms.version>
         <joram-tests.version>6.2.8</joram-tests.version>
         <opentelemetry-agent.version>2.25.0</opentelemetry-agent.version>
         <selenium.version>4.53.0</selenium.version>
@@ -213,6 +215,26 @@
                 <groupId>io.corduroy</groupId>
                 <artifactId>corduroy-openwire</artifactId>
                 <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-amqp</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-stomp</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.qpid</groupId>
+                <artifactId>protonj2</artifactId>
+                <version>${protonj2.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.qpid</groupId>
+                <artifactId>qpid-jms-client</artifactId>
+                <version>${qpid-jms.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.corduroy</groupId>

@@ -24,6 +24,8 @@
         <module>kafka</module>
         <module>gateway</module>
         <module>openwire</module>
+        <module>amqp</module>
+        <module>stomp</module>
         <module>cli</module>
         <module>spring-boot-starter</module>
         <module>junit</module>

@@ -39,6 +39,14 @@
             <artifactId>corduroy-openwire</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-amqp</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-stomp</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-core</artifactId>
         </dependency>

@@ -49,11 +49,12 @@ final class FrameBatch implements FrameOutput {
         long payloadBytesBefore = payloadBytes;
         boolean whole = false;
         try {
-            extend(Integer.BYTES);
+            int prefixBytes = codec.isLengthPrefixed() ? Integer.BYTES : 0;
+            extend(prefixBytes);
             codec.encode(frame, this);
-            long length = end - start - Integer.BYTES + payloadBytes - payloadBytesBefore;
+            long length = end - start - prefixBytes + payloadBytes - payloadBytesBefore;
             checkLength(length, codec.minSentFrameBytes(), codec.maxSentFrameBytes());
-            put(start, length, Integer.BYTES);
+            put(start, length, prefixBytes);
             whole = true;
         } finally {
             if (!whole) {

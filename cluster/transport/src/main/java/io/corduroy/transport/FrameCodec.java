@@ -22,6 +22,14 @@ public interface FrameCodec<F> {
     /** The most bytes that the codec's part of a frame may have; a longer one is refused in either direction. */
     int maxFrameBytes();
 
+    /**
+     * False for a protocol that marks the ends of its frames itself. The transport then adds no length, and passes input to
+     * {@link #decode} as it arrives, a few KiB at a time.
+     */
+    default boolean isLengthPrefixed() {
+        return true;
+    }
+
     /** The limit for outgoing frames, if a protocol has a different one for them. */
     default int maxSentFrameBytes() {
         return maxFrameBytes();

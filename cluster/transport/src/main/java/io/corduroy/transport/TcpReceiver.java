@@ -135,7 +135,7 @@ final class TcpReceiver<F> {
                 if (mustWait(in)) {
                     return false;
                 }
-                ByteBuffer bytes = splitter.next(in);
+                ByteBuffer bytes = codec.isLengthPrefixed() ? splitter.next(in) : slice(in);
                 if (allowance != null) {
                     allowance.onRead(availableBytes - in.readableBytes());
                 }
@@ -161,12 +161,19 @@ final class TcpReceiver<F> {
         return false;
     }
 
+    private static @Nullable ByteBuffer slice(ByteBuf in) {
+        return in.isReadable()
+                ? in.readSlice(Math.min(in.readableBytes(), InputTurn.LITTLE_BYTES))
+                        .nioBuffer()
+                : null;
+    }
+
     private boolean mustWait(ByteBuf in) throws MalformedFrameException {
         if (allowance == null || draining) {
             return false;
         }
         return (in.isReadable() && !allowance.mayRead(in.readableBytes()))
-                || !allowance.mayGather(splitter.lengthToGather(in));
+                || (codec.isLengthPrefixed() && !allowance.mayGather(splitter.lengthToGather(in)));
     }
 
     private void releaseAll() {

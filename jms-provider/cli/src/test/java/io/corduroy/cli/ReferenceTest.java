@@ -76,7 +76,7 @@ class ReferenceTest {
         addMetrics(page, "Replica", "`partition`, `replica` (a node ID)");
         addMetrics(page, "Group", "`partition` (the coordinating log partition), `group`, `topic`");
         addMetrics(page, "Certificate", "`listener` (`client`, which includes Kafka and HTTP, or `cluster`)");
-        addMetrics(page, "Protocol", "`protocol` (`corduroy`, `kafka` or `openwire`)");
+        addMetrics(page, "Protocol", "`protocol` (`corduroy`, `kafka`, `openwire`, `amqp` or `stomp`)");
         addMetrics(page, "Problem", "`node_id`, `kind` (see [Problems](../monitoring.md#problems)), `severity`");
         page.block("## Mirror")
                 .block(

@@ -50,6 +50,10 @@ final class Backlog {
         }
     }
 
+    boolean isPaused() {
+        return paused;
+    }
+
     /** Call just before {@link #add} or {@link #remove}. */
     void countLookups(int change) {
         lookups += change;

@@ -31,7 +31,7 @@ record Envelope(
             message.fields.property(SenderProperties.USER_ID, welcome.user());
         } else if (message.claimedUser != null
                 && !welcome.userIdRequired()
-                && welcome.user().isEmpty()) {
+                && (welcome.user().isEmpty() || welcome.user().equals(message.claimedUser))) {
             message.fields.property(SenderProperties.USER_ID, message.claimedUser);
         }
         long delayMs =

@@ -3,15 +3,22 @@ package io.corduroy.gateway;
 import io.corduroy.server.config.GatewaySettings;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.listener.ListenerContext;
+import io.corduroy.transport.RefusalLog;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** What the connections of one listener share. Any thread. */
 public final class Gateway {
+    /** The memory that one handle stands for. */
+    public static final int HANDLE_BYTES = 512;
+
     /** Converting a message takes several copies of it. */
     private static final int HEAP_PER_MESSAGE = 16;
 
-    /** An eighth of the heap, at about 512 bytes each. */
-    private static final int HEAP_PER_HANDLE = 4_096;
+    /** Handles get an eighth of the heap. */
+    private static final int HEAP_PER_HANDLE = 8 * HANDLE_BYTES;
 
     /** A connection with no more is not closed for what others hold, until all have twice their limit. */
     private static final int ORDINARY_HANDLES = 2_000;
@@ -22,6 +29,8 @@ public final class Gateway {
     final String protocol;
     final OpenBranches openBranches = new OpenBranches();
     final BranchClaims claims;
+    final RefusalLog refusals = new RefusalLog();
+    final Upload.Pool uploads;
     final AtomicLong compressedBytes = new AtomicLong();
     private final long heapBytes = Runtime.getRuntime().maxMemory();
     private final int maxMessageBytes;
@@ -32,6 +41,7 @@ public final class Gateway {
         this.context = context;
         this.protocol = protocol;
         this.claims = new BranchClaims(context, protocol, openBranches);
+        this.uploads = new Upload.Pool(heapBytes / HEAP_PER_MESSAGE, context.buffers());
         this.maxMessageBytes =
                 (int) Math.min(context.config().get(GatewaySettings.MAX_MESSAGE_SIZE), heapBytes / HEAP_PER_MESSAGE);
     }
@@ -39,6 +49,21 @@ public final class Gateway {
     /** The largest uncompressed message in either direction. */
     public int maxMessageBytes() {
         return maxMessageBytes;
+    }
+
+    /** Spreads the senders of a protocol without producer IDs over the queue partitions. */
+    public static int randomSenderKey() {
+        return ThreadLocalRandom.current().nextInt();
+    }
+
+    /** An unused name for a temporary destination, in the form that Classic's client can parse. */
+    public static String temporaryName() {
+        return "ID:" + UUID.randomUUID() + ":1";
+    }
+
+    /** The {@linkplain GatewayConnection#addHandles handles} for a small object that keeps a client's text. */
+    public static int handlesOf(@Nullable String text) {
+        return 1 + (text == null ? 0 : 2 * text.length() / HANDLE_BYTES);
     }
 
     /** The node's wall clock. */
@@ -58,7 +83,10 @@ public final class Gateway {
 
     /** What the connections have charged to the memory limits; 0 when all have ended. */
     public long chargedBytes() {
-        return context.buffers().usedBytes() + assemblingBytes.get() + handles.get() * HEAP_PER_HANDLE / 8;
+        return context.buffers().usedBytes()
+                + uploads.usedBytes()
+                + assemblingBytes.get()
+                + handles.get() * HANDLE_BYTES;
     }
 
     /** Messages that wait to be inflated do not count, or they could wait for each other. */

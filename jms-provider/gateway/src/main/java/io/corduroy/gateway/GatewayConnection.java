@@ -147,6 +147,11 @@ public final class GatewayConnection {
         });
     }
 
+    /** Finds the durable subscription with this client ID and name, on any topic. */
+    public void findDurable(SubscriptionSpec subscription, Completion<ConsumerTarget> completion) {
+        host.steps.await(completion, done -> host.names.findDurable(subscription, done));
+    }
+
     /** Deletes a durable subscription. */
     public void unsubscribe(SubscriptionSpec subscription, Completion<Nothing> completion) {
         host.steps.await(completion, done -> host.engine.unsubscribe(subscription, done));
@@ -160,6 +165,10 @@ public final class GatewayConnection {
     /** Counts an adapter's own small objects against the memory limit, or releases them if negative. */
     public void addHandles(int count) {
         host.addHandles(count);
+    }
+
+    boolean isBacklogged() {
+        return host.backlog.isPaused();
     }
 
     /** Call when the socket has become writable. */

@@ -75,7 +75,7 @@ final class GatewayEngine extends EngineHost {
         super(
                 configOf(gateway, login),
                 socket.loop(),
-                gateway.context.userLinks().dialerFor(socket, gateway.protocol, login.user(), login.password()));
+                gateway.context.userLinks().dialerFor(socket, login.credentials().client));
         this.gateway = gateway;
         this.socket = socket;
         this.listener = listener;

@@ -5,6 +5,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.stream.Streams;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -25,6 +26,16 @@ public record InboundMessage(Delivery delivery, EncodedMessage head, ByteBuffer 
                 .identity()
                 .orElseGet(
                         () -> new MessageIdentity(delivery.logId(), delivery.producer(), delivery.producerSequence()));
+    }
+
+    /** The JMSMessageID. */
+    public String messageId() {
+        return ForeignHeader.messageIdOf(head).orElseGet(() -> identity().toString());
+    }
+
+    /** 0 for never, and for a reader by offset, whose client must not discard old messages. */
+    public long expirationMs() {
+        return delivery.readByOffset() ? 0 : delivery.expirationMs();
     }
 
     /** Where a dead letter or another moved message comes from. */

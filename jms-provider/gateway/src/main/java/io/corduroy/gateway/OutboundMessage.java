@@ -36,7 +36,7 @@ public final class OutboundMessage {
 
     final Map<String, @Nullable Object> scheduling = new HashMap<>(0);
 
-    /** The application's JMSXUserID, which only a server without authentication stores. */
+    /** The application's JMSXUserID, which is stored only if it is true or the server has no authentication. */
     @Nullable
     Object claimedUser;
 

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,15 @@ final class Prefetch {
     void add(Delivery delivery) {
         delivery.addTo(waiting);
         host.addUnsent(delivery.sizeBytes());
+    }
+
+    /** Puts a released message before the later ones of its lane. */
+    void addReturned(Delivery delivery) {
+        List<Delivery> later = new ArrayList<>();
+        waiting.removeIf(
+                each -> each.lane() == delivery.lane() && each.sequence() > delivery.sequence() && later.add(each));
+        add(delivery);
+        later.forEach(each -> each.addTo(waiting));
     }
 
     /** A message whose body is being fetched is not overtaken. */

@@ -62,6 +62,7 @@ public final class Receiver {
     private final boolean browses;
     private final Listener listener;
     private final Prefetch prefetch;
+    private final Returns returns = new Returns();
     private final Set<Unsettled> unsettled = new LinkedHashSet<>();
     private final Map<LaneRange, Unsettled> lost = new HashMap<>();
     private SessionPool.@Nullable Session session;
@@ -191,7 +192,11 @@ public final class Receiver {
             return false;
         } else if (host.socket.isOpen() || closed) { // otherwise it returns when the connection ends
             arrivals++;
-            prefetch.add(delivery);
+            if (returns.onArrived(delivery)) {
+                prefetch.addReturned(delivery);
+            } else {
+                prefetch.add(delivery);
+            }
         }
         wake();
         return true;
@@ -217,12 +222,21 @@ public final class Receiver {
         }
         boolean ready = true;
         while (ready && !closed && credit > 0 && prefetch.size() > 0 && host.socket.isWritable()) {
-            ready = passFirst(from);
+            ready = !returns.precede(prefetch.first()) && passFirst(from);
         }
         long wanted = host.socket.isWritable() ? Math.max(credit, browses ? 1 : lost.size()) : 0;
         int most = host.gateway.context.buffers().isOutputScarce() ? 1 : window;
+        boolean fetchesReturns = wanted > 0 && returns.beginFetch();
+        if (fetchesReturns && prefetch.size() <= MAX_IN_TRANSIT) {
+            taken += prefetch.size(); // those that wait must not use up the window
+        }
         host.engine.demand(id, taken, (int) Math.min(wanted, most));
         taken = 0;
+        if (fetchesReturns) {
+            host.steps.start(
+                    Completion.<Nothing>ignored().precededBy(this::wake).precededBy(returns::endFetch),
+                    done -> host.engine.drain(id, done));
+        }
         reportOldest();
         boolean exhausted = browsed && prefetch.size() == 0;
         if (exhausted && !reportedBrowsed) {
@@ -231,7 +245,12 @@ public final class Receiver {
         }
         if (drained != null && (credit == 0 || exhausted)) {
             endDrain();
-        } else if (drained != null && !browses && !draining && prefetch.size() == 0 && wanted > 0) {
+        } else if (drained != null
+                && !browses
+                && !draining
+                && prefetch.size() == 0
+                && wanted > 0
+                && returns.isEmpty()) {
             askForRest(drained);
         }
     }
@@ -344,6 +363,12 @@ public final class Receiver {
             host.steps.start(completion, done -> submit(ranges, outcome, done));
         }
         afterSettlement();
+    }
+
+    /** Like {@link #settle} for messages that may come back here. Later ones wait for those that do so at once. */
+    public void release(List<Unsettled> messages, Outcome outcome, Completion<Nothing> completion) {
+        returns.onReleasing(messages);
+        settle(messages, outcome, completion.precededBy(this::wake).precededBy(returns::onReleased));
     }
 
     /** The client finds a message expired. If its clock is ahead, returning the message at once would bring it back. */

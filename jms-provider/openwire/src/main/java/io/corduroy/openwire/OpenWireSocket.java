@@ -4,6 +4,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.gateway.Credentials;
 import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.gateway.Login;
@@ -24,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Negotiation, heartbeats and login. A socket has one connection at a time; resource adapters log in repeatedly. */
 final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Listener {
-    private static final int MAX_PRODUCT_CHARS = 100;
 
     private final Gateway gateway;
     private final Command.WireFormatInfo offer;
@@ -109,9 +109,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
             }
             Negotiation agreed = Negotiation.of(offer, client);
             replies = new Replies(link, agreed, offer.maxFrameBytes(), refusals);
-            String named = Printable.line(client.providerName() + " " + client.providerVersion())
-                    .strip();
-            product = named.substring(0, Math.min(named.length(), MAX_PRODUCT_CHARS));
+            product = Login.productOf(client.providerName(), client.providerVersion());
             link.setReadIdle(agreed.readIdleMs());
             if (agreed.writeIdleMs() > 0) {
                 link.lowerWriteIdle(agreed.writeIdleMs());
@@ -146,8 +144,8 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
             return;
         }
         Login login = new Login(
-                Objects.toString(info.userName(), ""),
-                Objects.toString(info.password(), ""),
+                new Credentials(
+                        gateway, link, Objects.toString(info.userName(), ""), Objects.toString(info.password(), "")),
                 Objects.toString(info.clientId(), ""),
                 product);
         GatewayConnection opening = new GatewayConnection(gateway, link, login, this);

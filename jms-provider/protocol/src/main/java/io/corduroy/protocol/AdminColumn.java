@@ -93,7 +93,7 @@ public enum AdminColumn {
     USER("user", "Authenticated user; empty for anonymous."),
     PEER("peer", "Remote address."),
     PRODUCT("product", "Name and version of the client library."),
-    PROTOCOL("protocol", "The protocol that the client speaks: corduroy, kafka or openwire."),
+    PROTOCOL("protocol", "The protocol that the client speaks: corduroy, kafka, openwire, amqp or stomp."),
     STATUS("status", "connected or reconnecting; of a consumer: active, browsing, closed or reconnecting."),
     CONNECTED_MS("connected-ms", "Milliseconds since the client connected or last reconnected."),
     CONSUMER("consumer", "Number of the consumer within its connection."),

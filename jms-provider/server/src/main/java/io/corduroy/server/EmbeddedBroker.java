@@ -88,6 +88,16 @@ public final class EmbeddedBroker implements AutoCloseable {
         return share.shared().node().openWireAddress();
     }
 
+    /** The {@code host:port} that the AMQP listener is bound to; empty without {@code amqp.address}. */
+    public Optional<String> amqpAddress() {
+        return share.shared().node().amqpAddress();
+    }
+
+    /** The {@code host:port} that the STOMP listener is bound to; empty without {@code stomp.address}. */
+    public Optional<String> stompAddress() {
+        return share.shared().node().stompAddress();
+    }
+
     /** The broker's metrics, with a binder for Micrometer. */
     public NodeMetrics metrics() {
         return share.shared().node().metrics();

@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 /** The protocols that a node can serve besides its own. */
 enum ListenerProtocol {
     KAFKA("kafka", KafkaSettings.ADDRESS),
-    OPENWIRE("gateway", GatewaySettings.OPENWIRE_ADDRESS);
+    OPENWIRE("gateway", GatewaySettings.OPENWIRE_ADDRESS),
+    AMQP("gateway", GatewaySettings.AMQP_ADDRESS),
+    STOMP("gateway", GatewaySettings.STOMP_ADDRESS);
 
     /** The protocols of a group share their event loops. */
     final String group;

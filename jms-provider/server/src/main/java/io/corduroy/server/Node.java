@@ -358,6 +358,16 @@ public final class Node implements AutoCloseable {
         return listeners.address(ListenerProtocol.OPENWIRE);
     }
 
+    /** The {@code host:port} that the AMQP listener is bound to; empty without {@code amqp.address}. */
+    public Optional<String> amqpAddress() {
+        return listeners.address(ListenerProtocol.AMQP);
+    }
+
+    /** The {@code host:port} that the STOMP listener is bound to; empty without {@code stomp.address}. */
+    public Optional<String> stompAddress() {
+        return listeners.address(ListenerProtocol.STOMP);
+    }
+
     private void startMetrics() throws IOException {
         NodeCertificates certificates = new NodeCertificates(config);
         Optional<String> jmxPlace =

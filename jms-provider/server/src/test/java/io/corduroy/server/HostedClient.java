@@ -90,7 +90,7 @@ final class HostedClient extends EngineHost {
         HostedClient client = new HostedClient(
                 config,
                 loop,
-                node.userLinks().dialerFor(socket, "openwire", user, password),
+                node.userLinks().dialerFor(socket, node.userLinks().clientOf(socket, "openwire", user, password)),
                 new CopyOnWriteArrayList<>());
         client.<Nothing>call(done -> client.engine.open(client.nowMs(), done));
         loop.execute(() -> client.run(() -> {

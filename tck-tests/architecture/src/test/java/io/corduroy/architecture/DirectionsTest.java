@@ -109,7 +109,8 @@ class DirectionsTest {
     @ArchTest
     static final ArchRule onlyAdaptersKnowTheGateway = noClasses()
             .that()
-            .resideOutsideOfPackages("io.corduroy.gateway..", "io.corduroy.openwire..")
+            .resideOutsideOfPackages(
+                    "io.corduroy.gateway..", "io.corduroy.openwire..", "io.corduroy.amqp..", "io.corduroy.stomp..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.corduroy.gateway..");
@@ -121,12 +122,17 @@ class DirectionsTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "io.corduroy.openwire..", "io.corduroy.kafka..", "io.corduroy.broker..", "io.corduroy.log..");
+                    "io.corduroy.openwire..",
+                    "io.corduroy.amqp..",
+                    "io.corduroy.stomp..",
+                    "io.corduroy.kafka..",
+                    "io.corduroy.broker..",
+                    "io.corduroy.log..");
 
     @ArchTest
     static final ArchRule adaptersNeverUseTheEngine = noClasses()
             .that()
-            .resideInAPackage("io.corduroy.openwire..")
+            .resideInAnyPackage("io.corduroy.openwire..", "io.corduroy.amqp..", "io.corduroy.stomp..")
             .should()
             .dependOnClassesThat()
             .haveNameMatching(".*\\.(ClientEngine|EngineCalls|EngineHost|UserLinks)");

@@ -170,7 +170,7 @@ public final class Messages {
                     head.groupSeq().orElse(0),
                     checked(correlationId(head), "JMSCorrelationID"),
                     delivery.sentPersistent(),
-                    delivery.readByOffset() ? 0 : delivery.expirationMs(), // or the client would discard it
+                    message.expirationMs(),
                     delivery.sentPriority(),
                     replyTo.isPresent() ? replyHeader(replyTo.get()) : null,
                     extras.timestampOr(delivery.timestampMs()),

@@ -13,11 +13,35 @@ public final class GatewaySettings {
             Optional.empty(),
             "Serve ActiveMQ Classic clients at this address, with TLS if tls.enabled is set. Empty: off.");
 
+    public static final Setting<Optional<ListenAddress>> AMQP_ADDRESS = Setting.of(
+            "amqp.address",
+            ValueType.addressOrNone(),
+            Optional.empty(),
+            "Serve AMQP 1.0 clients at this address, with TLS if tls.enabled is set. Empty: off.");
+
+    public static final Setting<Boolean> AMQP_FORCE_DURABLE = Setting.of(
+            "amqp.force-durable",
+            ValueType.flag(),
+            false,
+            "Store every AMQP message as durable. Many clients send non-durable messages by default, which a restart or failover loses.");
+
+    public static final Setting<Optional<ListenAddress>> STOMP_ADDRESS = Setting.of(
+            "stomp.address",
+            ValueType.addressOrNone(),
+            Optional.empty(),
+            "Serve STOMP clients at this address, with TLS if tls.enabled is set. Empty: off.");
+
+    public static final Setting<Boolean> STOMP_FORCE_PERSISTENT = Setting.of(
+            "stomp.force-persistent",
+            ValueType.flag(),
+            false,
+            "Store every STOMP message as persistent. Otherwise a restart or failover loses those without the header persistent:true.");
+
     public static final Setting<Long> MAX_MESSAGE_SIZE = Setting.of(
             "gateway.max-message-size",
             ValueType.bytes(MIB / 16, 1024 * MIB),
             100 * MIB,
-            "Maximum size of an OpenWire message, also after decompression. The node holds each one in memory.");
+            "Maximum size of an OpenWire, AMQP or STOMP message, also after decompression. The node holds each one in memory.");
 
     private GatewaySettings() {}
 }

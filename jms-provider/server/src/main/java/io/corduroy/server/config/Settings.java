@@ -69,7 +69,7 @@ public final class Settings {
             "node.loops",
             ValueType.integerOr("auto", 1, 256),
             0,
-            "Event loop threads for connections and partitions. The Kafka and OpenWire listeners each have as many of their own.",
+            "Event loop threads for connections and partitions. The Kafka listener has as many of its own; OpenWire, AMQP and STOMP share another set.",
             "auto: one on a machine with up to two processors, otherwise one per processor, up to 16.");
 
     public static final Setting<Long> NODE_SHUTDOWN_TIMEOUT = Setting.of(
@@ -480,6 +480,10 @@ public final class Settings {
             KafkaSettings.DEFAULT_PARTITIONS,
             KafkaSettings.INITIAL_REBALANCE_DELAY,
             GatewaySettings.OPENWIRE_ADDRESS,
+            GatewaySettings.AMQP_ADDRESS,
+            GatewaySettings.AMQP_FORCE_DURABLE,
+            GatewaySettings.STOMP_ADDRESS,
+            GatewaySettings.STOMP_FORCE_PERSISTENT,
             GatewaySettings.MAX_MESSAGE_SIZE,
             MirrorSettings.KEEP,
             MirrorSettings.INTERVAL,

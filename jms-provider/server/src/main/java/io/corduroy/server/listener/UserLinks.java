@@ -4,7 +4,6 @@ import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.GatewayClient;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.transport.Link;
-import io.corduroy.transport.Loop;
 import java.util.Optional;
 
 /** Connects the engines of gateway clients to nodes, each with the rights and limits of its user. Any thread. */
@@ -37,20 +36,23 @@ public final class UserLinks {
     }
 
     /**
-     * The dialer for one client's engine, which runs on the socket's loop and has no credentials of its own. Call it on that loop.
+     * A client whose credentials are checked once. Call it on the socket's loop.
      *
      * @param user empty for the socket's certificate, or anonymous access
      * @param password may be an access token; the engine fails when it expires
      */
-    public EngineHost.Dialer dialerFor(Link<?> socket, String protocol, String user, String password) {
-        Loop loop = socket.loop();
+    public GatewayClient clientOf(Link<?> socket, String protocol, String user, String password) {
         SingleLogin login = new SingleLogin(
                 authenticator,
                 new Authenticator.Login(user, password, socket.peer(), socket.peerCertificate()),
-                loop::nowNs);
-        GatewayClient client = new GatewayClient(protocol, socket.peer(), user, login::authenticate);
+                socket.loop()::nowNs);
+        return new GatewayClient(protocol, socket.peer(), user, login::authenticate);
+    }
+
+    /** The dialer for that client's engine, which runs on the socket's loop and has no credentials of its own. */
+    public EngineHost.Dialer dialerFor(Link<?> socket, GatewayClient client) {
         return (to, engine) -> to == node
                 ? LocalLink.behind(socket, acceptor.acceptGateway(client), engine)
-                : remote.orElseThrow().connect(loop, to, client, engine);
+                : remote.orElseThrow().connect(socket.loop(), to, client, engine);
     }
 }

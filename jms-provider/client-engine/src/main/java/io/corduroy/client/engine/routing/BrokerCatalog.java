@@ -80,16 +80,24 @@ final class BrokerCatalog {
                 !cell(row, AdminColumn.CONSUMERS).equals("0"));
     }
 
-    void selectorOf(DestinationName topic, SubscriptionSpec shared, Completion<String> completion) {
+    /** Adds the stored selector and {@code noLocal}. */
+    void describe(DestinationName topic, SubscriptionSpec spec, Completion<ConsumerTarget> completion) {
         Map<String, String> arguments = Map.of(
                 AdminArgument.TOPIC.key(), topic.name(),
-                AdminArgument.SUBSCRIPTION.key(), shared.name(),
-                AdminArgument.CLIENT_ID.key(), shared.clientId(),
-                AdminArgument.SHARED.key(), "true");
+                AdminArgument.SUBSCRIPTION.key(), spec.name(),
+                AdminArgument.CLIENT_ID.key(), spec.clientId(),
+                AdminArgument.SHARED.key(), String.valueOf(spec.kind().isShared()));
         repeating(
                 (engine, reply) -> AdminClient.execute(engine, AdminVerb.SUBSCRIPTION_STAT, arguments, reply),
-                completion.after(
-                        rows -> completion.onDone(rows.isEmpty() ? "" : cell(rows.get(0), AdminColumn.SELECTOR))));
+                completion.after(rows -> {
+                    Map<String, String> row = rows.isEmpty() ? Map.of() : rows.get(0);
+                    SubscriptionSpec stored = new SubscriptionSpec(
+                            spec.kind(),
+                            spec.clientId(),
+                            spec.name(),
+                            cell(row, AdminColumn.NO_LOCAL).equals("true"));
+                    completion.onDone(new ConsumerTarget(topic, stored, cell(row, AdminColumn.SELECTOR), false, 0));
+                }));
     }
 
     /** An older server would take the reserved names literally. */

@@ -3,11 +3,14 @@ package io.corduroy.client.engine.routing;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.EngineCalls;
+import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.admin.AdminClient;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
@@ -54,6 +57,21 @@ public final class Names {
     /** Validates and interprets the names of a server's remote client, on the engine's thread. */
     public static Names interpreting(ClientEngine engine, IntSupplier sessionIds, IntSupplier consumerIds) {
         return new Names(EngineCalls.direct(engine), NameRules.OF_GATEWAY, sessionIds, consumerIds);
+    }
+
+    /** Yields what reopens the durable subscription with this client ID and name unchanged. */
+    public void findDurable(SubscriptionSpec named, Completion<ConsumerTarget> completion) {
+        catalog.durables(named, completion.after(found -> {
+            if (found.isEmpty()) {
+                completion.onFailed(Failure.refused(
+                        ErrorCode.SUBSCRIPTION_UNKNOWN, "there is no durable subscription \"" + named.name() + '"'));
+            } else {
+                catalog.describe(
+                        found.get(0).topic(),
+                        new SubscriptionSpec(found.get(0).kind(), named.clientId(), named.name(), false),
+                        completion);
+            }
+        }));
     }
 
     /** Whether a send to a valid name goes to that name, with nothing to look up. */

@@ -80,7 +80,10 @@ final class QualifiedNames {
         if (existing == null) {
             withSelector.onDone(requested.selector());
         } else { // opening it with another selector would replace it, and delete its messages
-            catalog.selectorOf(name.addressTopic(), existing, withSelector);
+            catalog.describe(
+                    name.addressTopic(),
+                    existing,
+                    withSelector.after(stored -> withSelector.onDone(stored.selector())));
         }
     }
 

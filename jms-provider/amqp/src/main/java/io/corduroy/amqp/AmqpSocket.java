@@ -1,0 +1,189 @@
+package io.corduroy.amqp;
+
+import io.corduroy.amqp.message.Addresses;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.gateway.Credentials;
+import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.Login;
+import io.corduroy.gateway.StreamSocket;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.transport.Link;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.qpid.protonj2.types.Symbol;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.apache.qpid.protonj2.types.transport.Close;
+import org.apache.qpid.protonj2.types.transport.ConnectionError;
+import org.apache.qpid.protonj2.types.transport.ErrorCondition;
+import org.apache.qpid.protonj2.types.transport.Open;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens and closes a connection (2.4).
+ *
+ * <pre>
+ *   HEADER → SASL → HEADER → OPENING → OPEN      a client may skip SASL
+ * </pre>
+ */
+final class AmqpSocket extends StreamSocket {
+    private static final long PLAIN_HEADER = 0x414d5150_00010000L;
+    private static final long SASL_HEADER = 0x414d5150_03010000L;
+    private static final String SOLE_CONNECTION = "sole-connection-for-container";
+
+    /** The client is told half of it (2.4.5). */
+    private static final int IDLE_TIMEOUT_MS = 60_000;
+
+    private static final int MIN_HEARTBEAT_MS = 25;
+
+    private enum State {
+        HEADER,
+        SASL,
+        OPENING,
+        OPEN
+    }
+
+    final Frames frames;
+    final boolean forceDurable;
+
+    private final SaslExchange sasl = new SaslExchange(this, this::onAuthenticated);
+    private State state = State.HEADER;
+    private @Nullable Credentials credentials;
+    private @Nullable AmqpConnection connection;
+
+    AmqpSocket(Gateway gateway, Link<ByteBuffer> link, boolean forceDurable) {
+        super(gateway, link);
+        this.forceDurable = forceDurable;
+        frames = new Frames(link);
+    }
+
+    @Override
+    protected void read(ByteBuffer in) {
+        if (state == State.HEADER) {
+            Optional.ofNullable(frames.gather(in, Long.BYTES)).ifPresent(header -> onHeader(header.getLong()));
+            return;
+        }
+        try {
+            Frames.Frame frame = frames.read(in);
+            if (frame != null) {
+                execute(frame);
+            }
+        } catch (AmqpException e) {
+            fail(ErrorCode.PROTOCOL, e.error);
+        }
+    }
+
+    @Override
+    protected long unfinishedBytes() {
+        return frames.unfinishedBytes() + (connection == null ? 0 : connection.unfinishedBytes);
+    }
+
+    private void onHeader(long header) {
+        long ours = header == PLAIN_HEADER || credentials != null ? PLAIN_HEADER : SASL_HEADER;
+        link.send(ByteBuffer.allocate(Long.BYTES).putLong(0, ours));
+        if (header != ours) {
+            refuse(
+                    ErrorCode.PROTOCOL,
+                    String.format(
+                            "the first bytes, 0x%016x, are not those of AMQP 1.0; check the port and TLS. RabbitMQ's AMQP 0-9-1 is another protocol",
+                            header));
+        } else if (header == SASL_HEADER) {
+            state = State.SASL;
+            sasl.start();
+        } else {
+            state = State.OPENING;
+        }
+    }
+
+    private void onAuthenticated(Credentials checked) {
+        credentials = checked;
+        state = State.HEADER;
+    }
+
+    private void execute(Frames.Frame frame) throws AmqpException {
+        if (state == State.SASL) {
+            sasl.onFrame(frame.performative());
+        } else if (connection != null && frame.performative() instanceof Close) {
+            connection.stop();
+            end(Completion.of(
+                    done -> {
+                        write(new Close());
+                        close("the client has closed the connection");
+                    },
+                    this::onFailed));
+        } else if (connection != null) {
+            connection.execute(frame);
+        } else if (frame.performative() instanceof Open open && frame.channel() == 0) {
+            open(open);
+        } else {
+            throw new AmqpException(ConnectionError.FRAMING_ERROR, "the first frame must be open, on channel 0");
+        }
+    }
+
+    private void open(Open open) throws AmqpException {
+        if (open.getMaxFrameSize() < Frames.MIN_BYTES) {
+            throw new AmqpException(AmqpError.INVALID_FIELD, "max-frame-size must be at least " + Frames.MIN_BYTES);
+        }
+        frames.maxSentBytes = (int) Math.min(open.getMaxFrameSize(), Frames.MAX_BYTES);
+        String container = open.getContainerId();
+        String clientId = Addresses.has(open.getDesiredCapabilities(), SOLE_CONNECTION) ? container : "";
+        Map<Symbol, Object> about = Objects.requireNonNullElse(open.getProperties(), Map.of());
+        String product = Login.productOf(
+                about.getOrDefault(Symbol.valueOf("product"), "AMQP"), about.get(Symbol.valueOf("version")));
+        logIn(
+                new Login(
+                        credentials == null ? new Credentials(gateway, link, "", "") : credentials, clientId, product),
+                Completion.of(
+                        opened -> {
+                            if (clientId.isEmpty()) {
+                                opened.awaitPredecessor(); // only a client ID displaces the connection of a failed node
+                            }
+                            connection = new AmqpConnection(this, opened, container, clientId);
+                            writeOpen("topic-prefix", Addresses.TOPIC_PREFIX);
+                            link.setReadIdle(IDLE_TIMEOUT_MS);
+                            if (open.getIdleTimeout() > 0) {
+                                link.lowerWriteIdle((int) Math.max(MIN_HEARTBEAT_MS, open.getIdleTimeout() / 2));
+                            }
+                        },
+                        this::onFailed));
+    }
+
+    private void writeOpen(String property, Object value) {
+        state = State.OPEN;
+        write(new Open()
+                .setContainerId("corduroy")
+                .setMaxFrameSize(Frames.MAX_BYTES)
+                .setIdleTimeout(IDLE_TIMEOUT_MS / 2)
+                .setOfferedCapabilities(Stream.of(SOLE_CONNECTION, "ANONYMOUS-RELAY", "SHARED-SUBS", "DELAYED_DELIVERY")
+                        .map(Symbol::valueOf)
+                        .toArray(Symbol[]::new))
+                .setProperties(Map.of(Symbol.valueOf("product"), "Corduroy", Symbol.valueOf(property), value)));
+    }
+
+    void write(Object performative) {
+        frames.write(0, performative, 0);
+    }
+
+    private void fail(ErrorCode cause, ErrorCondition error) {
+        if (state == State.OPENING) {
+            writeOpen("amqp:connection-establishment-failed", true);
+        }
+        if (state == State.OPEN) {
+            write(new Close().setError(error));
+        }
+        refuse(cause, error.getDescription());
+    }
+
+    @Override
+    public void onFailed(Failure failure) {
+        fail(failure.code(), Errors.of(failure));
+    }
+
+    @Override
+    public void onIdle(Link<ByteBuffer> idle) {
+        frames.writeHeartbeat();
+    }
+}

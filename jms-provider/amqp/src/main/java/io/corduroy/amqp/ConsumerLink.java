@@ -1,0 +1,280 @@
+package io.corduroy.amqp;
+
+import io.corduroy.amqp.message.Addresses;
+import io.corduroy.amqp.message.ToAmqp;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.routing.ConsumerTarget;
+import io.corduroy.gateway.InboundMessage;
+import io.corduroy.gateway.Outcome;
+import io.corduroy.gateway.Receiver;
+import io.corduroy.gateway.Unsettled;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.SubscriptionSpec;
+import jakarta.jms.JMSException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.qpid.protonj2.types.Symbol;
+import org.apache.qpid.protonj2.types.messaging.Source;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.apache.qpid.protonj2.types.transport.Attach;
+import org.apache.qpid.protonj2.types.transport.Flow;
+import org.apache.qpid.protonj2.types.transport.SenderSettleMode;
+import org.apache.qpid.protonj2.types.transport.Transfer;
+import org.jspecify.annotations.Nullable;
+
+/** A link on which the client receives: its consumer, credit and drain (2.6.7). */
+final class ConsumerLink extends AmqpLink implements Receiver.Listener {
+    private final Set<SentDelivery> unsettled = new LinkedHashSet<>();
+    private final boolean presettles;
+    private final long maxBytes;
+    private final @Nullable Outcome defaultOutcome;
+    private SubscriptionSpec subscription = SubscriptionSpec.OF_QUEUE;
+    private @Nullable Receiver receiver;
+
+    /** A message that waits for the session's window. */
+    private @Nullable OutgoingMessage unsent;
+
+    private boolean browses;
+    private int deliveryCount;
+    private long credit;
+    private boolean draining;
+
+    ConsumerLink(AmqpSession session, Attach request) {
+        super(session, request);
+        presettles = request.getSenderSettleMode() == SenderSettleMode.SETTLED;
+        long wanted = request.getMaxMessageSize() == null
+                ? 0
+                : request.getMaxMessageSize().longValue();
+        maxBytes = wanted > 0 ? wanted : Long.MAX_VALUE;
+        defaultOutcome = request.getSource() == null
+                ? null
+                : SentDelivery.outcomeOf(request.getSource().getDefaultOutcome())
+                        .orElse(null);
+    }
+
+    @Override
+    void open(Attach request, Attach response, Completion<Nothing> completion) throws AmqpException {
+        response.setInitialDeliveryCount(0);
+        Source source = request.getSource();
+        if (source == null) {
+            Symbol[] wanted = request.getDesiredCapabilities();
+            SubscriptionSpec.Kind kind = Addresses.has(wanted, "shared")
+                    ? SubscriptionSpec.Kind.SHARED_DURABLE
+                    : SubscriptionSpec.Kind.UNSHARED_DURABLE;
+            connection.calls.findDurable(
+                    Sources.subscription(kind, request.getName(), wanted, connection, false),
+                    completion.after(stored -> {
+                        response.setSource(Sources.of(stored));
+                        consume(
+                                new ConsumerTarget(
+                                        stored.visibleName(), stored.subscription(), stored.selector(), false, 0),
+                                completion);
+                    }));
+            return;
+        }
+        DestinationName.Kind kind = Addresses.has(source.getCapabilities(), "shared")
+                ? DestinationName.Kind.TOPIC
+                : Addresses.kindOf(source.getCapabilities());
+        DestinationName name = source.isDynamic() ? newTemporary(kind) : destinationOf(source.getAddress(), kind);
+        ConsumerTarget target = Sources.toTarget(source, name, request.getName(), connection);
+        browses = name.kind().isQueue() && "copy".equals(String.valueOf(source.getDistributionMode()));
+        if (source.isDynamic()) {
+            response.setSource(source.setAddress(Addresses.text(name)));
+            createTemporary(name, completion.after(created -> consume(target, completion)));
+        } else {
+            consume(target, completion);
+        }
+    }
+
+    private void consume(ConsumerTarget target, Completion<Nothing> completion) {
+        subscription = target.subscription();
+        receiver = connection.calls.receiver(target, browses, this, completion);
+    }
+
+    Receiver receiver() {
+        return Objects.requireNonNull(receiver);
+    }
+
+    Optional<Outcome> defaultOutcome() {
+        return Optional.ofNullable(defaultOutcome);
+    }
+
+    @Override
+    void onFlow(Flow flow) {
+        if (flow.getProperties() != null && flow.getProperties().get(Symbol.valueOf("txn-id")) != null) {
+            fail(Errors.of(
+                    AmqpError.NOT_IMPLEMENTED,
+                    "transactional acquisition is not supported; give the outcome in the transaction"));
+            return;
+        }
+        if (flow.hasLinkCredit()) {
+            credit = Math.max(0, flow.getLinkCredit() - (deliveryCount - (int) flow.getDeliveryCount()));
+        }
+        draining = flow.getDrain();
+        if (draining ? flow.getLinkCredit() == 0 : flow.getEcho()) {
+            writeFlow();
+        }
+        passCredit();
+    }
+
+    private void passCredit() {
+        receiver().credit(unsent == null ? credit : 0);
+        if (draining && unsent == null) {
+            receiver().drain(this::onDrained);
+        }
+    }
+
+    /** If messages have used up the credit, the client knows that already. */
+    private void onDrained() {
+        if (credit > 0 && isOpen()) {
+            deliveryCount += (int) credit;
+            credit = 0;
+            writeFlow();
+        }
+        draining = false;
+    }
+
+    private void writeFlow() {
+        session.writeFlow(new Flow()
+                .setHandle(handle)
+                .setDeliveryCount(deliveryCount)
+                .setLinkCredit(credit)
+                .setDrain(draining));
+    }
+
+    @Override
+    public void onMessage(InboundMessage message, Unsettled held) throws JMSException {
+        OutgoingMessage next = new OutgoingMessage(
+                ToAmqp.convert(message, connection.socket.gateway.nowMs()), held, message.expirationMs());
+        if (next.sizeBytes > maxBytes) {
+            throw new JMSException(
+                    "it has " + next.sizeBytes + " bytes, and the link's max-message-size is " + maxBytes);
+        }
+        if (!write(next)) {
+            unsent = next;
+            connection.calls.addHandles(next.handles());
+            passCredit();
+        }
+    }
+
+    void onWindow() {
+        OutgoingMessage waiting = Objects.requireNonNull(unsent);
+        boolean withdrawn = credit == 0 && !waiting.hasBegun();
+        if (withdrawn) {
+            receiver().release(List.of(waiting.held), Outcome.UNSEEN, Completion.ignored());
+        }
+        if (withdrawn || write(waiting)) {
+            dropUnsent();
+            passCredit();
+        }
+    }
+
+    /** Returns whether the last frame is written. */
+    private boolean write(OutgoingMessage message) {
+        while (session.takeWindow(this)) {
+            if (message.writeFrame(session, message.hasBegun() ? new Transfer().setHandle(handle) : begin(message))) {
+                if (presettles) {
+                    receiver().settle(List.of(message.held), Outcome.ACCEPTED, Completion.ignored());
+                }
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Transfer begin(OutgoingMessage message) {
+        long number = session.sent.nextNumber();
+        deliveryCount++;
+        credit--;
+        if (!presettles) {
+            SentDelivery delivery = new SentDelivery(this, message.held, number, message.expirationMs);
+            unsettled.add(delivery);
+            session.sent.await(delivery);
+            connection.calls.addHandles(browses ? 1 : 0); // the gateway counts the others
+        }
+        return new Transfer()
+                .setHandle(handle)
+                .setDeliveryId((int) number)
+                .setDeliveryTag(ByteBuffer.allocate(Long.BYTES).putLong(number).array())
+                .setMessageFormat(0)
+                .setSettled(presettles);
+    }
+
+    private void dropUnsent() {
+        connection.calls.addHandles(unsent == null ? 0 : -unsent.handles());
+        unsent = null;
+    }
+
+    void forget(SentDelivery delivery) {
+        session.sent.remove(delivery);
+        connection.calls.addHandles(unsettled.remove(delivery) && browses ? -1 : 0);
+    }
+
+    /** Deliveries that the client has settled have failed. It still holds the others (4.4.4.2). */
+    static void onRolledBack(List<SentDelivery> retired) {
+        Map<ConsumerLink, List<Unsettled>> failed = new LinkedHashMap<>();
+        for (SentDelivery each : retired) {
+            if (each.settledByClient) {
+                each.link.forget(each);
+                failed.computeIfAbsent(each.link, link -> new ArrayList<>()).add(each.handle);
+            } else if (each.link.isOpen()) {
+                each.link.session.sent.await(each);
+            }
+        }
+        failed.forEach((link, messages) -> link.receiver().release(messages, Outcome.FAILED, Completion.ignored()));
+    }
+
+    /**
+     * JMS clients ask for the default outcome "failed", but settle all that the application has seen before they detach. Applying
+     * it would turn the prefetch of short-lived consumers into dead letters.
+     */
+    @Override
+    void onStopped() {
+        session.onStopped(this);
+        Unsettled unfinished = unsent == null ? null : unsent.held;
+        dropUnsent();
+        List<SentDelivery> all = List.copyOf(unsettled);
+        all.forEach(this::forget);
+        if (receiver != null) {
+            boolean unseen = defaultOutcome == Outcome.FAILED || defaultOutcome == Outcome.UNSEEN;
+            receiver.close(
+                    all.stream()
+                            .map(each -> each.handle)
+                            .filter(each -> !unseen && each != unfinished)
+                            .toList(),
+                    defaultOutcome().orElse(Outcome.RETURNED),
+                    Completion.ignored());
+        }
+    }
+
+    @Override
+    void delete(Completion<Nothing> completion) {
+        if (subscription.kind().isDurable() && subscription.kind() != SubscriptionSpec.Kind.QUEUE) {
+            connection.calls.unsubscribe(subscription, completion);
+        } else {
+            super.delete(completion);
+        }
+    }
+
+    /** The client finds the end by draining. */
+    @Override
+    public void onBrowsed() {}
+
+    @Override
+    public void onClosed(Failure failure) {
+        fail(
+                failure.code() == ErrorCode.DESTINATION_UNKNOWN
+                        ? Errors.of(AmqpError.RESOURCE_DELETED, failure.text())
+                        : Errors.of(failure));
+    }
+}

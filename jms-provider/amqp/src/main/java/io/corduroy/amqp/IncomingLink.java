@@ -1,0 +1,196 @@
+package io.corduroy.amqp;
+
+import io.corduroy.amqp.message.Addresses;
+import io.corduroy.gateway.GrowingBuffer;
+import java.nio.ByteBuffer;
+import org.apache.qpid.protonj2.types.Binary;
+import org.apache.qpid.protonj2.types.Symbol;
+import org.apache.qpid.protonj2.types.messaging.Rejected;
+import org.apache.qpid.protonj2.types.transactions.TransactionalState;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.apache.qpid.protonj2.types.transport.Attach;
+import org.apache.qpid.protonj2.types.transport.DeliveryState;
+import org.apache.qpid.protonj2.types.transport.Disposition;
+import org.apache.qpid.protonj2.types.transport.ErrorCondition;
+import org.apache.qpid.protonj2.types.transport.Flow;
+import org.apache.qpid.protonj2.types.transport.LinkError;
+import org.apache.qpid.protonj2.types.transport.ReceiverSettleMode;
+import org.apache.qpid.protonj2.types.transport.Role;
+import org.apache.qpid.protonj2.types.transport.Transfer;
+import org.jspecify.annotations.Nullable;
+
+/** A link on which the client sends. Assembles messages, and renews the credit as they are confirmed. */
+abstract class IncomingLink extends AmqpLink {
+    private static final int MAX_CREDIT = 500;
+
+    /** Credit does not count bytes, so it shrinks for large messages. A full queue then stops this link before the socket. */
+    private static final int CREDIT_BYTES = 1 << 20;
+
+    /** Room beside the largest body. */
+    private static final int HEADER_BYTES = 64 << 10;
+
+    /** A message, from its first frame until it is settled. */
+    static final class Incoming {
+        final int id;
+        final long format;
+
+        @Nullable
+        Binary transactionId;
+
+        boolean settled;
+
+        Incoming(Transfer first) {
+            id = (int) first.getDeliveryId();
+            format = first.getMessageFormat();
+        }
+    }
+
+    private final GrowingBuffer bytes = new GrowingBuffer();
+    private final int maxBytes;
+    private final boolean settlesFirst;
+    private final boolean takesRejected;
+    private @Nullable Incoming arriving;
+    private int deliveryCount;
+    private int credit;
+    private int window = MAX_CREDIT;
+    private int unconfirmed;
+
+    IncomingLink(AmqpSession session, Attach request) {
+        super(session, request);
+        maxBytes = connection.socket.gateway.maxMessageBytes() + HEADER_BYTES;
+        deliveryCount = (int) request.getInitialDeliveryCount();
+        settlesFirst = request.getReceiverSettleMode() != ReceiverSettleMode.SECOND;
+        Symbol[] outcomes =
+                request.getSource() == null ? null : request.getSource().getOutcomes();
+        takesRejected = outcomes == null
+                || outcomes.length == 0
+                || Addresses.has(outcomes, Rejected.DESCRIPTOR_SYMBOL.toString());
+    }
+
+    /** Ends with {@link #settle}, {@link #reject} or the exception. */
+    abstract void onMessage(Incoming delivery, ByteBuffer message) throws AmqpException;
+
+    final int maxBytes() {
+        return maxBytes;
+    }
+
+    @Override
+    final void onAttached() {
+        renewCredit();
+    }
+
+    @Override
+    final void onFlow(Flow flow) {
+        if (flow.getEcho()) {
+            writeFlow();
+        }
+    }
+
+    @Override
+    final void onTransfer(Transfer transfer, ByteBuffer payload) throws AmqpException {
+        if (arriving == null
+                ? !transfer.hasDeliveryId() || !transfer.hasDeliveryTag()
+                : transfer.hasDeliveryId() && (int) transfer.getDeliveryId() != arriving.id) {
+            throw new AmqpException(
+                    AmqpError.INVALID_FIELD,
+                    "a delivery needs an ID and a tag, and must end before the link's next one begins");
+        }
+        Incoming delivery = arriving == null ? new Incoming(transfer) : arriving;
+        arriving = delivery;
+        delivery.settled |= transfer.getSettled();
+        if (transfer.getState() instanceof TransactionalState state) {
+            delivery.transactionId = state.getTxnId();
+        }
+        if (payload.remaining() > maxBytes - bytes.size() || connection.unfinishedBytes > 2L * maxBytes) {
+            doom(delivery, "a message was too large");
+            fail(Errors.of(
+                    LinkError.MESSAGE_SIZE_EXCEEDED,
+                    "gateway.max-message-size and the heap allow messages of " + maxBytes
+                            + " bytes, and twice that in unfinished ones"));
+            return;
+        }
+        boolean isLast = !transfer.getMore() || transfer.getAborted();
+        if (!isLast || bytes.size() > 0) {
+            connection.unfinishedBytes += payload.remaining();
+            bytes.add(payload);
+        }
+        if (isLast) {
+            arriving = null;
+            onComplete(delivery, bytes.size() > 0 ? takeBytes() : payload, transfer.getAborted());
+        }
+    }
+
+    private ByteBuffer takeBytes() {
+        connection.unfinishedBytes -= bytes.size();
+        return bytes.take();
+    }
+
+    private void onComplete(Incoming delivery, ByteBuffer message, boolean aborted) {
+        deliveryCount++;
+        credit = Math.max(0, credit - 1);
+        window = Math.min(Math.min(MAX_CREDIT, window + 2), 1 + CREDIT_BYTES / Math.max(1, message.remaining()));
+        if (aborted) {
+            renewCredit();
+            return;
+        }
+        unconfirmed++;
+        try {
+            if (delivery.format != 0) {
+                throw new AmqpException(
+                        AmqpError.NOT_IMPLEMENTED, "message format " + delivery.format + " is not supported");
+            }
+            onMessage(delivery, message);
+        } catch (AmqpException e) {
+            reject(delivery, e.error);
+        }
+    }
+
+    final <T extends DeliveryState & org.apache.qpid.protonj2.types.messaging.Outcome> void settle(
+            Incoming delivery, T outcome) {
+        if (!delivery.settled) {
+            DeliveryState state = delivery.transactionId == null
+                    ? outcome
+                    : new TransactionalState().setTxnId(delivery.transactionId).setOutcome(outcome);
+            session.write(new Disposition()
+                    .setRole(Role.RECEIVER)
+                    .setFirst(delivery.id)
+                    .setSettled(settlesFirst)
+                    .setState(state));
+        }
+        unconfirmed--;
+        renewCredit();
+    }
+
+    /** A sender that cannot be told an outcome learns it from the end of its link. */
+    final void reject(Incoming delivery, ErrorCondition error) {
+        doom(delivery, error.getDescription());
+        if (delivery.settled || !takesRejected) {
+            connection.socket.warn("a send failed, and the client expects no outcome", error.getDescription());
+            fail(error);
+        } else {
+            settle(delivery, new Rejected().setError(error));
+        }
+    }
+
+    /** Clients commit without waiting for the outcomes of their sends. */
+    private void doom(Incoming delivery, String why) {
+        connection.transactions.doom(delivery.transactionId, why);
+    }
+
+    private void renewCredit() {
+        if (isOpen() && credit + unconfirmed <= window / 2) {
+            credit = window - unconfirmed;
+            writeFlow();
+        }
+    }
+
+    private void writeFlow() {
+        session.writeFlow(
+                new Flow().setHandle(handle).setDeliveryCount(deliveryCount).setLinkCredit(credit));
+    }
+
+    @Override
+    void onStopped() {
+        takeBytes();
+    }
+}

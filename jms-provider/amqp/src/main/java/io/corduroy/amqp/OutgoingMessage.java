@@ -1,0 +1,56 @@
+package io.corduroy.amqp;
+
+import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.Unsettled;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.List;
+import org.apache.qpid.protonj2.types.transport.Transfer;
+
+/** Cuts an encoded message into transfer frames, without copying it. */
+final class OutgoingMessage {
+    /** Room for the frame's header and performative. */
+    private static final int OVERHEAD_BYTES = 64;
+
+    final Unsettled held;
+    final long expirationMs;
+    final long sizeBytes;
+
+    private final ArrayDeque<ByteBuffer> parts;
+    private long leftBytes;
+
+    OutgoingMessage(List<ByteBuffer> encoded, Unsettled held, long expirationMs) {
+        this.held = held;
+        this.expirationMs = expirationMs;
+        parts = new ArrayDeque<>(encoded);
+        sizeBytes = encoded.stream().mapToLong(ByteBuffer::remaining).sum();
+        leftBytes = sizeBytes;
+    }
+
+    boolean hasBegun() {
+        return leftBytes < sizeBytes;
+    }
+
+    /** What it counts as while it waits. */
+    int handles() {
+        return (int) (sizeBytes / Gateway.HANDLE_BYTES);
+    }
+
+    /** Returns whether that was the last frame. */
+    boolean writeFrame(AmqpSession session, Transfer transfer) {
+        AmqpSocket socket = session.connection.socket;
+        int count = (int) Math.min(leftBytes, socket.frames.maxSentBytes - OVERHEAD_BYTES);
+        leftBytes -= count;
+        session.write(transfer.setMore(leftBytes > 0), count);
+        while (count > 0) {
+            ByteBuffer part = parts.remove();
+            if (part.remaining() > count) {
+                parts.push(part.slice(part.position() + count, part.remaining() - count));
+                part = part.slice(part.position(), count);
+            }
+            count -= part.remaining();
+            socket.link.send(part);
+        }
+        return leftBytes == 0;
+    }
+}

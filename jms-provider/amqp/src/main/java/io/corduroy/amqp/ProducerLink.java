@@ -1,0 +1,82 @@
+package io.corduroy.amqp;
+
+import io.corduroy.amqp.message.Addresses;
+import io.corduroy.amqp.message.FromAmqp;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.gateway.OutboundMessage;
+import io.corduroy.gateway.Sender;
+import io.corduroy.gateway.Transaction;
+import io.corduroy.protocol.DestinationName;
+import java.nio.ByteBuffer;
+import org.apache.qpid.protonj2.types.messaging.Accepted;
+import org.apache.qpid.protonj2.types.messaging.Released;
+import org.apache.qpid.protonj2.types.messaging.Target;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
+import org.apache.qpid.protonj2.types.transport.Attach;
+import org.jspecify.annotations.Nullable;
+
+/** Sends a link's messages, and settles each when it is confirmed. */
+final class ProducerLink extends IncomingLink {
+    private final Sender sender;
+
+    /** Null if each message names its own. */
+    private @Nullable DestinationName destination;
+
+    ProducerLink(AmqpSession session, Attach request) {
+        super(session, request);
+        sender = connection.calls.sender(session.senderKey);
+    }
+
+    @Override
+    void open(Attach request, Attach response, Completion<Nothing> completion) throws AmqpException {
+        Target target = request.getTarget();
+        if (target == null) {
+            throw new AmqpException(AmqpError.NOT_FOUND, "a sender needs a target; link recovery is not supported");
+        }
+        response.setMaxMessageSize(maxBytes());
+        DestinationName.Kind kind = Addresses.kindOf(target.getCapabilities());
+        if (target.isDynamic()) {
+            destination = newTemporary(kind);
+            response.setTarget(target.setAddress(Addresses.text(destination)));
+            createTemporary(destination, completion);
+        } else if (target.getAddress() == null || target.getAddress().isEmpty()) {
+            completion.onDone(Nothing.NOTHING);
+        } else {
+            destination = destinationOf(target.getAddress(), kind);
+            connection.calls.resolve(destination, completion);
+        }
+    }
+
+    /** A presettled reply to a requester that has left is dropped, because an error would end the service's link. */
+    @Override
+    void onMessage(Incoming delivery, ByteBuffer bytes) throws AmqpException {
+        Transaction transaction = delivery.transactionId == null
+                ? null
+                : connection.transactions.find(delivery.transactionId).transaction();
+        OutboundMessage message;
+        try {
+            message = FromAmqp.convert(bytes, destination, connection.socket.gateway.nowMs());
+        } catch (IllegalArgumentException e) {
+            throw new AmqpException(AmqpError.DECODE_ERROR, e.getMessage());
+        }
+        message.persistent |= connection.socket.forceDurable;
+        boolean mayDrop = delivery.settled
+                && destination == null
+                && message.destination.kind().isTemporary();
+        sender.send(
+                message, transaction, connection.completion(done -> settle(delivery, Accepted.getInstance()), error -> {
+                    if (mayDrop && error.getCondition().equals(AmqpError.NOT_FOUND)) {
+                        settle(delivery, Released.getInstance());
+                    } else {
+                        reject(delivery, error);
+                    }
+                }));
+    }
+
+    @Override
+    void onStopped() {
+        super.onStopped();
+        sender.close();
+    }
+}

@@ -1,0 +1,97 @@
+package io.corduroy.amqp;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.gateway.Outcome;
+import io.corduroy.gateway.Unsettled;
+import java.util.List;
+import java.util.Optional;
+import org.apache.qpid.protonj2.types.Binary;
+import org.apache.qpid.protonj2.types.messaging.Accepted;
+import org.apache.qpid.protonj2.types.messaging.Modified;
+import org.apache.qpid.protonj2.types.messaging.Rejected;
+import org.apache.qpid.protonj2.types.messaging.Released;
+import org.apache.qpid.protonj2.types.transport.DeliveryState;
+import org.apache.qpid.protonj2.types.transport.Disposition;
+import org.apache.qpid.protonj2.types.transport.Role;
+import org.jspecify.annotations.Nullable;
+
+/** A message that the client holds, and what its outcome does (3.4). */
+final class SentDelivery {
+    final ConsumerLink link;
+    final Unsettled handle;
+    final long number;
+    boolean settledByClient;
+
+    private final long expirationMs;
+    private Outcome outcome = Outcome.FAILED;
+
+    SentDelivery(ConsumerLink link, Unsettled handle, long number, long expirationMs) {
+        this.link = link;
+        this.handle = handle;
+        this.number = number;
+        this.expirationMs = expirationMs;
+    }
+
+    /** Empty for a state that is not final. */
+    static Optional<Outcome> outcomeOf(@Nullable Object state) {
+        if (state instanceof Modified modified) {
+            return Optional.of(
+                    modified.isUndeliverableHere()
+                            ? Outcome.DEAD
+                            : modified.isDeliveryFailed() ? Outcome.FAILED : Outcome.UNSEEN);
+        }
+        return Optional.ofNullable(
+                state instanceof Accepted
+                        ? Outcome.ACCEPTED
+                        : state instanceof Released ? Outcome.UNSEEN : state instanceof Rejected ? Outcome.DEAD : null);
+    }
+
+    void onOutcome(@Nullable Object state, @Nullable Binary transactionId) throws AmqpException {
+        outcome = outcomeOf(state).or(link::defaultOutcome).orElse(Outcome.FAILED);
+        if (state instanceof Modified && expirationMs > 0 && expirationMs <= link.connection.socket.gateway.nowMs()) {
+            outcome = Outcome.UNSEEN; // JMS clients report an expired message as undeliverable; the broker expires it
+        }
+        if (transactionId == null) {
+            apply();
+            return;
+        }
+        Transactions.Work work = link.connection.transactions.find(transactionId);
+        work.retired().add(this);
+        if (outcome == Outcome.ACCEPTED) {
+            work.transaction().accept(handle);
+        }
+    }
+
+    void onCommitted() {
+        apply();
+    }
+
+    /** A client that has left the delivery unsettled is told when its outcome is durable. */
+    private void apply() {
+        link.forget(this);
+        Completion<Nothing> done = settledByClient
+                ? Completion.ignored()
+                : link.connection.completion(
+                        stored -> link.session.write(new Disposition()
+                                .setRole(Role.SENDER)
+                                .setFirst((int) number)
+                                .setSettled(true)
+                                .setState(state())),
+                        link::fail);
+        if (outcome == Outcome.ACCEPTED || outcome == Outcome.DEAD) {
+            link.receiver().settle(List.of(handle), outcome, done);
+        } else {
+            link.receiver().release(List.of(handle), outcome, done);
+        }
+    }
+
+    private DeliveryState state() {
+        return switch (outcome) {
+            case ACCEPTED -> Accepted.getInstance();
+            case UNSEEN -> Released.getInstance();
+            case RETURNED, FAILED -> new Modified(true, false);
+            case DEAD -> new Rejected();
+        };
+    }
+}

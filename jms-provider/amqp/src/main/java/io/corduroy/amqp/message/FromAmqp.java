@@ -1,0 +1,136 @@
+package io.corduroy.amqp.message;
+
+import io.corduroy.gateway.OutboundMessage;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationName.Kind;
+import io.corduroy.protocol.Times;
+import io.corduroy.protocol.message.ForeignHeader;
+import io.corduroy.protocol.message.SenderProperties;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.qpid.protonj2.types.messaging.Header;
+import org.apache.qpid.protonj2.types.messaging.Properties;
+import org.jspecify.annotations.Nullable;
+
+/** Converts a client's message. */
+public final class FromAmqp {
+    static final String BODY_TYPE = "x-opt-jms-msg-type";
+    static final String DESTINATION_KIND = "x-opt-jms-dest";
+    static final String REPLY_KIND = "x-opt-jms-reply-to";
+    static final String DELIVERY_TIME = "x-opt-delivery-time";
+    static final String CONTENT_TYPE = "JMS_AMQP_ContentType";
+    static final String CONTENT_ENCODING = "JMS_AMQP_ContentEncoding";
+
+    private FromAmqp() {}
+
+    /**
+     * The result shares the bytes of the argument.
+     *
+     * @param target null if the message names its destination
+     * @throws IllegalArgumentException if the message is malformed
+     */
+    public static OutboundMessage convert(ByteBuffer message, @Nullable DestinationName target, long nowMs) {
+        Sections sections = new Sections(message);
+        Header header = sections.header();
+        Properties properties = sections.properties();
+        Map<String, @Nullable Object> annotations = sections.scalarsOf(Sections.Type.ANNOTATIONS);
+        Values.require(
+                target != null || properties.getTo() != null,
+                "a link without a target address needs the field \"to\" in each message");
+        OutboundMessage out = new OutboundMessage(
+                target != null ? target : addressOf(properties.getTo(), annotations.get(DESTINATION_KIND)));
+        out.persistent = header.isDurable();
+        out.priority = header.getPriority() & 0xff;
+        out.timestampMs = properties.getCreationTime();
+        out.expirationMs = properties.getAbsoluteExpiryTime() > 0
+                ? properties.getAbsoluteExpiryTime()
+                : header.hasTimeToLive() && header.getTimeToLive() > 0 ? nowMs + header.getTimeToLive() : 0;
+        out.deliveryTimeMs = Math.max(
+                milliseconds(annotations, DELIVERY_TIME),
+                Times.plus(nowMs, milliseconds(annotations, "x-opt-delivery-delay")));
+        out.deliveryTimeMs = out.deliveryTimeMs > nowMs ? out.deliveryTimeMs : 0;
+        Values.require(
+                Stream.of("repeat", "period", "cron")
+                        .noneMatch(name -> annotations.containsKey("x-opt-delivery-" + name)),
+                "repeating schedules are not supported");
+        sections.scalarsOf(Sections.Type.APPLICATION_PROPERTIES)
+                .forEach((name, value) -> copyProperty(name, value, out));
+        copyProperties(properties, out);
+        given(properties.getReplyTo())
+                .ifPresent(address -> out.fields.replyTo(addressOf(address, annotations.get(REPLY_KIND))));
+
+        Original original = new Original();
+        for (Sections.Type type :
+                List.of(Sections.Type.ANNOTATIONS, Sections.Type.PROPERTIES, Sections.Type.APPLICATION_PROPERTIES)) {
+            sections.find(type).ifPresent(part -> original.addBytes(part.whole()));
+        }
+        Bodies.toGateway(
+                sections.parts.stream().filter(part -> part.type().isBody()).toList(),
+                chosen(Bodies.JMS_TYPES, annotations.get(BODY_TYPE)).orElse(null),
+                Objects.toString(properties.getContentType(), ""),
+                out.fields,
+                original);
+        sections.find(Sections.Type.FOOTER).ifPresent(part -> original.addBytes(part.whole()));
+        String id = properties.getMessageId() == null ? "" : Ids.toText(properties.getMessageId(), true);
+        out.fields.opaque(new ForeignHeader(id, false, original.encode()).encode());
+        return out;
+    }
+
+    private static void copyProperty(String name, @Nullable Object value, OutboundMessage out) {
+        if (name.equals("JMSXGroupID")) {
+            Optional.ofNullable(value).ifPresent(id -> out.fields.groupId(id.toString()));
+        } else if (name.equals("JMSXGroupSeq")) {
+            out.fields.groupSeq(
+                    value instanceof Number number ? number.intValue() : Integer.parseInt(String.valueOf(value)));
+        } else if (!name.isEmpty() && !name.equals(SenderProperties.USER_ID) && !(value instanceof byte[])) {
+            out.property(name, value instanceof Character ? value.toString() : value);
+        }
+    }
+
+    private static void copyProperties(Properties properties, OutboundMessage out) {
+        Optional.ofNullable(properties.getCorrelationId())
+                .ifPresent(id -> out.fields.correlationId(Ids.toText(id, false)));
+        Optional.ofNullable(properties.getSubject()).ifPresent(out.fields::type);
+        given(properties.getGroupId()).ifPresent(out.fields::groupId);
+        if (properties.getGroupSequence() != 0) {
+            out.fields.groupSeq((int) properties.getGroupSequence());
+        }
+        given(userOf(properties)).ifPresent(user -> out.property(SenderProperties.USER_ID, user));
+        given(properties.getContentType())
+                .filter(type -> !type.equals(Bodies.OCTETS) && !type.equals(Bodies.SERIALIZED))
+                .ifPresent(type -> out.property(CONTENT_TYPE, type));
+        given(properties.getContentEncoding()).ifPresent(encoding -> out.property(CONTENT_ENCODING, encoding));
+    }
+
+    static String userOf(Properties properties) {
+        return properties.getUserId() == null
+                ? ""
+                : new String(properties.getUserId().asByteArray(), StandardCharsets.UTF_8);
+    }
+
+    private static long milliseconds(Map<String, @Nullable Object> annotations, String name) {
+        Object value = annotations.get(name);
+        if (value != null && !(value instanceof Number)) {
+            throw new IllegalArgumentException(name + " must be a number of milliseconds");
+        }
+        return value instanceof Number number ? Math.max(0, number.longValue()) : 0;
+    }
+
+    private static DestinationName addressOf(@Nullable String address, @Nullable Object annotation) {
+        return Addresses.parse(address, chosen(Addresses.KINDS, annotation).orElse(Kind.QUEUE));
+    }
+
+    private static <T> Optional<T> chosen(List<T> choices, @Nullable Object annotation) {
+        int index = annotation instanceof Number number ? number.intValue() : -1;
+        return index >= 0 && index < choices.size() ? Optional.of(choices.get(index)) : Optional.empty();
+    }
+
+    private static Optional<String> given(@Nullable String text) {
+        return Optional.ofNullable(text).filter(any -> !any.isEmpty());
+    }
+}

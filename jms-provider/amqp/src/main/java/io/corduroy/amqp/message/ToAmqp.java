@@ -1,0 +1,157 @@
+package io.corduroy.amqp.message;
+
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.gateway.GrowingBuffer;
+import io.corduroy.gateway.InboundMessage;
+import io.corduroy.protocol.Times;
+import io.corduroy.protocol.message.BodyType;
+import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.MalformedMessageException;
+import io.corduroy.protocol.message.SenderProperties;
+import jakarta.jms.JMSException;
+import jakarta.jms.MessageFormatException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.qpid.protonj2.types.Binary;
+import org.apache.qpid.protonj2.types.Symbol;
+import org.apache.qpid.protonj2.types.messaging.ApplicationProperties;
+import org.apache.qpid.protonj2.types.messaging.Header;
+import org.apache.qpid.protonj2.types.messaging.Properties;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes a delivery. What the broker adds to a message that came over AMQP goes into the header and the annotations. */
+public final class ToAmqp {
+    private static final long MAX_TTL_MS = 0xffff_fffeL;
+
+    private ToAmqp() {}
+
+    /** The message's bytes, in parts that may share those of the argument. */
+    public static List<ByteBuffer> convert(InboundMessage message, long nowMs) throws JMSException {
+        try {
+            List<ByteBuffer> out = new ArrayList<>();
+            out.add(Values.encode(headerOf(message, nowMs)));
+            Original.rebuild(message.head(), message.body())
+                    .ifPresentOrElse(
+                            original -> addOriginal(message, new Sections(original), out),
+                            () -> addConverted(message, out));
+            return out;
+        } catch (IllegalArgumentException | MalformedMessageException e) {
+            throw new MessageFormatException("message " + message.identity() + " is malformed: " + e.getMessage());
+        }
+    }
+
+    private static Header headerOf(InboundMessage message, long nowMs) {
+        Delivery delivery = message.delivery();
+        Header header = new Header()
+                .setDurable(delivery.sentPersistent())
+                .setPriority((byte) delivery.sentPriority())
+                .setDeliveryCount(Math.max(0, delivery.deliveryCount() - 1));
+        long leftMs = Math.max(1, Times.until(nowMs, message.expirationMs()));
+        return message.expirationMs() > 0 && leftMs <= MAX_TTL_MS ? header.setTimeToLive(leftMs) : header;
+    }
+
+    private static Map<String, Object> annotationsOf(InboundMessage message) {
+        Map<String, Object> added = new LinkedHashMap<>();
+        if (message.origin().isElsewhere()) {
+            added.put("x-opt-original-destination", message.origin().destination());
+            added.put("x-opt-move-reason", message.origin().reason());
+        }
+        if (message.delivery().fromStream()) {
+            added.put("x-opt-partition", message.delivery().streamPartition());
+            added.put("x-opt-offset", message.delivery().offset());
+        }
+        return added;
+    }
+
+    private static void addAnnotations(List<ByteBuffer> sent, Map<String, Object> added, List<ByteBuffer> out) {
+        GrowingBuffer content = new GrowingBuffer();
+        int count = 2 * added.size();
+        for (int i = 0; i < sent.size(); i += 2) {
+            if (added.isEmpty()
+                    || !Values.isScalar(sent.get(i))
+                    || !added.containsKey(String.valueOf(Values.decode(sent.get(i))))) {
+                content.add(sent.get(i));
+                content.add(sent.get(i + 1));
+                count += 2;
+            }
+        }
+        added.forEach((name, value) -> {
+            content.add(Values.encode(Symbol.valueOf(name)));
+            content.add(Values.encode(value));
+        });
+        if (count > 0) {
+            out.add(Sections.start(Sections.Type.ANNOTATIONS, Values.MAP, content.size(), count));
+            out.add(content.take());
+        }
+    }
+
+    /** The properties change only if the user is not the checked one, or an expiry that no longer applies would make clients discard the message. */
+    private static void addOriginal(InboundMessage message, Sections sections, List<ByteBuffer> out) {
+        addAnnotations(sections.entriesOf(Sections.Type.ANNOTATIONS), annotationsOf(message), out);
+        Properties properties = sections.properties();
+        boolean outlived = properties.getAbsoluteExpiryTime() > 0
+                && (message.expirationMs() == 0 || message.expirationMs() > properties.getAbsoluteExpiryTime());
+        if (outlived || !FromAmqp.userOf(properties).equals(userOf(message))) {
+            out.add(Values.encode(withUserAndExpiry(properties, message)));
+        } else {
+            sections.find(Sections.Type.PROPERTIES).ifPresent(part -> out.add(part.whole()));
+        }
+        sections.parts.stream()
+                .filter(part -> part.type().compareTo(Sections.Type.PROPERTIES) > 0)
+                .forEach(part -> out.add(part.whole()));
+    }
+
+    private static String userOf(InboundMessage message) {
+        return message.head().property(SenderProperties.USER_ID) instanceof String user ? user : "";
+    }
+
+    private static Properties withUserAndExpiry(Properties properties, InboundMessage message) {
+        String user = userOf(message);
+        properties.setUserId(user.isEmpty() ? null : new Binary(user.getBytes(StandardCharsets.UTF_8)));
+        properties.clearAbsoluteExpiryTime();
+        return message.expirationMs() > 0 ? properties.setAbsoluteExpiryTime(message.expirationMs()) : properties;
+    }
+
+    private static void addConverted(InboundMessage message, List<ByteBuffer> out) {
+        EncodedMessage head = message.head();
+        Map<String, Object> annotations = annotationsOf(message);
+        annotations.put(FromAmqp.BODY_TYPE, (byte) Bodies.JMS_TYPES.indexOf(head.bodyType()));
+        annotations.put(FromAmqp.DESTINATION_KIND, (byte)
+                Addresses.KINDS.indexOf(message.destination().kind()));
+        head.replyTo().ifPresent(to -> annotations.put(FromAmqp.REPLY_KIND, (byte) Addresses.KINDS.indexOf(to.kind())));
+        if (message.delivery().deliveryTimeMs() > message.delivery().timestampMs()) {
+            annotations.put(FromAmqp.DELIVERY_TIME, message.delivery().deliveryTimeMs());
+        }
+        addAnnotations(List.of(), annotations, out);
+
+        Map<String, @Nullable Object> application = message.properties();
+        application.remove(SenderProperties.USER_ID);
+        Properties properties = new Properties()
+                .setMessageId(Ids.ofText(message.messageId()))
+                .setTo(Addresses.text(message.destination()))
+                .setCreationTime(message.delivery().timestampMs());
+        head.correlationId()
+                .map(Ids::ofText)
+                .or(() -> head.correlationIdBytes().map(Binary::new))
+                .ifPresent(properties::setCorrelationId);
+        head.replyTo().map(Addresses::text).ifPresent(properties::setReplyTo);
+        head.type().ifPresent(properties::setSubject);
+        head.groupId().ifPresent(properties::setGroupId);
+        head.groupSeq().ifPresent(sequence -> properties.setGroupSequence(Integer.toUnsignedLong(sequence)));
+        String usual = head.bodyType() == BodyType.OBJECT
+                ? Bodies.SERIALIZED
+                : head.bodyType() == BodyType.BYTES ? Bodies.OCTETS : null;
+        properties.setContentType(application.remove(FromAmqp.CONTENT_TYPE) instanceof String type ? type : usual);
+        properties.setContentEncoding(
+                application.remove(FromAmqp.CONTENT_ENCODING) instanceof String encoding ? encoding : null);
+        out.add(Values.encode(withUserAndExpiry(properties, message)));
+        if (!application.isEmpty()) {
+            out.add(Values.encode(new ApplicationProperties(application)));
+        }
+        out.addAll(Bodies.toAmqp(head, message.body()));
+    }
+}

@@ -1,0 +1,26 @@
+package io.corduroy.gateway;
+
+import io.corduroy.server.link.GatewayClient;
+import io.corduroy.server.partition.LoopTasks;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.Loop;
+import java.util.function.Consumer;
+
+/** A user and password, which are checked once. Without a user, the socket's certificate or anonymous access applies. */
+public final class Credentials {
+    final GatewayClient client;
+    private final Loop loop;
+
+    public Credentials(Gateway gateway, Link<?> socket, String user, String password) {
+        client = gateway.context.userLinks().clientOf(socket, gateway.protocol, user, password);
+        loop = socket.loop();
+    }
+
+    /** Tells ahead of the login whether they are right. Only the login itself is logged and audited. */
+    public void check(Consumer<Boolean> accepted) {
+        client.authentication()
+                .get()
+                .whenComplete((result, failure) ->
+                        LoopTasks.queue(loop, () -> accepted.accept(failure == null && result.isAccepted())));
+    }
+}

@@ -1,0 +1,276 @@
+package io.corduroy.gateway;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.server.listener.ListenerContext;
+import io.corduroy.server.partition.LoopTasks;
+import io.corduroy.server.text.Printable;
+import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.FrameCodec;
+import io.corduroy.transport.FrameOutput;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
+import io.corduroy.transport.TcpListener;
+import io.corduroy.transport.TcpTransport;
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The socket of a protocol that marks the ends of its frames itself. Input that has arrived is executed even if the client has
+ * disconnected meanwhile, as scripts do. On the socket's loop.
+ */
+public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayConnection.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger(StreamSocket.class);
+    private static final int RETRY_MS = 20;
+    private static final int LAST_INPUT_TIMEOUT_MS = 30_000;
+
+    private record Bytes(int maxFrameBytes) implements FrameCodec<ByteBuffer> {
+        /** What a queued buffer takes beside its bytes. */
+        private static final int OVERHEAD_BYTES = 96;
+
+        @Override
+        public boolean isLengthPrefixed() {
+            return false;
+        }
+
+        @Override
+        public int minSentFrameBytes() {
+            return 0;
+        }
+
+        @Override
+        public int maxSentFrameBytes() {
+            return Integer.MAX_VALUE;
+        }
+
+        @Override
+        public void encode(ByteBuffer bytes, FrameOutput out) {
+            out.writePayload(bytes);
+        }
+
+        @Override
+        public ByteBuffer decode(ByteBuffer bytes) {
+            return bytes;
+        }
+
+        @Override
+        public int sizeOf(ByteBuffer bytes) {
+            return bytes.remaining() + OVERHEAD_BYTES;
+        }
+    }
+
+    public final Gateway gateway;
+    public final Link<ByteBuffer> link;
+
+    private final ArrayDeque<ByteBuffer> unread = new ArrayDeque<>(1);
+    private final Upload upload;
+    private @Nullable GatewayConnection connection;
+    private int holds;
+    private boolean watching;
+    private boolean disconnected;
+    private boolean ended;
+
+    protected StreamSocket(Gateway gateway, Link<ByteBuffer> link) {
+        this.gateway = gateway;
+        this.link = link;
+        upload = new Upload(gateway.uploads);
+    }
+
+    /** Starts a listener. Its sockets must log in within the handshake timeout, and have no heartbeats until they set them. */
+    public static TcpListener listen(
+            Gateway gateway, InetSocketAddress address, Function<Link<ByteBuffer>, LinkHandler<ByteBuffer>> sockets)
+            throws IOException {
+        ListenerContext context = gateway.context;
+        return new TcpTransport<>(
+                        new Bytes(gateway.maxMessageBytes()),
+                        context.linkOptions().withIdle(0, 0))
+                .listen(context.loops(), address, context.buffers(), context.sockets(), sockets);
+    }
+
+    /** Reads up to the end of one frame, and executes it. The buffer is valid only during the call. */
+    protected abstract void read(ByteBuffer in);
+
+    /** The size of the frames and messages that have partly arrived. */
+    protected abstract long unfinishedBytes();
+
+    /** Opens the socket's connection. Further input waits for the outcome. */
+    public void logIn(Login login, Completion<GatewayConnection> completion) {
+        GatewayConnection opening = new GatewayConnection(gateway, link, login, this);
+        connection = opening;
+        link.raiseFrameLimit(); // the client has done its part, and the login has its own timeout
+        opening.open(holding(completion.after(done -> completion.onDone(opening))));
+    }
+
+    /** Makes further input wait until the result is completed. The argument is not completed after the end. */
+    public <T> Completion<T> holding(Completion<T> completion) {
+        holds++;
+        return Completion.of(
+                value -> release(() -> completion.onDone(value)),
+                failure -> release(() -> completion.onFailed(failure)));
+    }
+
+    private void release(Runnable outcome) {
+        holds--;
+        if (!ended) {
+            outcome.run();
+            if (!unread.isEmpty() || disconnected) {
+                LoopTasks.queue(link.loop(), this::readUnread);
+            }
+        }
+    }
+
+    @Override
+    public void onOpen(Link<ByteBuffer> opened) {}
+
+    @Override
+    public void onFrame(Link<ByteBuffer> from, ByteBuffer in) {
+        if (unread.isEmpty()) {
+            consume(in);
+        }
+        if (in.hasRemaining() && !ended) {
+            unread.add(ByteBuffer.allocate(in.remaining()).put(in).flip());
+            link.pauseReading();
+        }
+    }
+
+    private void consume(ByteBuffer in) {
+        if (holds == 0 && !upload.mayGrow()) {
+            Completion<Nothing> waited = holding(Completion.ignored());
+            LoopTasks.schedule(link.loop(), RETRY_MS, () -> waited.onDone(Nothing.NOTHING));
+        }
+        try {
+            while (in.hasRemaining() && holds == 0 && !ended) {
+                read(in);
+                upload.resize(ended ? 0 : unfinishedBytes());
+            }
+        } catch (RuntimeException bug) {
+            LOG.error("{} connection failed: peer={}", gateway.protocol, link.peer(), bug);
+            onFailed(Failure.refused(ErrorCode.INTERNAL, "internal error; see the server's log"));
+        }
+        watchUpload();
+    }
+
+    private void readUnread() {
+        ByteBuffer first = unread.peek();
+        if (first != null) {
+            consume(first);
+            if (!first.hasRemaining()) {
+                unread.poll();
+            }
+        }
+        if (unread.isEmpty() && disconnected && holds == 0) {
+            end(Completion.ignored());
+        } else if (unread.isEmpty() && !isBacklogged()) {
+            link.resumeReading();
+        } else if (!unread.isEmpty() && holds == 0) {
+            LoopTasks.schedule(link.loop(), isBacklogged() ? RETRY_MS : 0, this::readUnread);
+        }
+    }
+
+    private boolean isBacklogged() {
+        return connection != null && connection.isBacklogged();
+    }
+
+    private void watchUpload() {
+        if (!watching && upload.isCharged()) {
+            watching = true;
+            LoopTasks.schedule(link.loop(), Upload.STALL_MS, () -> {
+                watching = false;
+                if (upload.isCharged() && upload.blocksOthers(holds > 0 || isBacklogged())) {
+                    onFailed(Failure.refused(
+                            ErrorCode.RESOURCE_EXHAUSTED,
+                            "the client has stalled within a message while other connections wait for that memory"));
+                }
+                watchUpload();
+            });
+        }
+    }
+
+    /** Ignores further input, and completes when the earlier calls have. Only the first call is completed. */
+    public void end(Completion<Nothing> completion) {
+        if (ended) {
+            return;
+        }
+        ended = true;
+        unread.clear();
+        upload.resize(0);
+        if (connection == null) {
+            completion.onDone(Nothing.NOTHING);
+        } else {
+            connection.close(completion);
+        }
+    }
+
+    /** Closes the socket after what was sent. */
+    public void close(String reason) {
+        link.closeAfter(ByteBuffer.allocate(0), Printable.line(reason));
+        end(Completion.ignored());
+    }
+
+    /** The same, with a line in the log. */
+    public void refuse(Enum<?> cause, String reason) {
+        gateway.refusals.refused(link.peer(), cause, Printable.line(reason));
+        close(reason);
+    }
+
+    /** These protocols cannot tell a client without ending its connection. */
+    @Override
+    public void onGap(JMSException description) {
+        warn("a client may have missed messages", String.valueOf(description.getMessage()));
+    }
+
+    /** Logs what the client may not learn, a few lines a minute for the listener. */
+    public void warn(String event, String reason) {
+        gateway.refusals
+                .admit(ErrorCode.DELIVERY_UNKNOWN, link.loop().nowNs())
+                .ifPresent(suppressed -> LOG.warn(
+                        "{}: protocol={} peer={} suppressed={} reason={}",
+                        event,
+                        gateway.protocol,
+                        link.peer(),
+                        suppressed,
+                        Printable.line(reason)));
+    }
+
+    @Override
+    public void onWritable(Link<ByteBuffer> writable) {
+        if (connection != null) {
+            connection.onWritable();
+        }
+    }
+
+    @Override
+    public boolean drainsOnDisconnect() {
+        return true;
+    }
+
+    @Override
+    public void onFault(Link<ByteBuffer> faulty, CloseReason reason) {
+        onFailed(Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, reason.text()));
+    }
+
+    @Override
+    public void onClosed(Link<ByteBuffer> closed, CloseReason reason) {
+        disconnected = true;
+        if (unread.isEmpty()) {
+            end(Completion.ignored());
+        } else {
+            LoopTasks.schedule(link.loop(), LAST_INPUT_TIMEOUT_MS, () -> {
+                if (!ended) {
+                    refuse(
+                            ErrorCode.RESOURCE_EXHAUSTED,
+                            "the client has disconnected, and its last frames could not be executed in time");
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.corduroy.stomp;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.GatewayConnection;
+import java.util.ArrayDeque;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Responds to frames in their order, so that a receipt also confirms the sends before it. A failure ends the connection. */
+final class Receipts {
+    private final class Response implements Completion<Nothing> {
+        final @Nullable String receipt;
+
+        @Nullable
+        Failure failure;
+
+        boolean finished;
+
+        Response(@Nullable String receipt) {
+            this.receipt = receipt;
+        }
+
+        @Override
+        public void onDone(Nothing done) {
+            finished = true;
+            respond();
+        }
+
+        @Override
+        public void onFailed(Failure why) {
+            failure = why;
+            finished = true;
+            respond();
+            socket.end(Completion.<Nothing>ignored().precededBy(() -> socket.close(why.text())));
+        }
+    }
+
+    private final ArrayDeque<Response> waiting = new ArrayDeque<>(1);
+    private final StompSocket socket;
+    private final GatewayConnection connection;
+
+    Receipts(StompSocket socket, GatewayConnection connection) {
+        this.socket = socket;
+        this.connection = connection;
+    }
+
+    /** Call when nothing can keep the result from being completed. */
+    Completion<Nothing> of(StompFrame frame) {
+        Response response = new Response(frame.headers().get("receipt"));
+        waiting.add(response);
+        connection.addHandles(Gateway.handlesOf(response.receipt));
+        return response;
+    }
+
+    /** For a frame whose failure only causes a redelivery. */
+    Completion<Nothing> ifRequested(StompFrame frame) {
+        return frame.headers().containsKey("receipt") ? of(frame) : Completion.ignored();
+    }
+
+    private void respond() {
+        while (!waiting.isEmpty() && waiting.element().finished) {
+            Response first = waiting.remove();
+            connection.addHandles(-Gateway.handlesOf(first.receipt));
+            if (first.failure != null) {
+                socket.fail(first.failure, first.receipt);
+            } else if (first.receipt != null) {
+                socket.write(new StompFrame("RECEIPT", Map.of("receipt-id", first.receipt)));
+            }
+        }
+    }
+}

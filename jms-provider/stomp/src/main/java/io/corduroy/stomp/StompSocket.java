@@ -1,0 +1,129 @@
+package io.corduroy.stomp;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.gateway.Credentials;
+import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.Login;
+import io.corduroy.gateway.StreamSocket;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.server.text.Printable;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.MalformedFrameException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Login, heartbeats and errors. */
+final class StompSocket extends StreamSocket {
+    private static final int MIN_HEARTBEAT_MS = 100;
+    private static final int MAX_HEARTBEAT_MS = Integer.MAX_VALUE / 2;
+
+    final boolean forcePersistent;
+    Version version = Version.V1_0;
+
+    private final StompParser parser = new StompParser();
+    private @Nullable Commands commands;
+
+    StompSocket(Gateway gateway, Link<ByteBuffer> link, boolean forcePersistent) {
+        super(gateway, link);
+        this.forcePersistent = forcePersistent;
+    }
+
+    @Override
+    protected void read(ByteBuffer in) {
+        StompFrame frame = null;
+        try {
+            frame = parser.read(in).orElse(null);
+            if (frame != null && commands != null) {
+                commands.execute(frame);
+            } else if (frame != null) {
+                connect(frame);
+            }
+        } catch (MalformedFrameException e) {
+            String receipt = frame == null ? null : frame.headers().get("receipt");
+            Failure failure = Failure.refused(ErrorCode.PROTOCOL, String.valueOf(e.getMessage()));
+            end(Completion.<Nothing>ignored()
+                    .precededBy(() -> fail(failure, receipt))); // earlier frames get their receipts
+        }
+    }
+
+    @Override
+    protected long unfinishedBytes() {
+        return parser.unfinishedBytes();
+    }
+
+    private void connect(StompFrame frame) throws MalformedFrameException {
+        if (!frame.command().equals("CONNECT") && !frame.command().equals("STOMP")) {
+            throw new MalformedFrameException(frame.command() + " came before CONNECT");
+        }
+        Version agreed = Version.agree(frame.headers().getOrDefault("accept-version", "1.0"))
+                .orElseThrow(() -> new MalformedFrameException("the supported versions are 1.0, 1.1 and 1.2"));
+        String[] beats = frame.headers().getOrDefault("heart-beat", "0,0").split(",", 2);
+        int readMs = heartbeatMs(beats[0]);
+        int writeMs = heartbeatMs(beats.length < 2 ? "" : beats[1]);
+        String clientId = frame.text("client-id");
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put("version", agreed.number);
+        headers.put("server", "Corduroy");
+        headers.put("session", clientId.isEmpty() ? "ID:" + UUID.randomUUID() : clientId);
+        headers.put("heart-beat", writeMs + "," + readMs);
+        Optional.ofNullable(frame.headers().get("receipt")).ifPresent(id -> headers.put("receipt-id", id));
+        Credentials credentials = new Credentials(gateway, link, frame.text("login"), frame.text("passcode"));
+        logIn(
+                new Login(credentials, clientId, "STOMP " + agreed.number),
+                Completion.of(
+                        connection -> {
+                            write(new StompFrame("CONNECTED", headers));
+                            version = agreed;
+                            parser.onConnected(agreed, gateway.maxMessageBytes());
+                            link.setReadIdle(2 * readMs);
+                            link.lowerWriteIdle(writeMs / 2);
+                            commands = new Commands(this, connection, clientId);
+                        },
+                        this::onFailed));
+    }
+
+    private static int heartbeatMs(String text) throws MalformedFrameException {
+        int offeredMs = (int) StompFrame.parse("heart-beat", text, 0, MAX_HEARTBEAT_MS);
+        return offeredMs == 0 ? 0 : Math.max(offeredMs, MIN_HEARTBEAT_MS);
+    }
+
+    void write(StompFrame frame) {
+        frame.encode(version).forEach(link::send);
+    }
+
+    void writeError(String text, @Nullable String receipt) {
+        String line = Printable.line(text);
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put("message", line);
+        headers.put("content-type", "text/plain");
+        if (receipt != null) {
+            headers.put("receipt-id", receipt);
+        }
+        if (commands == null) {
+            headers.put("version", "1.0,1.1,1.2");
+        }
+        write(new StompFrame("ERROR", headers, StandardCharsets.UTF_8.encode(line)));
+    }
+
+    void fail(Failure failure, @Nullable String receipt) {
+        writeError(failure.text(), receipt);
+        refuse(failure.code(), failure.text());
+    }
+
+    @Override
+    public void onFailed(Failure failure) {
+        fail(failure, null);
+    }
+
+    @Override
+    public void onIdle(Link<ByteBuffer> idle) {
+        link.send(ByteBuffer.wrap(new byte[] {'\n'}));
+    }
+}

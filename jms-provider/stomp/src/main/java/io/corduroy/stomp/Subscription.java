@@ -1,0 +1,158 @@
+package io.corduroy.stomp;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.routing.ConsumerTarget;
+import io.corduroy.gateway.GatewayConnection;
+import io.corduroy.gateway.InboundMessage;
+import io.corduroy.gateway.Outcome;
+import io.corduroy.gateway.Receiver;
+import io.corduroy.gateway.Unsettled;
+import io.corduroy.transport.MalformedFrameException;
+import jakarta.jms.JMSException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** One SUBSCRIBE, and the messages that it has not acknowledged. */
+final class Subscription implements Receiver.Listener {
+    private static final int DEFAULT_PREFETCH = 1_000;
+    private static final int MAX_KEY_CHARS = 200;
+
+    private enum Mode {
+        AUTO,
+        CLIENT,
+        INDIVIDUAL
+    }
+
+    /** A written message, which ACK and NACK name by its key. */
+    record Held(long number, String key, Unsettled handle) {}
+
+    final String destination;
+
+    private final StompSocket socket;
+    private final Destinations destinations;
+    private final String id;
+    private final Mode mode;
+    private final int prefetch;
+    private final boolean browses;
+    private final TreeMap<Long, Held> held = new TreeMap<>();
+    private final Map<String, Held> byKey = new HashMap<>(0);
+    private @Nullable Receiver receiver;
+    private long lastNumber;
+
+    Subscription(StompSocket socket, Destinations destinations, String id, StompFrame frame)
+            throws MalformedFrameException {
+        this.socket = socket;
+        this.destinations = destinations;
+        this.id = id;
+        destination = frame.required("destination").trim();
+        browses = frame.flag("browser");
+        int wanted = (int) frame.number("activemq.prefetchSize", 1, Integer.MAX_VALUE, DEFAULT_PREFETCH);
+        prefetch = browses
+                ? Math.min(wanted, DEFAULT_PREFETCH)
+                : wanted; // the gateway does not count a browser's messages
+        mode = switch (frame.text("ack")) {
+            case "", "auto" -> Mode.AUTO;
+            case "client" -> Mode.CLIENT;
+            case "client-individual" -> Mode.INDIVIDUAL;
+            default -> throw new MalformedFrameException("the header ack must be auto, client or client-individual");
+        };
+    }
+
+    void open(GatewayConnection connection, ConsumerTarget source, Completion<Nothing> completion) {
+        receiver = connection.receiver(source, browses, this, completion.after(done -> {
+            completion.onDone(done);
+            socket.link.loop().atEndOfTurn(this::grantCredit);
+        }));
+    }
+
+    Receiver receiver() {
+        return Objects.requireNonNull(receiver);
+    }
+
+    void grantCredit() {
+        receiver().credit(prefetch - held.size());
+    }
+
+    @Override
+    public void onMessage(InboundMessage message, Unsettled handle) throws JMSException {
+        StompFrame frame = Messages.toFrame(message, destinations, socket.gateway.maxMessageBytes());
+        Held written = new Held(++lastNumber, keyOf(frame.text("message-id"), message), handle);
+        frame.headers().put("subscription", id);
+        if (mode != Mode.AUTO && socket.version == Version.V1_2) {
+            frame.headers().put("ack", written.key() + "@" + id);
+        } else if (mode != Mode.AUTO) {
+            frame.headers().put("message-id", written.key());
+        }
+        hold(List.of(written));
+        socket.write(frame);
+        if (mode == Mode.AUTO) {
+            socket.link.whenWritten(() -> {
+                if (socket.link.isOpen()) {
+                    receiver().settle(forget(take(written.key())), Outcome.ACCEPTED, Completion.ignored());
+                    grantCredit();
+                }
+            });
+        }
+    }
+
+    /** An ID that another protocol's sender chose may repeat, or not survive the way back. */
+    private String keyOf(String messageId, InboundMessage message) {
+        boolean usable = messageId.length() <= MAX_KEY_CHARS
+                && messageId.chars().allMatch(c -> c > ' ' && c <= '~' && c != '@' && c != '#');
+        return usable && !byKey.containsKey(messageId) ? messageId : message.identity() + "#" + lastNumber;
+    }
+
+    /** Adds written messages, or those of an aborted transaction. */
+    void hold(List<Held> messages) {
+        for (Held each : messages) {
+            held.put(each.number(), each);
+            byKey.put(each.key(), each);
+        }
+    }
+
+    boolean holds(String key) {
+        Held found = byKey.get(key);
+        return found != null && held.containsKey(found.number());
+    }
+
+    /** Removes the messages that an ACK or NACK covers. Their keys stay reserved until {@link #forget}. */
+    List<Held> take(String key) {
+        long last = Objects.requireNonNull(byKey.get(key)).number();
+        Map<Long, Held> covered = held.subMap(mode == Mode.CLIENT ? 0 : last, last + 1);
+        List<Held> messages = List.copyOf(covered.values());
+        covered.clear();
+        return messages;
+    }
+
+    /** Frees the keys of taken messages, and returns their handles. */
+    List<Unsettled> forget(List<Held> taken) {
+        taken.forEach(each -> byKey.remove(each.key()));
+        return taken.stream().map(Held::handle).toList();
+    }
+
+    void close(Completion<Nothing> completion) {
+        receiver()
+                .close(
+                        held.values().stream().map(Held::handle).toList(),
+                        mode == Mode.AUTO ? Outcome.ACCEPTED : Outcome.RETURNED,
+                        completion);
+    }
+
+    @Override
+    public void onBrowsed() {
+        socket.write(new StompFrame(
+                "MESSAGE",
+                Map.of("subscription", id, "destination", destination, "message-id", "0", "browser", "end")));
+    }
+
+    @Override
+    public void onClosed(Failure failure) {
+        socket.onFailed(failure);
+    }
+}

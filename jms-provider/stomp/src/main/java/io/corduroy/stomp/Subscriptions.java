@@ -1,0 +1,136 @@
+package io.corduroy.stomp;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.routing.ConsumerTarget;
+import io.corduroy.gateway.GatewayConnection;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.transport.MalformedFrameException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Opens, finds and closes a connection's subscriptions. */
+final class Subscriptions {
+    private static final int MAX_ID_CHARS = 1_100;
+
+    /** Classic's header, its old misspelling, and Artemis's two. */
+    private static final List<String> DURABLE_HEADERS = List.of(
+            "activemq.subscriptionName",
+            "activemq.subcriptionName",
+            "durable-subscription-name",
+            "durable-subscriber-name");
+
+    /** The messages that an ACK or NACK covers. */
+    record Covered(Subscription subscription, List<Subscription.Held> messages) {}
+
+    private final StompSocket socket;
+    private final GatewayConnection connection;
+    private final Destinations destinations;
+    private final Receipts receipts;
+    private final String clientId;
+    private final Map<String, Subscription> open = new LinkedHashMap<>();
+
+    Subscriptions(
+            StompSocket socket,
+            GatewayConnection connection,
+            Destinations destinations,
+            Receipts receipts,
+            String clientId) {
+        this.socket = socket;
+        this.connection = connection;
+        this.destinations = destinations;
+        this.receipts = receipts;
+        this.clientId = clientId;
+    }
+
+    void subscribe(StompFrame frame) throws MalformedFrameException {
+        String id = idOf(frame);
+        if (open.containsKey(id)) {
+            throw new MalformedFrameException("the subscription " + id + " is open already");
+        }
+        Subscription subscription = new Subscription(socket, destinations, id, frame);
+        ConsumerTarget source = sourceOf(frame);
+        open.put(id, subscription);
+        subscription.open(connection, source, receipts.of(frame));
+    }
+
+    private String idOf(StompFrame frame) throws MalformedFrameException {
+        String id = frame.required(
+                socket.version == Version.V1_0 && !frame.headers().containsKey("id") ? "destination" : "id");
+        if (id.length() > MAX_ID_CHARS) {
+            throw new MalformedFrameException("the id of a subscription may have " + MAX_ID_CHARS + " characters");
+        }
+        return id;
+    }
+
+    private ConsumerTarget sourceOf(StompFrame frame) throws MalformedFrameException {
+        Messages.refuseTransformation(frame);
+        for (String header :
+                List.of("activemq.retroactive", "activemq.priority", "activemq.maximumPendingMessageLimit")) {
+            if (!Set.of("", "0", "false").contains(frame.text(header))) {
+                throw new MalformedFrameException(
+                        "the header " + header + " is not supported; docs/migration.md has the alternatives");
+            }
+        }
+        DestinationName name = destinations.of(frame, "subscription-type");
+        boolean noLocal = frame.flag("activemq.noLocal") || frame.flag("no-local");
+        Optional<SubscriptionSpec> durable = durableOf(frame, noLocal);
+        if (name.kind().isQueue() ? durable.isPresent() : frame.flag("browser")) {
+            throw new MalformedFrameException("a durable subscription needs a topic, and a browser needs a queue");
+        }
+        SubscriptionSpec spec = name.kind().isQueue()
+                ? SubscriptionSpec.OF_QUEUE
+                : durable.orElse(new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, clientId, "", noLocal));
+        return new ConsumerTarget(name, spec, frame.text("selector").strip(), frame.flag("activemq.exclusive"), 0);
+    }
+
+    private Optional<SubscriptionSpec> durableOf(StompFrame frame, boolean noLocal) throws MalformedFrameException {
+        Optional<String> named = DURABLE_HEADERS.stream()
+                .map(frame::text)
+                .filter(name -> !name.isEmpty())
+                .findFirst();
+        if (named.isPresent() && clientId.isEmpty()) {
+            throw new MalformedFrameException("a durable subscription needs the header client-id in CONNECT");
+        }
+        return named.map(name -> new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED_DURABLE, clientId, name, noLocal));
+    }
+
+    void unsubscribe(StompFrame frame) throws MalformedFrameException {
+        String named = idOf(frame);
+        String id = frame.headers().containsKey("id")
+                ? named
+                : open.entrySet().stream()
+                        .filter(each -> each.getValue().destination.equals(named))
+                        .map(Map.Entry::getKey)
+                        .findFirst()
+                        .orElse(named);
+        Optional<SubscriptionSpec> durable = durableOf(frame, false);
+        Subscription subscription = open.remove(id);
+        if (subscription != null) {
+            subscription.close(durable.isPresent() ? Completion.ignored() : receipts.of(frame));
+        } else if (durable.isEmpty()) {
+            socket.writeError("there is no subscription " + id, frame.headers().get("receipt"));
+        }
+        durable.ifPresent(spec -> connection.unsubscribe(spec, receipts.of(frame)));
+    }
+
+    /** Many clients of version 1.2 give the message ID instead of the ack header. */
+    Optional<Covered> take(StompFrame frame) throws MalformedFrameException {
+        boolean byId = frame.headers().containsKey("id")
+                || (socket.version == Version.V1_2 && !frame.headers().containsKey("message-id"));
+        String[] parts = frame.required(byId ? "id" : "message-id").split("@", 2);
+        String id = parts.length == 2 ? parts[1] : frame.headers().get("subscription");
+        return (id == null ? open.values().stream() : Stream.ofNullable(open.get(id)))
+                .filter(each -> each.holds(parts[0]))
+                .findFirst()
+                .map(each -> new Covered(each, each.take(parts[0])));
+    }
+
+    void closeAll() {
+        open.values().forEach(each -> each.close(Completion.ignored()));
+    }
+}
