@@ -39,5 +39,10 @@
             <version>${activemq.version}</version>
             <optional>true</optional>
         </dependency>
+        <dependency>
+            <groupId>org.apache.qpid</groupId>
+            <artifactId>protonj2</artifactId>
+            <optional>true</optional>
+        </dependency>
     </dependencies>
 </project>
