@@ -3,10 +3,10 @@ package example.flink;
 import static io.corduroy.interop.KillScenario.MESSAGES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.Program;
 import io.corduroy.interop.Cluster;
 import io.corduroy.interop.CommittedRecords;
 import io.corduroy.interop.KillScenario;
-import io.corduroy.interop.Program;
 import io.corduroy.interop.Records;
 import java.nio.file.Path;
 import java.util.Map;

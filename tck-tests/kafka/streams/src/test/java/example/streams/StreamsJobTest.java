@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.Program;
 import io.corduroy.interop.Cluster;
 import io.corduroy.interop.CommittedRecords;
 import io.corduroy.interop.KillScenario;
-import io.corduroy.interop.Program;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Message;

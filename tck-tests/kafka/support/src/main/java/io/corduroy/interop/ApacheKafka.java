@@ -1,5 +1,6 @@
 package io.corduroy.interop;
 
+import io.corduroy.harness.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

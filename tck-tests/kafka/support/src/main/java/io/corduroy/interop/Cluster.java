@@ -1,6 +1,7 @@
 package io.corduroy.interop;
 
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.Program;
 import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;

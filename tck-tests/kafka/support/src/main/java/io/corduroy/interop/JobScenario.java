@@ -1,6 +1,7 @@
 package io.corduroy.interop;
 
 import io.corduroy.harness.Await;
+import io.corduroy.harness.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.corduroy.interop;
 
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.Program;
 import io.corduroy.harness.Sizes;
 import java.util.ArrayList;
 import java.util.List;

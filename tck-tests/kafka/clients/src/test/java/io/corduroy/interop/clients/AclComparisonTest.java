@@ -2,9 +2,9 @@ package io.corduroy.interop.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.Program;
 import io.corduroy.interop.ApacheKafka;
 import io.corduroy.interop.Cluster;
-import io.corduroy.interop.Program;
 import io.corduroy.transport.LocalPorts;
 import java.nio.file.Path;
 import java.time.Duration;

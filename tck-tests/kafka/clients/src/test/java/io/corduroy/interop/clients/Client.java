@@ -1,6 +1,8 @@
 package io.corduroy.interop.clients;
 
-import io.corduroy.interop.Program;
+import io.corduroy.harness.Program;
+import io.corduroy.harness.Tools;
+import io.corduroy.interop.Checkout;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,8 +36,8 @@ enum Client {
                         JavaClient.class.getName());
             case JAVA_4 -> Program.java("-Dmajor=4", "-cp", classPath, JavaClient.class.getName());
             case KCAT -> Tools.kcat();
-            case PYTHON -> Tools.python(programs.resolve("client.py"));
-            case KAFKAJS -> Tools.node(programs.resolve("client.js"));
+            case PYTHON -> Tools.python(programs.resolve("client.py"), "confluent_kafka");
+            case KAFKAJS -> Tools.node(programs.resolve("client.js"), Checkout.example("package.json"));
         };
     }
 

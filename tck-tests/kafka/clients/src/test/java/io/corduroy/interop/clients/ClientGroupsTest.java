@@ -3,8 +3,8 @@ package io.corduroy.interop.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
+import io.corduroy.harness.Program;
 import io.corduroy.interop.Cluster;
-import io.corduroy.interop.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,9 @@ package io.corduroy.interop.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
+import io.corduroy.harness.Program;
+import io.corduroy.harness.Tools;
 import io.corduroy.interop.Cluster;
-import io.corduroy.interop.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +22,7 @@ class ForgottenProducerTest {
     void librdkafkaContinuesInOrderAfterARetry(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
         List<String> python =
-                Tools.python(Path.of("src/test/programs/resume.py").toAbsolutePath());
+                Tools.python(Path.of("src/test/programs/resume.py").toAbsolutePath(), "confluent_kafka");
         try (Cluster cluster = new Cluster(directory, 1);
                 Program producer = new Program(directory, "python", python, cluster.bootstrap(), "events")) {
             Await.until(

@@ -2,10 +2,10 @@ package io.corduroy.interop.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.Program;
 import io.corduroy.interop.ApacheKafka;
 import io.corduroy.interop.Checkout;
 import io.corduroy.interop.Cluster;
-import io.corduroy.interop.Program;
 import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;

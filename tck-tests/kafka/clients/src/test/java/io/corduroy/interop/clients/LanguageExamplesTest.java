@@ -3,9 +3,10 @@ package io.corduroy.interop.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
+import io.corduroy.harness.Program;
+import io.corduroy.harness.Tools;
 import io.corduroy.interop.Checkout;
 import io.corduroy.interop.Cluster;
-import io.corduroy.interop.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ class LanguageExamplesTest {
     @Test
     void pythonReadsJmsOrdersAndContinuesWhereItStopped(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
-        List<String> python = Tools.python(Checkout.example("read_orders.py"));
+        List<String> python = Tools.python(Checkout.example("read_orders.py"), "confluent_kafka");
         List<String> printed = new ArrayList<>();
         try (Cluster cluster = new Cluster(directory, 1)) {
             cluster.createStream("orders", 4);
@@ -44,7 +45,7 @@ class LanguageExamplesTest {
     @Test
     void jmsListenerSelectsPaymentsFromNodeByHeader(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
-        List<String> node = Tools.node(Checkout.example("send-payments.js"));
+        List<String> node = Tools.node(Checkout.example("send-payments.js"), Checkout.example("package.json"));
         List<String> cards = IntStream.range(0, 1000)
                 .filter(id -> id % 2 == 0)
                 .mapToObj(id -> "customer-" + id % 100 + " {\"order\":" + id + "}")

@@ -4,12 +4,12 @@ import static io.corduroy.interop.KillScenario.MESSAGES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
+import io.corduroy.harness.Program;
 import io.corduroy.interop.ApacheKafka;
 import io.corduroy.interop.Checkout;
 import io.corduroy.interop.Cluster;
 import io.corduroy.interop.CommittedRecords;
 import io.corduroy.interop.KillScenario;
-import io.corduroy.interop.Program;
 import io.corduroy.interop.Records;
 import io.corduroy.transport.LocalPorts;
 import java.nio.file.Files;

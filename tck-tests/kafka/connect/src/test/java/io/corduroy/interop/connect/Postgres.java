@@ -1,7 +1,7 @@
 package io.corduroy.interop.connect;
 
 import io.corduroy.harness.Await;
-import io.corduroy.interop.Program;
+import io.corduroy.harness.Program;
 import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;

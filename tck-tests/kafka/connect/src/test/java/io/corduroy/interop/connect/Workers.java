@@ -1,6 +1,6 @@
 package io.corduroy.interop.connect;
 
-import io.corduroy.interop.Program;
+import io.corduroy.harness.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

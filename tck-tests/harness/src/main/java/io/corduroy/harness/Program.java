@@ -1,8 +1,7 @@
-package io.corduroy.interop;
+package io.corduroy.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.corduroy.harness.Await;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
