@@ -74,6 +74,11 @@
             <version>${activemq.version}</version>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>org.apache.qpid</groupId>
+            <artifactId>qpid-jms-client</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

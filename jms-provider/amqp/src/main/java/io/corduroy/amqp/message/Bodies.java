@@ -26,7 +26,8 @@ final class Bodies {
 
     private static final int MAX_ELEMENTS = 200_000;
     private static final Pattern TEXTUAL = Pattern.compile(
-            "(?i)(text/[\\w.+-]+|application/([\\w.-]+\\+)?(json|xml))(; ?charset=\"?(utf-8|us-ascii)\"?)?");
+            "(?i) *(text/[\\w.+-]+|application/(([\\w.-]+\\+)?(json|xml)|javascript|ecmascript|xml-dtd))"
+                    + " *(;(?!.*charset=(?!\"?(utf-8|us-ascii))).*)?");
 
     private Bodies() {}
 
@@ -56,7 +57,9 @@ final class Bodies {
             }
             boolean text = code == Values.STRING
                     || declared == BodyType.TEXT
-                    || (declared == null && TEXTUAL.matcher(contentType).matches());
+                    || (declared == null
+                            && body.get(0).type() == Sections.Type.DATA
+                            && TEXTUAL.matcher(contentType).matches());
             fields.body(
                     text && single && Utf8.isValid(payloads[0])
                             ? BodyType.TEXT
@@ -126,7 +129,7 @@ final class Bodies {
         int count = 0;
         for (ValueReader in = new ValueReader(body); in.hasNext(); count++) {
             Object value = type == BodyType.MAP && count % 2 == 0 ? in.nextName() : in.nextValue();
-            Scalars.write(Scalars.codeOf(value), value, out);
+            Scalars.write(value, out);
         }
         return List.of(
                 Sections.start(Sections.Type.VALUE, type == BodyType.MAP ? Values.MAP : Values.LIST, out.size(), count),

@@ -3,7 +3,9 @@ package io.corduroy.amqp.message;
 import io.corduroy.gateway.OutboundMessage;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.Times;
+import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.message.SenderProperties;
 import java.nio.ByteBuffer;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.messaging.Header;
 import org.apache.qpid.protonj2.types.messaging.Properties;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,8 @@ public final class FromAmqp {
     static final String DELIVERY_TIME = "x-opt-delivery-time";
     static final String CONTENT_TYPE = "JMS_AMQP_ContentType";
     static final String CONTENT_ENCODING = "JMS_AMQP_ContentEncoding";
+    static final String REPLY_GROUP = "JMS_AMQP_ReplyToGroupID";
+    static final String ORIGIN = "x-opt-original-destination";
 
     private FromAmqp() {}
 
@@ -60,6 +65,10 @@ public final class FromAmqp {
                 "repeating schedules are not supported");
         sections.scalarsOf(Sections.Type.APPLICATION_PROPERTIES)
                 .forEach((name, value) -> copyProperty(name, value, out));
+        if (annotations.get(ORIGIN)
+                instanceof String origin) { // or that queue would drop a dead letter that is sent back as a duplicate
+            out.property(Origin.DESTINATION_PROPERTY, origin);
+        }
         copyProperties(properties, out);
         given(properties.getReplyTo())
                 .ifPresent(address -> out.fields.replyTo(addressOf(address, annotations.get(REPLY_KIND))));
@@ -75,6 +84,7 @@ public final class FromAmqp {
                 Objects.toString(properties.getContentType(), ""),
                 out.fields,
                 original);
+        sections.entriesOf(Sections.Type.FOOTER); // checks it
         sections.find(Sections.Type.FOOTER).ifPresent(part -> original.addBytes(part.whole()));
         String id = properties.getMessageId() == null ? "" : Ids.toText(properties.getMessageId(), true);
         out.fields.opaque(new ForeignHeader(id, false, original.encode()).encode());
@@ -85,9 +95,14 @@ public final class FromAmqp {
         if (name.equals("JMSXGroupID")) {
             Optional.ofNullable(value).ifPresent(id -> out.fields.groupId(id.toString()));
         } else if (name.equals("JMSXGroupSeq")) {
-            out.fields.groupSeq(
-                    value instanceof Number number ? number.intValue() : Integer.parseInt(String.valueOf(value)));
-        } else if (!name.isEmpty() && !name.equals(SenderProperties.USER_ID) && !(value instanceof byte[])) {
+            Values.require(value == null || value.toString().matches("-?\\d{1,10}"), "JMSXGroupSeq must be an integer");
+            Optional.ofNullable(value)
+                    .ifPresent(number -> out.fields.groupSeq((int) Long.parseLong(number.toString())));
+        } else if (value instanceof byte[] bytes) {
+            if (name.equals(DuplicateDetection.ARTEMIS_PROPERTY) || name.equals(DuplicateDetection.PROPERTY)) {
+                out.property(name, Ids.toText(new Binary(bytes), false));
+            }
+        } else if (!name.isEmpty()) {
             out.property(name, value instanceof Character ? value.toString() : value);
         }
     }
@@ -105,6 +120,7 @@ public final class FromAmqp {
                 .filter(type -> !type.equals(Bodies.OCTETS) && !type.equals(Bodies.SERIALIZED))
                 .ifPresent(type -> out.property(CONTENT_TYPE, type));
         given(properties.getContentEncoding()).ifPresent(encoding -> out.property(CONTENT_ENCODING, encoding));
+        given(properties.getReplyToGroupId()).ifPresent(group -> out.property(REPLY_GROUP, group));
     }
 
     static String userOf(Properties properties) {

@@ -46,6 +46,11 @@ final class Scalars {
         return bytes;
     }
 
+    /** Unlike the library's encoder, this accepts half a surrogate pair. */
+    static void write(@Nullable Object value, GrowingBuffer out) {
+        write(codeOf(value), value, out);
+    }
+
     /** Encodes a JMS value in the form that its sender chose, which the library's encoder cannot be told. */
     static void write(int code, @Nullable Object value, GrowingBuffer out) {
         out.add(code, 1);
@@ -79,7 +84,7 @@ final class Scalars {
     }
 
     /** The format code for a value that came from JMS. */
-    static int codeOf(@Nullable Object value) {
+    private static int codeOf(@Nullable Object value) {
         if (value instanceof String text) {
             return text.length() <= 0xff / 3 ? 0xa1 : Values.STRING;
         } else if (value instanceof byte[] bytes) {

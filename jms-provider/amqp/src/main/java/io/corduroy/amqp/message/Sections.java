@@ -61,11 +61,15 @@ public final class Sections {
             Type type = typeOf(Values.decode(Values.next(rest)));
             boolean repeats = type == last && (type == Type.DATA || type == Type.SEQUENCE);
             Values.require(
-                    last == null || repeats || (type.compareTo(last) > 0 && !(type.isBody() && last.isBody())),
+                    type == Type.FOOTER
+                            ? find(type).isEmpty()
+                            : last == null
+                                    || repeats
+                                    || (type.compareTo(last) > 0 && !(type.isBody() && last.isBody())),
                     "the sections are repeated or out of order");
             Values.require(parts.size() < MAX_SECTIONS, "a message may have " + MAX_SECTIONS + " sections");
             parts.add(new Part(type, whole, rest.slice()));
-            last = type;
+            last = type == Type.FOOTER ? last : type; // rhea writes the footer before the body
         }
     }
 
@@ -113,7 +117,7 @@ public final class Sections {
                     int code = Values.typeOf(part.value());
                     Values.require(
                             code == Values.MAP || code == Values.NULL,
-                            "annotations and application properties must be maps");
+                            "annotations, application properties and the footer must be maps");
                     return Values.elementsOf(part.value(), 2 * MAX_ENTRIES)
                             .orElseThrow(() -> new IllegalArgumentException(
                                     "a message may have " + MAX_ENTRIES + " properties, and as many annotations"));

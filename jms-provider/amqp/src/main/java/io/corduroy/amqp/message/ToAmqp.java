@@ -16,9 +16,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.qpid.protonj2.types.Binary;
-import org.apache.qpid.protonj2.types.Symbol;
-import org.apache.qpid.protonj2.types.messaging.ApplicationProperties;
 import org.apache.qpid.protonj2.types.messaging.Header;
 import org.apache.qpid.protonj2.types.messaging.Properties;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /** Encodes a delivery. What the broker adds to a message that came over AMQP goes into the header and the annotations. */
 public final class ToAmqp {
     private static final long MAX_TTL_MS = 0xffff_fffeL;
+    private static final int SHORT_SYMBOL = 0xa3;
+    private static final ByteBuffer USER_KEY = StandardCharsets.UTF_8.encode(SenderProperties.USER_ID);
 
     private ToAmqp() {}
 
@@ -57,7 +58,7 @@ public final class ToAmqp {
     private static Map<String, Object> annotationsOf(InboundMessage message) {
         Map<String, Object> added = new LinkedHashMap<>();
         if (message.origin().isElsewhere()) {
-            added.put("x-opt-original-destination", message.origin().destination());
+            added.put(FromAmqp.ORIGIN, message.origin().destination());
             added.put("x-opt-move-reason", message.origin().reason());
         }
         if (message.delivery().fromStream()) {
@@ -67,42 +68,83 @@ public final class ToAmqp {
         return added;
     }
 
-    private static void addAnnotations(List<ByteBuffer> sent, Map<String, Object> added, List<ByteBuffer> out) {
+    /** Writes a section of the sent entries, less the dropped keys, and the added ones. */
+    private static void addMap(
+            Sections.Type type,
+            List<ByteBuffer> sent,
+            Set<String> dropped,
+            Map<String, ? extends @Nullable Object> added,
+            List<ByteBuffer> out) {
         GrowingBuffer content = new GrowingBuffer();
         int count = 2 * added.size();
         for (int i = 0; i < sent.size(); i += 2) {
-            if (added.isEmpty()
-                    || !Values.isScalar(sent.get(i))
-                    || !added.containsKey(String.valueOf(Values.decode(sent.get(i))))) {
+            if (!Values.isScalar(sent.get(i)) || !dropped.contains(String.valueOf(Values.decode(sent.get(i))))) {
                 content.add(sent.get(i));
                 content.add(sent.get(i + 1));
                 count += 2;
             }
         }
         added.forEach((name, value) -> {
-            content.add(Values.encode(Symbol.valueOf(name)));
-            content.add(Values.encode(value));
+            if (type == Sections.Type.ANNOTATIONS) {
+                Scalars.write(SHORT_SYMBOL, name, content);
+            } else {
+                Scalars.write(name, content);
+            }
+            Scalars.write(value, content);
         });
         if (count > 0) {
-            out.add(Sections.start(Sections.Type.ANNOTATIONS, Values.MAP, content.size(), count));
+            out.add(Sections.start(type, Values.MAP, content.size(), count));
             out.add(content.take());
         }
     }
 
-    /** The properties change only if the user is not the checked one, or an expiry that no longer applies would make clients discard the message. */
+    /** The bare message changes only if its user is not the checked one, or an expiry that no longer applies would make clients discard it. */
     private static void addOriginal(InboundMessage message, Sections sections, List<ByteBuffer> out) {
-        addAnnotations(sections.entriesOf(Sections.Type.ANNOTATIONS), annotationsOf(message), out);
+        Map<String, Object> added = annotationsOf(message);
+        if (added.isEmpty()) {
+            sections.find(Sections.Type.ANNOTATIONS).ifPresent(part -> out.add(part.whole()));
+        } else {
+            addMap(
+                    Sections.Type.ANNOTATIONS,
+                    sections.entriesOf(Sections.Type.ANNOTATIONS),
+                    added.keySet(),
+                    added,
+                    out);
+        }
+        String user = userOf(message);
+        List<ByteBuffer> application = sections.entriesOf(Sections.Type.APPLICATION_PROPERTIES);
+        List<String> claimed = usersIn(application);
+        boolean falseClaim = !claimed.stream().allMatch(user::equals);
         Properties properties = sections.properties();
+        String field = FromAmqp.userOf(properties);
+        boolean namesUser = field.equals(user) || (field.isEmpty() && !claimed.isEmpty() && !falseClaim);
         boolean outlived = properties.getAbsoluteExpiryTime() > 0
                 && (message.expirationMs() == 0 || message.expirationMs() > properties.getAbsoluteExpiryTime());
-        if (outlived || !FromAmqp.userOf(properties).equals(userOf(message))) {
+        if (outlived || !namesUser) {
             out.add(Values.encode(withUserAndExpiry(properties, message)));
         } else {
             sections.find(Sections.Type.PROPERTIES).ifPresent(part -> out.add(part.whole()));
         }
-        sections.parts.stream()
-                .filter(part -> part.type().compareTo(Sections.Type.PROPERTIES) > 0)
-                .forEach(part -> out.add(part.whole()));
+        for (Sections.Part part : sections.parts) {
+            if (part.type() == Sections.Type.APPLICATION_PROPERTIES && falseClaim) {
+                addMap(part.type(), application, Set.of(SenderProperties.USER_ID), Map.of(), out);
+            } else if (part.type().compareTo(Sections.Type.PROPERTIES) > 0) {
+                out.add(part.whole());
+            }
+        }
+    }
+
+    /** The values of JMSXUserID, which JMS clients show in place of a missing user-id. */
+    private static List<String> usersIn(List<ByteBuffer> entries) {
+        List<String> users = new ArrayList<>();
+        for (int i = 0; i < entries.size(); i += 2) {
+            if (Values.isScalar(entries.get(i))
+                    && Values.payloadOf(entries.get(i)).equals(USER_KEY)) {
+                ByteBuffer value = entries.get(i + 1);
+                users.add(Values.isScalar(value) ? String.valueOf(Values.decode(value)) : "(nested)");
+            }
+        }
+        return users;
     }
 
     private static String userOf(InboundMessage message) {
@@ -126,21 +168,22 @@ public final class ToAmqp {
         if (message.delivery().deliveryTimeMs() > message.delivery().timestampMs()) {
             annotations.put(FromAmqp.DELIVERY_TIME, message.delivery().deliveryTimeMs());
         }
-        addAnnotations(List.of(), annotations, out);
+        addMap(Sections.Type.ANNOTATIONS, List.of(), Set.of(), annotations, out);
 
         Map<String, @Nullable Object> application = message.properties();
         application.remove(SenderProperties.USER_ID);
         Properties properties = new Properties()
-                .setMessageId(Ids.ofText(message.messageId()))
-                .setTo(Addresses.text(message.destination()))
+                .setMessageId(Ids.ofText(wellFormed(message.messageId())))
+                .setTo(wellFormed(Addresses.text(message.destination())))
                 .setCreationTime(message.delivery().timestampMs());
         head.correlationId()
+                .map(ToAmqp::wellFormed)
                 .map(Ids::ofText)
                 .or(() -> head.correlationIdBytes().map(Binary::new))
                 .ifPresent(properties::setCorrelationId);
-        head.replyTo().map(Addresses::text).ifPresent(properties::setReplyTo);
-        head.type().ifPresent(properties::setSubject);
-        head.groupId().ifPresent(properties::setGroupId);
+        head.replyTo().map(Addresses::text).map(ToAmqp::wellFormed).ifPresent(properties::setReplyTo);
+        head.type().map(ToAmqp::wellFormed).ifPresent(properties::setSubject);
+        head.groupId().map(ToAmqp::wellFormed).ifPresent(properties::setGroupId);
         head.groupSeq().ifPresent(sequence -> properties.setGroupSequence(Integer.toUnsignedLong(sequence)));
         String usual = head.bodyType() == BodyType.OBJECT
                 ? Bodies.SERIALIZED
@@ -148,10 +191,15 @@ public final class ToAmqp {
         properties.setContentType(application.remove(FromAmqp.CONTENT_TYPE) instanceof String type ? type : usual);
         properties.setContentEncoding(
                 application.remove(FromAmqp.CONTENT_ENCODING) instanceof String encoding ? encoding : null);
+        properties.setReplyToGroupId(
+                application.remove(FromAmqp.REPLY_GROUP) instanceof String group ? wellFormed(group) : null);
         out.add(Values.encode(withUserAndExpiry(properties, message)));
-        if (!application.isEmpty()) {
-            out.add(Values.encode(new ApplicationProperties(application)));
-        }
+        addMap(Sections.Type.APPLICATION_PROPERTIES, List.of(), Set.of(), application, out);
         out.addAll(Bodies.toAmqp(head, message.body()));
+    }
+
+    /** The library refuses half a surrogate pair, as in a text that an application has cut. */
+    private static String wellFormed(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 }
