@@ -1,0 +1,31 @@
+package io.corduroy.stomp;
+
+import io.corduroy.gateway.Gateway;
+import io.corduroy.server.listener.ListenerContext;
+import io.corduroy.server.listener.ListenerService;
+import io.corduroy.transport.TcpListener;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** The real listener, with its gateway in reach of tests. The service loader finds this one first. */
+public final class ObservedListener implements ListenerService {
+    private static final AtomicReference<Gateway> NEWEST = new AtomicReference<>();
+
+    static Gateway newest() {
+        return Objects.requireNonNull(NEWEST.get());
+    }
+
+    @Override
+    public String protocol() {
+        return "stomp";
+    }
+
+    @Override
+    public TcpListener start(ListenerContext context, InetSocketAddress address) throws IOException {
+        Gateway gateway = new Gateway(context, protocol());
+        NEWEST.set(gateway);
+        return StompListener.start(gateway, context, address);
+    }
+}
