@@ -47,7 +47,14 @@ class DurableSelectorsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"JMSPriority % 2 = 0", "a + 'b' = 'ab'", "JMSReplyTo IS NULL", "a = 1or NULL"})
+    @ValueSource(
+            strings = {
+                "JMSPriority % 2 = 0",
+                "a + 'b' = 'ab'",
+                "JMSReplyTo IS NULL",
+                "a = 1or NULL",
+                "convert_string_expressions:a = 1"
+            })
     void newerSyntaxStaysOutOfALevel3Log(String selector) {
         TestClient client = TestClient.attached(TestPartition.atLevel(3));
         int topic = client.open(TestClient.NEWS);

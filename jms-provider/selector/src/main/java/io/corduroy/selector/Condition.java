@@ -52,15 +52,19 @@ sealed interface Condition extends Expression {
         }
     }
 
-    record Comparison(Operand left, Relation relation, Operand right) implements Condition {
+    record Comparison(Operand left, Relation relation, Operand right, boolean converts) implements Condition {
         @Override
         public Truth test(MessageView view, Evaluation state) {
             Object leftValue = left.value(view, state);
-            return leftValue == null ? Truth.UNKNOWN : relation.test(leftValue, right.value(view, state));
+            Object rightValue = leftValue == null ? null : right.value(view, state);
+            return converts
+                    ? relation.test(
+                            Conversion.toTypeOf(rightValue, leftValue), Conversion.toTypeOf(leftValue, rightValue))
+                    : relation.test(leftValue, rightValue);
         }
     }
 
-    /** A comparison of two identifiers or sums, which is costly if both are long strings. */
+    /** A comparison that can be costly, because it converts or both sides can be long strings. */
     record Pair(Comparison comparison, int slot) implements Condition {
         @Override
         public Truth test(MessageView view, Evaluation state) {

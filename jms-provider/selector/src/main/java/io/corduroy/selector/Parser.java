@@ -58,6 +58,7 @@ final class Parser {
     private static final int NUMBER_CHARS = 24;
 
     private final Lexer lexer;
+    private final boolean converts;
     private final Set<String> identifiers = new LinkedHashSet<>();
     private Token token;
     private int accumulators;
@@ -73,7 +74,9 @@ final class Parser {
     private boolean hasActiveMqSyntax;
 
     Parser(String text) throws SelectorException {
-        lexer = new Lexer(text);
+        converts = text.startsWith(Selector.CONVERT_STRINGS);
+        hasActiveMqSyntax = converts;
+        lexer = new Lexer(converts ? text.substring(Selector.CONVERT_STRINGS.length()) : text);
         token = lexer.next();
     }
 
@@ -261,8 +264,12 @@ final class Parser {
     }
 
     private Condition comparison(Operand left, Relation relation, Operand right) {
-        Condition.Comparison comparison = new Condition.Comparison(left, relation, right);
-        return canBeLong(left) && canBeLong(right) ? new Condition.Pair(comparison, slots++) : comparison;
+        boolean converting = converts && Conversion.appliesTo(left) && Conversion.appliesTo(right);
+        steps += converting ? Conversion.COST / Selector.COST_PER_STEP : 0;
+        Condition.Comparison comparison = new Condition.Comparison(left, relation, right, converting);
+        return converting || (canBeLong(left) && canBeLong(right))
+                ? new Condition.Pair(comparison, slots++)
+                : comparison;
     }
 
     private static boolean canBeLong(Operand operand) {
@@ -285,6 +292,13 @@ final class Parser {
         expect(Kind.AND, "AND and the upper bound of BETWEEN");
         int highColumn = token.column();
         Operand high = ordered(sum(), highColumn, "BETWEEN");
+        if (converts) {
+            passes++;
+            List<Condition> bounds = List.of(
+                    comparison(operand, negated ? Relation.LESS : Relation.GREATER_OR_EQUAL, low),
+                    comparison(operand, negated ? Relation.GREATER : Relation.LESS_OR_EQUAL, high));
+            return negated ? new Condition.Or(bounds) : new Condition.And(bounds);
+        }
         return negated ? new Condition.NotBetween(operand, low, high) : new Condition.Between(operand, low, high);
     }
 

@@ -17,6 +17,9 @@ public final class Selector {
     /** The maximum nesting depth of parentheses. */
     public static final int MAX_DEPTH = 200;
 
+    /** Classic's prefix, after which a string that is compared with a number or boolean is converted. */
+    public static final String CONVERT_STRINGS = "convert_string_expressions:";
+
     /** The most {@code %} operators. They can be slow, and arithmetic is not interrupted. */
     static final int MAX_REMAINDERS = 200;
 
@@ -76,7 +79,7 @@ public final class Selector {
     /**
      * Returns whether the selector is true for a message; false and unknown are no match (3.8.1.1).
      *
-     * <p>Allocates only to join strings. Values are read in the order of the text, with short-circuiting.
+     * <p>Allocates only to join or convert strings. Values are read in the order of the text, with short-circuiting.
      *
      * @param view the message
      * @return true for a match

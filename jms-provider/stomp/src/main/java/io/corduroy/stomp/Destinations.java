@@ -30,15 +30,14 @@ final class Destinations {
 
     /** A name without a prefix is a queue, unless Artemis's header says otherwise. */
     DestinationName of(StompFrame frame, String typeHeader) throws MalformedFrameException {
-        String text = frame.required("destination").trim();
+        return of(frame.required("destination").trim(), frame.text(typeHeader).equals("MULTICAST"));
+    }
+
+    DestinationName of(String text, boolean multicast) throws MalformedFrameException {
         Optional<DestinationName> prefixed = withPrefix(text);
         return prefixed.isPresent()
                 ? prefixed.get()
-                : named(
-                        frame.text(typeHeader).equals("MULTICAST") || text.startsWith("topic://")
-                                ? Kind.TOPIC
-                                : Kind.QUEUE,
-                        text);
+                : named(multicast || text.startsWith("topic://") ? Kind.TOPIC : Kind.QUEUE, text);
     }
 
     Optional<DestinationName> withPrefix(String text) throws MalformedFrameException {

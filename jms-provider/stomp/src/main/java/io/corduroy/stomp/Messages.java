@@ -55,6 +55,10 @@ final class Messages {
                     destinations
                             .withPrefix(value.trim())
                             .ifPresentOrElse(out.fields::replyTo, () -> out.property("reply-to", value));
+                case "JMSReplyTo" -> out.fields.replyTo(destinations.of(value, false));
+                case "JMSPriority" -> out.priority = (int) StompFrame.parse("JMSPriority", value, 0, 9);
+                case "JMSExpiration" -> out.expirationMs = StompFrame.parse("JMSExpiration", value, 0, Long.MAX_VALUE);
+                case "JMSDeliveryMode" -> out.persistent = isPersistent(value);
                 case GROUP_ID -> out.fields.groupId(value);
                 case GROUP_SEQ ->
                     out.fields.groupSeq((int) StompFrame.parse(GROUP_SEQ, value, Integer.MIN_VALUE, Integer.MAX_VALUE));
@@ -73,6 +77,15 @@ final class Messages {
         };
         out.fields.body(text && Utf8.isValid(frame.body()) ? BodyType.TEXT : BodyType.BYTES, frame.body());
         return out;
+    }
+
+    private static boolean isPersistent(String deliveryMode) throws MalformedFrameException {
+        return switch (deliveryMode.toUpperCase(Locale.ROOT)) {
+            case "2", "PERSISTENT" -> true;
+            case "1", "NON_PERSISTENT" -> false;
+            default ->
+                throw new MalformedFrameException("the header JMSDeliveryMode must be PERSISTENT or NON_PERSISTENT");
+        };
     }
 
     static void refuseTransformation(StompFrame frame) throws MalformedFrameException {

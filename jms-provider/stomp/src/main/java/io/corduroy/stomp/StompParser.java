@@ -69,7 +69,7 @@ public final class StompParser {
         part.read(in, count);
         if (!in.hasRemaining()) {
             return;
-        } else if (in.get() == 0) {
+        } else if (in.get() == 0 && (part.size() > 0 || !command.isEmpty())) {
             throw command.isEmpty()
                     ? notStomp()
                     : new MalformedFrameException("a NUL came before the empty line that ends the headers");
@@ -77,7 +77,7 @@ public final class StompParser {
         ByteBuffer bytes = part.take();
         String line = new String(bytes.array(), bytes.arrayOffset(), bytes.remaining(), StandardCharsets.UTF_8);
         if (command.isEmpty()) {
-            command = line.strip(); // stays empty for a heartbeat
+            command = line.strip(); // stays empty for a heartbeat or a spare NUL
             if (!command.chars().allMatch(c -> c >= 'A' && c <= 'Z')) {
                 throw notStomp();
             }
@@ -107,9 +107,8 @@ public final class StompParser {
         } else if (headers.size() == MAX_HEADERS) {
             throw new MalformedFrameException("a frame may have " + MAX_HEADERS + " headers");
         }
-        Version rules = command.equals("STOMP") ? Version.V1_2 : version;
-        String value = rules.unescape(line.substring(colon + 1));
-        headers.putIfAbsent(rules.unescape(line.substring(0, colon)), rules == Version.V1_0 ? value.trim() : value);
+        String value = version.unescape(line.substring(colon + 1));
+        headers.putIfAbsent(version.unescape(line.substring(0, colon)), version == Version.V1_0 ? value.trim() : value);
     }
 
     private Optional<StompFrame> readBody(ByteBuffer in) throws MalformedFrameException {

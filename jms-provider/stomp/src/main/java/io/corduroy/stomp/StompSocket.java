@@ -5,6 +5,7 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.gateway.Credentials;
 import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.gateway.Login;
 import io.corduroy.gateway.StreamSocket;
 import io.corduroy.protocol.ErrorCode;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Login, heartbeats and errors. */
@@ -67,26 +69,43 @@ final class StompSocket extends StreamSocket {
         String[] beats = frame.headers().getOrDefault("heart-beat", "0,0").split(",", 2);
         int readMs = heartbeatMs(beats[0]);
         int writeMs = heartbeatMs(beats.length < 2 ? "" : beats[1]);
-        String clientId = frame.text("client-id");
+        String clientId = Version.V1_1.unescape(frame.text("client-id"));
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("version", agreed.number);
         headers.put("server", "Corduroy");
         headers.put("session", clientId.isEmpty() ? "ID:" + UUID.randomUUID() : clientId);
         headers.put("heart-beat", writeMs + "," + readMs);
         Optional.ofNullable(frame.headers().get("receipt")).ifPresent(id -> headers.put("receipt-id", id));
-        Credentials credentials = new Credentials(gateway, link, frame.text("login"), frame.text("passcode"));
-        logIn(
-                new Login(credentials, clientId, "STOMP " + agreed.number),
-                Completion.of(
-                        connection -> {
-                            write(new StompFrame("CONNECTED", headers));
-                            version = agreed;
-                            parser.onConnected(agreed, gateway.maxMessageBytes());
-                            link.setReadIdle(2 * readMs);
-                            link.lowerWriteIdle(writeMs / 2);
-                            commands = new Commands(this, connection, clientId);
-                        },
-                        this::onFailed));
+        Completion<GatewayConnection> connected = Completion.of(
+                connection -> {
+                    write(new StompFrame("CONNECTED", headers));
+                    version = agreed;
+                    parser.onConnected(agreed, gateway.maxMessageBytes());
+                    link.setReadIdle(2 * readMs);
+                    link.lowerWriteIdle(writeMs / 2);
+                    commands = new Commands(this, connection, clientId);
+                },
+                this::onFailed);
+        withCredentials(
+                frame.text("login"),
+                frame.text("passcode"),
+                credentials -> logIn(new Login(credentials, clientId, "STOMP " + agreed.number), connected));
+    }
+
+    /** CONNECT has no escapes, but Classic decodes them there too, so some clients write them. */
+    private void withCredentials(String user, String password, Consumer<Credentials> next) {
+        Credentials literal = new Credentials(gateway, link, user, password);
+        String decodedUser = Version.V1_1.unescape(user);
+        String decodedPassword = Version.V1_1.unescape(password);
+        if (decodedUser.equals(user) && decodedPassword.equals(password)) {
+            next.accept(literal);
+        } else {
+            Completion<Boolean> checked = Completion.of(
+                    accepted -> next.accept(
+                            accepted ? literal : new Credentials(gateway, link, decodedUser, decodedPassword)),
+                    this::onFailed);
+            literal.check(holding(checked)::onDone);
+        }
     }
 
     private static int heartbeatMs(String text) throws MalformedFrameException {

@@ -11,6 +11,7 @@ import io.corduroy.gateway.Receiver;
 import io.corduroy.gateway.Unsettled;
 import io.corduroy.transport.MalformedFrameException;
 import jakarta.jms.JMSException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +119,7 @@ final class Subscription implements Receiver.Listener {
 
     boolean holds(String key) {
         Held found = byKey.get(key);
-        return found != null && held.containsKey(found.number());
+        return mode != Mode.AUTO && found != null && held.containsKey(found.number());
     }
 
     /** Removes the messages that an ACK or NACK covers. Their keys stay reserved until {@link #forget}. */
@@ -139,7 +140,10 @@ final class Subscription implements Receiver.Listener {
     void close(Completion<Nothing> completion) {
         receiver()
                 .close(
-                        held.values().stream().map(Held::handle).toList(),
+                        byKey.values().stream()
+                                .sorted(Comparator.comparingLong(Held::number))
+                                .map(Held::handle)
+                                .toList(),
                         mode == Mode.AUTO ? Outcome.ACCEPTED : Outcome.RETURNED,
                         completion);
     }

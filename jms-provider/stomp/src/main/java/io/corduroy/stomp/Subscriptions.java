@@ -5,7 +5,9 @@ import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.selector.Selector;
 import io.corduroy.transport.MalformedFrameException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +34,9 @@ final class Subscriptions {
     private final Destinations destinations;
     private final Receipts receipts;
     private final String clientId;
-    private final Map<String, Subscription> open = new LinkedHashMap<>();
+
+    /** As on Classic, subscriptions may share an ID, and UNSUBSCRIBE ends the newest. No list is empty. */
+    private final Map<String, List<Subscription>> open = new LinkedHashMap<>();
 
     Subscriptions(
             StompSocket socket,
@@ -49,12 +53,9 @@ final class Subscriptions {
 
     void subscribe(StompFrame frame) throws MalformedFrameException {
         String id = idOf(frame);
-        if (open.containsKey(id)) {
-            throw new MalformedFrameException("the subscription " + id + " is open already");
-        }
         Subscription subscription = new Subscription(socket, destinations, id, frame);
         ConsumerTarget source = sourceOf(frame);
-        open.put(id, subscription);
+        open.computeIfAbsent(id, first -> new ArrayList<>(1)).add(0, subscription);
         subscription.open(connection, source, receipts.of(frame));
     }
 
@@ -85,7 +86,10 @@ final class Subscriptions {
         SubscriptionSpec spec = name.kind().isQueue()
                 ? SubscriptionSpec.OF_QUEUE
                 : durable.orElse(new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, clientId, "", noLocal));
-        return new ConsumerTarget(name, spec, frame.text("selector").strip(), frame.flag("activemq.exclusive"), 0);
+        String selector = frame.text("selector").strip();
+        String prefix =
+                selector.isEmpty() || selector.startsWith(Selector.CONVERT_STRINGS) ? "" : Selector.CONVERT_STRINGS;
+        return new ConsumerTarget(name, spec, prefix + selector, frame.flag("activemq.exclusive"), 0);
     }
 
     private Optional<SubscriptionSpec> durableOf(StompFrame frame, boolean noLocal) throws MalformedFrameException {
@@ -104,13 +108,15 @@ final class Subscriptions {
         String id = frame.headers().containsKey("id")
                 ? named
                 : open.entrySet().stream()
-                        .filter(each -> each.getValue().destination.equals(named))
+                        .filter(each -> each.getValue().get(0).destination.equals(named))
                         .map(Map.Entry::getKey)
                         .findFirst()
                         .orElse(named);
         Optional<SubscriptionSpec> durable = durableOf(frame, false);
-        Subscription subscription = open.remove(id);
-        if (subscription != null) {
+        List<Subscription> sharing = open.get(id);
+        if (sharing != null) {
+            Subscription subscription = sharing.remove(0);
+            open.remove(id, List.of());
             subscription.close(durable.isPresent() ? Completion.ignored() : receipts.of(frame));
         } else if (durable.isEmpty()) {
             socket.writeError("there is no subscription " + id, frame.headers().get("receipt"));
@@ -125,12 +131,13 @@ final class Subscriptions {
         String[] parts = frame.required(byId ? "id" : "message-id").split("@", 2);
         String id = parts.length == 2 ? parts[1] : frame.headers().get("subscription");
         return (id == null ? open.values().stream() : Stream.ofNullable(open.get(id)))
+                .flatMap(List::stream)
                 .filter(each -> each.holds(parts[0]))
                 .findFirst()
                 .map(each -> new Covered(each, each.take(parts[0])));
     }
 
     void closeAll() {
-        open.values().forEach(each -> each.close(Completion.ignored()));
+        open.values().stream().flatMap(List::stream).forEach(each -> each.close(Completion.ignored()));
     }
 }

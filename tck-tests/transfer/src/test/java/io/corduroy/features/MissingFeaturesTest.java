@@ -200,7 +200,6 @@ class MissingFeaturesTest extends FeatureFixture {
                 "XPATH '//a'",
                 "JMSRedelivered = TRUE",
                 "JMSDestination = 'a'",
-                "convert_string_expressions:age > 18",
                 "hyphenated_props:a-b = 0",
                 "REGEX('a', b)",
                 "\"a-b\" = 0"
