@@ -100,6 +100,7 @@ final class AmqpSocket extends StreamSocket {
 
     private void onAuthenticated(Credentials checked) {
         credentials = checked;
+        awaitLogin(); // Qpid JMS sends Open only when the application first uses the connection
         state = State.HEADER;
     }
 

@@ -117,6 +117,11 @@ abstract class ListenerFixture {
         return started(new CorduroyConnectionFactory(broker.url()).createConnection());
     }
 
+    <C extends AutoCloseable> C closedLater(C client) {
+        clients.add(client);
+        return client;
+    }
+
     Connection started(Connection connection) throws JMSException {
         clients.add(connection);
         connection.start();

@@ -25,6 +25,8 @@ public final class Gateway {
 
     private static final int FEW_HANDLES = 32;
 
+    public final AwaitedLogins awaitedLogins;
+
     final ListenerContext context;
     final String protocol;
     final OpenBranches openBranches = new OpenBranches();
@@ -40,6 +42,7 @@ public final class Gateway {
     public Gateway(ListenerContext context, String protocol) {
         this.context = context;
         this.protocol = protocol;
+        this.awaitedLogins = new AwaitedLogins(context.config().get(Settings.LISTEN_MAX_CONNECTIONS));
         this.claims = new BranchClaims(context, protocol, openBranches);
         this.uploads = new Upload.Pool(heapBytes / HEAP_PER_MESSAGE, context.buffers());
         this.maxMessageBytes =

@@ -102,10 +102,17 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     /** The size of the frames and messages that have partly arrived. */
     protected abstract long unfinishedBytes();
 
+    /** Lifts the handshake timeout for a client that has authenticated. */
+    protected void awaitLogin() {
+        link.raiseFrameLimit();
+        gateway.awaitedLogins.add(link, reason -> onFailed(Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, reason)));
+    }
+
     /** Opens the socket's connection. Further input waits for the outcome. */
     public void logIn(Login login, Completion<GatewayConnection> completion) {
         GatewayConnection opening = new GatewayConnection(gateway, link, login, this);
         connection = opening;
+        gateway.awaitedLogins.remove(link);
         link.raiseFrameLimit(); // the client has done its part, and the login has its own timeout
         opening.open(holding(completion.after(done -> completion.onDone(opening))));
     }
@@ -201,6 +208,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
             return;
         }
         ended = true;
+        gateway.awaitedLogins.remove(link);
         unread.clear();
         upload.resize(0);
         if (connection == null) {

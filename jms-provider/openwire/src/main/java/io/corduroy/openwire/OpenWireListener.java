@@ -5,7 +5,6 @@ import io.corduroy.gateway.Gateway;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Negotiation;
 import io.corduroy.openwire.wire.OpenWireCodec;
-import io.corduroy.server.config.Settings;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.ListenerService;
 import io.corduroy.transport.LinkOptions;
@@ -24,7 +23,6 @@ public final class OpenWireListener implements ListenerService {
     private static final int HEADER_BYTES = 64 << 10;
 
     private static final int MAX_INACTIVITY_MS = 30_000;
-    private static final int MIN_AWAITED_LOGINS = 100;
 
     /** For the service loader. */
     public OpenWireListener() {}
@@ -45,8 +43,6 @@ public final class OpenWireListener implements ListenerService {
         Command.WireFormatInfo offer = Negotiation.offer(MAX_INACTIVITY_MS, maxFrameBytes, CorduroyMetaData.product());
         Successions successions = new Successions();
         Siblings siblings = new Siblings();
-        AwaitedLogins logins = new AwaitedLogins(
-                Math.max(MIN_AWAITED_LOGINS, context.config().get(Settings.LISTEN_MAX_CONNECTIONS) / 2));
         RefusalLog refusals = new RefusalLog();
         LinkOptions options = context.linkOptions()
                 .withHandshake(0, LOGIN_FRAME_BYTES)
@@ -57,6 +53,6 @@ public final class OpenWireListener implements ListenerService {
                         address,
                         context.buffers(),
                         context.sockets(),
-                        link -> new OpenWireSocket(gateway, offer, successions, siblings, logins, refusals, link));
+                        link -> new OpenWireSocket(gateway, offer, successions, siblings, refusals, link));
     }
 }

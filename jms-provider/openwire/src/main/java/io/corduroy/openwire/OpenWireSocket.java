@@ -30,7 +30,6 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     private final Command.WireFormatInfo offer;
     private final Successions successions;
     private final Siblings siblings;
-    private final AwaitedLogins logins;
     private final RefusalLog refusals;
     private final Link<Command> link;
     private @Nullable Replies replies;
@@ -48,14 +47,12 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
             Command.WireFormatInfo offer,
             Successions successions,
             Siblings siblings,
-            AwaitedLogins logins,
             RefusalLog refusals,
             Link<Command> link) {
         this.gateway = gateway;
         this.offer = offer;
         this.successions = successions;
         this.siblings = siblings;
-        this.logins = logins;
         this.refusals = refusals;
         this.link = link;
     }
@@ -67,15 +64,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     }
 
     private void awaitLogin() {
-        logins.add(this)
-                .ifPresent(
-                        oldest -> oldest.link
-                                .loop()
-                                .execute(
-                                        () -> oldest.refuse(
-                                                ErrorCode.RESOURCE_EXHAUSTED,
-                                                new JMSException(
-                                                        "too many connections have not logged in, and this is the oldest; start connections sooner, or raise listen.max-connections"))));
+        gateway.awaitedLogins.add(link, reason -> refuse(ErrorCode.RESOURCE_EXHAUSTED, new JMSException(reason)));
     }
 
     @Override
@@ -156,7 +145,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
                         return;
                     }
                     loggingIn = false;
-                    logins.remove(this);
+                    gateway.awaitedLogins.remove(link);
                     commands = new Commands(gateway, siblings, opening, client, info);
                     link.raiseFrameLimit();
                     client.succeed(info);
@@ -255,7 +244,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
 
     @Override
     public void onClosed(Link<Command> closed, CloseReason reason) {
-        logins.remove(this);
+        gateway.awaitedLogins.remove(link);
         logOut(Completion.ignored());
     }
 }
