@@ -103,11 +103,28 @@ class MigrateConfigTest {
                   <acceptor>tcp://127.0.0.1:0</acceptor>
                   <acceptor>tcp://127.0.0.1:0?protocols=CORE;sslEnabled=true;needClientAuth=true;keyStorePath=k.jks;
                     keyStorePassword=hush$hush;trustStorePath=k.jks;trustStorePassword=hush$hush</acceptor>
+                  <acceptor>tcp://127.0.0.1:0?protocols=AMQP;sslEnabled=true;needClientAuth=true;keyStorePath=./k.jks;
+                    keyStorePassword=hush$hush;trustStorePath=k.jks;trustStorePassword=hush$hush</acceptor>
+                  <acceptor>tcp://127.0.0.1:0?protocols=STOMP;sslEnabled=true;keyStorePath=k.jks;keyStorePassword=hush$hush</acceptor>
                 </acceptors></core>""");
 
         assertThat(run.out() + Files.readString(directory.resolve("new/report.txt")))
                 .contains("share the TLS settings")
                 .doesNotContain("hush");
+        assertThat(directory.resolve("new/corduroy.yaml"))
+                .content()
+                .contains("amqp.address")
+                .doesNotContain("stomp.address", "openwire.address");
+        assertThat(convert(Files.createDirectory(directory.resolve("classic")), """
+                <broker><sslContext><sslContext keyStore='../k.jks' keyStorePassword='hush$hush'/></sslContext><transportConnectors>
+                  <transportConnector uri='amqp+ssl://127.0.0.1:1'/><transportConnector uri='stomp+nio+ssl://127.0.0.1:2'/>
+                  <transportConnector uri='ssl://127.0.0.1:3'/>
+                </transportConnectors></broker>""")
+                        .status())
+                .isZero();
+        assertThat(directory.resolve("classic/new/corduroy.yaml"))
+                .content()
+                .contains("tls.enabled", "amqp.address", "stomp.address", "openwire.address");
         try (Node node = start(directory)) {
             String url = node.listen() + "?tls.trustedCertificates=" + directory.resolve("new/trusted.pem");
             String key = "&tls.keyStorePassword=hush$hush&tls.keyStore=" + directory.resolve("k.jks");

@@ -97,8 +97,19 @@ final class Advice {
                     "mask-password|password-?[cC]odec|decrypt|algorithm",
                     "masked passwords are not read; a secret can come from a file or the environment"),
             unsupported(
-                    "wildcard-addresses|(any|multi)castPrefix|.*-namespace|literal-match-markers",
+                    "wildcard-addresses|.*-namespace|literal-match-markers",
                     "names are used as clients give them, with . * # and > as wildcard syntax"),
+            unsupported(
+                    "(any|multi)castPrefix|pubSubPrefix",
+                    "the prefix would become part of the name; AMQP has queue:// and topic://, STOMP /queue/ and /topic/"),
+            unsupported("transformer", "AMQP clients get the original message, and other clients a converted one"),
+            unsupported(
+                    "sasl[A-Z].*|.*allowNonSaslConnections",
+                    "PLAIN, EXTERNAL and ANONYMOUS are offered; the login settings decide who is accepted"),
+            unsupported("amqpTreatReject.*", "a rejected message is dead-lettered; settle it as modified to retry it"),
+            unsupported(
+                    "amqpIdleTimeout|wireFormat.idleTimeout|defaultHeartBeat|hbGrace.*|heartBeatTo.*|connectionTtlM..",
+                    "heartbeats are negotiated with each client"),
             unsupported("jms|queues", "declare these under addresses, or use \"corduroy queue create\""),
             unsupported("bean|services", "Spring beans are not run; move application code into an application"),
             unsupported("broker|core", "only the first broker is converted; convert a copy without it"),
@@ -109,7 +120,9 @@ final class Advice {
             unsupported("transaction-timeout", "set the timeout in the transaction manager"),
             unnecessary("schedulerSupport", "delays are built in; cron and repeated delivery are refused"),
             unnecessary("prioritizedMessages|useVirtualTopics|durable|reload|useAuthenticatedPrincipal.*", "always on"),
-            unnecessary("default-.*-routing-type", "the client says whether it means a queue or a topic"),
+            unnecessary(
+                    "default-.*-routing-type",
+                    "the client says whether it means a queue or a topic; the default is a queue"),
             unnecessary(
                     "useJmx|managementContext|jmx-.*|message-counter-.*|enableStatistics",
                     "metrics.jmx is on; the JVM's options enable remote JMX"),
@@ -118,7 +131,7 @@ final class Advice {
                     "start|startAsync|.*[sS]hutdown.*|destroyApplication.*|restartAllowed|ioExceptionHandler|critical-analyzer.*",
                     "the server handles its start, stop and health checks"),
             unnecessary(
-                    "tcp[A-Z].*|.*BufferSize|use(Epoll|KQueue)|amqp[A-Z].*|suppressInternal.*|.*thread-pool.*|.*-scan-period|expireMessagesPeriod|optimizedDispatch|.*Audit.*|debug",
+                    "tcp[A-Z].*|.*BufferSize|use(Epoll|KQueue)|amqp[A-Z].*|stompMinLarge.*|suppressInternal.*|.*thread-pool.*|.*-scan-period|expireMessagesPeriod|optimizedDispatch|.*Audit.*|debug",
                     "tunes the other broker's implementation"));
 
     /** Missing features that false or -1 turns off. */

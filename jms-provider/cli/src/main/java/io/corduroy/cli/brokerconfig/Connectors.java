@@ -9,26 +9,44 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongBinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Turns connectors into listeners. A TLS connector that cannot be converted opens no port. */
 final class Connectors {
     /** The setting for each protocol. A port that served several keeps the first that has no port yet. */
-    private static final List<Map.Entry<String, String>> LISTENERS =
-            List.of(Map.entry("openwire", "openwire.address"), Map.entry("core", "listen.address"));
+    private static final List<Map.Entry<String, String>> LISTENERS = List.of(
+            Map.entry("openwire", "openwire.address"),
+            Map.entry("amqp", "amqp.address"),
+            Map.entry("stomp", "stomp.address"),
+            Map.entry("core", "listen.address"));
+
+    /** Artemis's options that say what a listener does anyway. */
+    private static final Map<String, List<String>> BUILT_IN_PREFIXES = Map.of(
+            "amqp.address", List.of("anycastPrefix=queue://", "multicastPrefix=topic://"),
+            "stomp.address", List.of("anycastPrefix=/queue/", "multicastPrefix=/topic/"));
 
     private static final Pattern URL =
             Pattern.compile("(?s)([\\w+]+)://([\\w.-]+|\\[[\\w:.%]+])(?::(\\d+))?/?(?:\\?(.*))?");
 
-    private record Connector(Item item, String address, List<String> protocols, boolean secure, Item stores) {}
+    private record Connector(Item item, String address, List<String> protocols, boolean secure, Item stores) {
+        long servedCount() {
+            return LISTENERS.stream()
+                    .filter(listener -> protocols.contains(listener.getKey()))
+                    .count();
+        }
+    }
 
-    private final Sources sources;
+    private final TlsStores tls;
     private final Target target;
     private final List<Connector> connectors = new ArrayList<>();
+    private final List<Item> opened = new ArrayList<>();
 
     Connectors(Sources sources, Target target) {
-        this.sources = sources;
+        this.tls = new TlsStores(sources, target);
         this.target = target;
     }
 
@@ -51,6 +69,9 @@ final class Connectors {
     void addArtemis(Item item) {
         parse(item, item.value(), "[&;]").ifPresent(url -> {
             item.named("securityDomain").forEach(target.access::distrust);
+            item.child("saslMechanisms")
+                    .filter(offered -> !Item.list(offered.value()).contains("PLAIN"))
+                    .ifPresent(target.access::distrust);
             if (item.take("autoStart", "").equalsIgnoreCase("false")) {
                 item.unnecessary("it is not started");
             } else {
@@ -83,7 +104,7 @@ final class Connectors {
         Matcher url = URL.matcher(text);
         if (text.startsWith("vm:") || !url.matches()) {
             item.unsupported(
-                    "not of the form SCHEME://HOST:PORT; set openwire.address by hand, or use an embedded broker for vm://");
+                    "not of the form SCHEME://HOST:PORT; set the listener's address by hand, or use an embedded broker for vm://");
             return Optional.empty();
         }
         for (String option : Objects.toString(url.group(4), "").split(separator, -1)) {
@@ -101,9 +122,10 @@ final class Connectors {
         return URLDecoder.decode(text.replaceAll("%(?!\\p{XDigit}{2})", "%25"), StandardCharsets.UTF_8);
     }
 
-    /** All listeners share the TLS settings, so a TLS connector displaces the others. */
+    /** All listeners share the TLS settings, so a TLS connector displaces those with other settings or none. */
     void convert() {
         connectors.sort(Comparator.comparing((Connector connector) -> !connector.secure)
+                .thenComparingLong(Connector::servedCount)
                 .thenComparingInt(connector -> connector.protocols.size()));
         for (Connector connector : connectors) {
             List<String> unserved = new ArrayList<>(connector.protocols);
@@ -116,31 +138,67 @@ final class Connectors {
                         open(connector, listener.getValue());
                     });
             for (String protocol : unserved) {
-                connector.item.unsupported(LISTENERS.stream()
-                        .filter(listener -> listener.getKey().equals(protocol))
-                        .findFirst()
-                        .map(listener -> "each protocol has one port of its own; point " + protocol + " clients at "
-                                + listener.getValue())
-                        .orElse(protocol + " is not served; use OpenWire, Corduroy's client, Kafka or the HTTP API"));
+                connector.item.unsupported(
+                        LISTENERS.stream()
+                                .filter(listener -> listener.getKey().equals(protocol))
+                                .findFirst()
+                                .map(listener -> "each protocol has one port of its own; point " + protocol
+                                        + " clients at " + listener.getValue())
+                                .orElse(
+                                        protocol
+                                                + " is not served; use OpenWire, AMQP, STOMP, Corduroy's client, Kafka or the HTTP API"));
             }
             if (connector.protocols.contains("core")) {
                 connector.item.unsupported("Artemis's own client cannot connect; replace it with corduroy-client");
             }
         }
+        shareLimit("listen.max-connections", Long::sum, "maximumConnections", "connectionsAllowed");
+        shareLimit("message.max-size", Math::max, "wireFormat.maxFrameSize");
+        // Otherwise a protocol that the port no longer serves would pass its verdict on to the options.
+        opened.forEach(
+                item -> item.children.forEach(option -> option.unhandled().forEach(Item::advise)));
     }
 
     private void open(Connector connector, String setting) {
         Item item = connector.item;
-        if (target.settings.containsKey("tls.enabled")) {
-            item.unsupported(
-                    "all listeners share the TLS settings of another connector; set " + setting + " if they fit");
-        } else if (!connector.secure || new TlsStores(sources, target).convert(item, connector.stores)) {
+        if (!connector.secure && target.settings.containsKey("tls.enabled")) {
+            item.unsupported(TlsStores.SHARED + "; set " + setting + " if they fit");
+        } else if (!connector.secure || tls.convert(item, connector.stores)) {
             Target.put(item, target.listeners, "", setting, connector.address);
-            item.child("maximumConnections")
-                    .or(() -> item.child("connectionsAllowed"))
-                    .ifPresent(limit -> target.set(limit, "listen.max-connections", limit.value()));
-            item.child("wireFormat.maxFrameSize")
-                    .ifPresent(limit -> target.set(limit, "message.max-size", limit.value()));
+            opened.add(item);
+            List<String> prefixes = BUILT_IN_PREFIXES.get(setting);
+            if (prefixes != null && item.name.equals("acceptor")) {
+                item.unsupported(
+                        "a name without a prefix is a queue, even if its address was multicast; clients other than JMS must name topics as with "
+                                + prefixes.get(1));
+                item.children.stream()
+                        .filter(option -> prefixes.contains(option.name + "=" + option.text))
+                        .forEach(option -> option.unnecessary("this prefix is built in"));
+            }
+        }
+    }
+
+    /** The setting covers all listeners, so it must admit what each connector did. */
+    private void shareLimit(String setting, LongBinaryOperator combine, String... options) {
+        List<Item> limits = opened.stream()
+                .flatMap(item -> Stream.of(options)
+                        .flatMap(option -> item.child(option).stream())
+                        .limit(1))
+                .toList();
+        long[] numbers = limits.stream()
+                .map(Item::value)
+                .filter(text -> text.matches("\\d{1,18}"))
+                .mapToLong(Long::parseLong)
+                .toArray();
+        for (Item limit : limits) {
+            if (opened.size() == 1) {
+                target.set(limit, setting, limit.value());
+            } else if (numbers.length == opened.size()) {
+                target.set(limit, setting, Long.toString(LongStream.of(numbers).reduce(0, combine)));
+            } else {
+                limit.unsupported(
+                        setting + " covers all listeners, and not every connector gives a number; set it by hand");
+            }
         }
     }
 }

@@ -106,6 +106,12 @@ final class Item {
         notes.put(note, Verdict.UNSUPPORTED);
     }
 
+    /** Gives this item the verdict for its name, whatever surrounds it. */
+    void advise() {
+        Finding advice = Advice.on(this, name);
+        notes.put(advice.note(), advice.verdict());
+    }
+
     /** At least one finding for this item, followed by those of its content. */
     List<Finding> report(String parentPath, Optional<Finding> outer) {
         String path = parentPath

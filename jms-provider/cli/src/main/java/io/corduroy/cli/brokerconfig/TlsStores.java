@@ -2,6 +2,7 @@ package io.corduroy.cli.brokerconfig;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
@@ -9,8 +10,10 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 
-/** Converts the key store and trust store of a TLS connector. */
+/** Converts the key store and trust store of TLS connectors. */
 final class TlsStores {
+    static final String SHARED = "all listeners share the TLS settings of another connector";
+
     /** Options that reject clients, or choose a key, in ways that Corduroy lacks. */
     private static final List<String> RESTRICTIONS = List.of(
             "crlPath",
@@ -24,12 +27,15 @@ final class TlsStores {
     private final Sources sources;
     private final Target target;
 
+    /** The key store's content, the demand for client certificates and the trusted ones, once a connector is converted. */
+    private List<Object> chosen = List.of();
+
     TlsStores(Sources sources, Target target) {
         this.sources = sources;
         this.target = target;
     }
 
-    /** Sets all TLS settings or none. */
+    /** Sets all TLS settings or none. A later connector must have the same. */
     boolean convert(Item connector, Item stores) {
         try {
             for (String option : RESTRICTIONS) {
@@ -48,9 +54,16 @@ final class TlsStores {
                 throw new IOException("the key store has no key");
             }
             boolean needed = connector.isOn("needClientAuth");
-            if (needed || connector.isOn("wantClientAuth")) {
-                target.files.put(
-                        "trusted.pem", pem(load(file(stores, "trustStore"), stores.take("trustStorePassword", ""))));
+            String trusted = needed || connector.isOn("wantClientAuth")
+                    ? pem(load(file(stores, "trustStore"), stores.take("trustStorePassword", "")))
+                    : "";
+            List<Object> wanted = List.of(ByteBuffer.wrap(file.bytes()), needed, trusted);
+            if (!chosen.isEmpty() && !chosen.equals(wanted)) {
+                throw new IOException(SHARED + ", whose stores or client authentication differ");
+            }
+            chosen = wanted;
+            if (!trusted.isEmpty()) {
+                target.files.put("trusted.pem", trusted);
                 target.set(
                         stores,
                         "tls.trusted",

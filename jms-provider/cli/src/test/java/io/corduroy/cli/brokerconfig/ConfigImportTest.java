@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -176,6 +177,79 @@ class ConfigImportTest {
         assertThat(definitions(result)).contains("role:shop");
     }
 
+    private ConfigImport acceptors(String... portsAndOptions) {
+        return artemis(Stream.of(portsAndOptions)
+                .map(each -> "<acceptor>tcp://127.0.0.1:" + each + "</acceptor>")
+                .collect(Collectors.joining("", "<acceptors>", "</acceptors>")));
+    }
+
+    private ConfigImport connectors(String... urls) {
+        return classic(Stream.of(urls)
+                .map(url -> "<transportConnector uri='" + url.replace("&", "&amp;") + "'/>")
+                .collect(Collectors.joining("", "<transportConnectors>", "</transportConnectors>")));
+    }
+
+    private static Stream<String> ports(ConfigImport result) {
+        return yaml(result)
+                .lines()
+                .filter(line -> line.contains(".address: "))
+                .map(line -> line.replaceAll("\\.address.*(?=:)|\"", ""));
+    }
+
+    private static Stream<String> verdicts(ConfigImport result) {
+        return result.findings().stream()
+                .filter(finding -> !finding.inherited())
+                .map(finding -> finding.verdict() + " " + finding.item().replaceFirst(".*/", ""));
+    }
+
+    @Test
+    void keepsThePortsOfArtemisDefaultAcceptors() {
+        ConfigImport result = acceptors(
+                "61616?protocols=CORE,AMQP,STOMP,HORNETQ,MQTT,OPENWIRE",
+                "5672?protocols=AMQP",
+                "5445?protocols=HORNETQ,STOMP",
+                "61613?protocols=STOMP",
+                "1883?protocols=MQTT");
+
+        assertThat(ports(result)).containsExactly("amqp:5672", "openwire:61616", "stomp:61613");
+        assertThat(report(result)).contains("point amqp clients at amqp.address", "without a prefix is a queue");
+    }
+
+    @Test
+    void aPortForSeveralProtocolsKeepsOneThatHasNoOther() {
+        assertThat(ports(acceptors("1?protocols=CORE,AMQP"))).containsExactly("amqp:1");
+        assertThat(ports(acceptors("1?protocols=AMQP,STOMP", "2?protocols=AMQP,MQTT,HORNETQ")))
+                .containsExactly("amqp:2", "stomp:1");
+        assertThat(ports(connectors("auto://127.0.0.1:1", "amqp+nio://127.0.0.1:2", "nio://127.0.0.1:3")))
+                .containsExactly("amqp:2", "openwire:3", "stomp:1");
+    }
+
+    @Test
+    void reportsTheOptionsThatChangeWhatClientsSee() {
+        assertThat(verdicts(acceptors(
+                        "1?protocols=STOMP,MQTT;anycastPrefix=jms.queue.;multicastPrefix=/topic/",
+                        "2?protocols=AMQP;amqpCredits=9;amqpTreatRejectAsUnmodifiedDeliveryFailed=true")))
+                .contains(
+                        "UNSUPPORTED anycastPrefix",
+                        "UNNECESSARY multicastPrefix",
+                        "UNNECESSARY amqpCredits",
+                        "UNSUPPORTED amqpTreatRejectAsUnmodifiedDeliveryFailed");
+        assertThat(verdicts(connectors("auto://127.0.0.1:1?transport.transformer=raw")))
+                .contains("UNSUPPORTED transformer");
+    }
+
+    @Test
+    void oneConnectorsLimitDoesNotRestrictAnother() {
+        String large = "tcp://127.0.0.1:1?maximumConnections=1000&wireFormat.maxFrameSize=9000000";
+        String small = "stomp://127.0.0.1:2?maximumConnections=10&wireFormat.maxFrameSize=100000";
+
+        assertThat(yaml(connectors(large, small)))
+                .contains("max-connections: \"1010\"", "message.max-size: \"9000000\"");
+        ConfigImport partly = connectors("amqp://127.0.0.1:1", small);
+        assertThat(yaml(partly)).doesNotContain("max-connections", "message.max-size");
+        assertThat(verdicts(partly)).contains("UNSUPPORTED maximumConnections", "UNSUPPORTED wireFormat.maxFrameSize");
+    }
+
     @Test
     void opensNoPlainPortInPlaceOfATlsPort() {
         for (ConfigImport result : List.of(
@@ -215,6 +289,7 @@ class ConfigImportTest {
                 "<broker-plugins><broker-plugin class-name='example.Guard'/></broker-plugins>",
                 "<wildcard-addresses><any-words>@</any-words></wildcard-addresses>",
                 "<acceptors><acceptor>tcp://0.0.0.0:1?securityDomain=other</acceptor></acceptors>",
+                "<acceptors><acceptor>tcp://0.0.0.0:1?protocols=AMQP;saslMechanisms=GSSAPI</acceptor></acceptors>",
                 "<security-settings><security-setting-plugin/></security-settings>"
             })
     void grantsNothingBesideAnUnknownRestrictionOfArtemis(String element) {
