@@ -16,6 +16,7 @@
         <module>corduroy</module>
         <module>artemis</module>
         <module>classic</module>
+        <module>qpid</module>
         <module>openmq</module>
         <module>kafka</module>
     </modules>

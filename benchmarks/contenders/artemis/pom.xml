@@ -11,7 +11,7 @@
     <name>Corduroy: contender, Apache Artemis</name>
 
     <properties>
-        <artemis.version>2.56.0</artemis.version>
+        <artemis.version>2.57.0</artemis.version>
     </properties>
 
     <dependencyManagement>
@@ -36,6 +36,11 @@
         <dependency>
             <groupId>org.apache.artemis</groupId>
             <artifactId>artemis-jakarta-client</artifactId>
+            <version>${artemis.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.artemis</groupId>
+            <artifactId>artemis-amqp-protocol</artifactId>
             <version>${artemis.version}</version>
         </dependency>
     </dependencies>

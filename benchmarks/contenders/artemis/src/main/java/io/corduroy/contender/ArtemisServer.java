@@ -22,13 +22,15 @@ import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
  * this disk's time for a synchronous block write.
  *
  * <p>Arguments: directory, port, NIO or ASYNCIO, FSYNC or OS; for a replicated pair also PRIMARY or BACKUP and the
- * other server's port.
+ * other server's port. With {@code -Dcontender.amqp=true} the port speaks AMQP.
  */
 public final class ArtemisServer {
 
     private static final int BLOCK_BYTES = 4096;
     private static final int WRITES = 250;
     private static final int TRIES = 5;
+    private static final String AMQP_OPTIONS =
+            "?protocols=AMQP;tcpSendBufferSize=1048576;tcpReceiveBufferSize=1048576;amqpCredits=1000;amqpLowCredits=300";
 
     private ArtemisServer() {}
 
@@ -57,7 +59,10 @@ public final class ArtemisServer {
                 .setBindingsDirectory(directory.resolve("bindings").toString())
                 .setPagingDirectory(directory.resolve("paging").toString())
                 .setLargeMessagesDirectory(directory.resolve("large").toString())
-                .addAcceptorConfiguration("tcp", "tcp://127.0.0.1:" + args[1] + "?protocols=CORE");
+                .addAcceptorConfiguration(
+                        "tcp",
+                        "tcp://127.0.0.1:" + args[1]
+                                + (Boolean.getBoolean("contender.amqp") ? AMQP_OPTIONS : "?protocols=CORE"));
         int timeoutNs = synced ? syncedWriteNs(directory) : 0;
         if (journal == JournalType.ASYNCIO) {
             config.setJournalBufferTimeout_AIO(timeoutNs).setJournalMaxIO_AIO(4096);

@@ -10,6 +10,7 @@ import org.apache.activemq.store.kahadb.disk.journal.Journal.JournalDiskSyncStra
  * The limit that discards messages of slow topic subscribers is omitted, since a run with losses is invalid.
  *
  * <p>Arguments: directory, port, FSYNC or OS, and whether queues dispatch while they store, as they do by default.
+ * With {@code -Dcontender.amqp=true} the port speaks AMQP.
  */
 public final class ClassicServer {
 
@@ -35,8 +36,8 @@ public final class ClassicServer {
         broker.getSystemUsage().getMemoryUsage().setPercentOfJvmHeap(HEAP_PERCENT);
         broker.getSystemUsage().getStoreUsage().setLimit(STORE_BYTES);
         broker.getSystemUsage().getTempUsage().setLimit(TEMPORARY_BYTES);
-        broker.addConnector(
-                "tcp://127.0.0.1:" + args[1] + "?maximumConnections=1000&wireFormat.maxFrameSize=104857600");
+        broker.addConnector((Boolean.getBoolean("contender.amqp") ? "amqp" : "tcp") + "://127.0.0.1:" + args[1]
+                + "?maximumConnections=1000&wireFormat.maxFrameSize=104857600");
         broker.start();
         System.out.println("settings: kahadb journalDiskSyncStrategy=" + store.getJournalDiskSyncStrategy()
                 + " journalMaxFileLength=" + store.getJournalMaxFileLength() + " preallocationScope="

@@ -45,6 +45,11 @@ record Contender(
     static final int PORTS_PER_SERVER = 12;
 
     private static final String KAFKA = "io.corduroy.contender.KafkaServer";
+    private static final String QPID = "org.apache.qpid.jms.JmsConnectionFactory";
+
+    /** Makes a peer's server speak AMQP instead of its own protocol. */
+    private static final String AMQP = "-Dcontender.amqp=true";
+
     private static final String STREAMS = "corduroy-streams";
     private static final int NODES = 3;
     private static final int BETWEEN_NODES = 10;
@@ -88,6 +93,16 @@ record Contender(
                     "corduroy-openwire",
                     (index, ports, data, durability) ->
                             corduroy(data, ports.get(0) + 1, durability, "openwire.address=127.0.0.1:" + ports.get(0))),
+            corduroy(
+                            "corduroy-amqp",
+                            "",
+                            (index, ports, data, durability) -> corduroy(
+                                    data, ports.get(0) + 1, durability, "amqp.address=127.0.0.1:" + ports.get(0)))
+                    .withQpid(),
+            artemis("artemis-nio-amqp", "NIO").withQpid(AMQP),
+            artemis("artemis-aio-amqp", "ASYNCIO").withQpid(AMQP),
+            classic("classic-amqp", true).withQpid(AMQP),
+            classic("classic-store-first-amqp", false).withQpid(AMQP),
             new Contender(
                     "openmq",
                     "openmq",
@@ -126,6 +141,21 @@ record Contender(
                 List.of(),
                 List.of("-Xms64M"),
                 1,
+                server);
+    }
+
+    /** The same server with Qpid JMS as its client. */
+    private Contender withQpid(String... serverVm) {
+        return new Contender(
+                name,
+                module,
+                QPID,
+                "amqp://127.0.0.1:%d",
+                "failover:(amqp://127.0.0.1:%d)",
+                true,
+                List.of(),
+                Stream.concat(vm.stream(), Stream.of(serverVm)).toList(),
+                servers,
                 server);
     }
 
@@ -354,7 +384,7 @@ record Contender(
             if (Files.isDirectory(libraries)) {
                 all.add("-Djava.library.path=" + libraries); // unpacked by its build
             }
-            command.addAll(ChildProcess.java(all, classPath(contenders)));
+            command.addAll(ChildProcess.java(all, classPathOf(contenders.resolve(module))));
         }
         return command;
     }
@@ -364,9 +394,15 @@ record Contender(
         return name.startsWith("corduroy");
     }
 
-    /** The class path that its build recorded, plus the jars of an unpacked distribution. */
+    /** The class path of its clients. Qpid JMS has the same one for every server. */
     List<Path> classPath(Path contenders) throws IOException {
-        Path target = contenders.resolve(module).resolve("target");
+        Path own = contenders.resolve(module);
+        return classPathOf(factory.equals(QPID) ? own.resolveSibling("qpid") : own);
+    }
+
+    /** The class path that a module's build recorded, plus the jars of an unpacked distribution. */
+    private static List<Path> classPathOf(Path module) throws IOException {
+        Path target = module.resolve("target");
         Path file = target.resolve("classpath.txt");
         try {
             List<Path> path = new ArrayList<>(List.of(target.resolve("classes")));
