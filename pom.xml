@@ -75,6 +75,7 @@
     <jose4j.version>0.9.7</jose4j.version>
         <jazzer.version>0.30.0</jazzer.version>
         <artemis.version>2.56.0</artemis.version>
+        <artemis-amqp.version>2.57.0</artemis-amqp.version>
         <artemis-javax.version>2.42.0</artemis-javax.version>
         <activemq-java8.version>5.15.16</activemq-java8.version>
         <activemq.version>6.3.1</activemq.version>

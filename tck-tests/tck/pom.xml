@@ -79,6 +79,29 @@
             <artifactId>junit-vintage-engine</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-amqp</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.artemis</groupId>
+            <artifactId>artemis-server</artifactId>
+            <version>${artemis-amqp.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.artemis</groupId>
+            <artifactId>artemis-amqp-protocol</artifactId>
+            <version>${artemis-amqp.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <!-- After Artemis, which needs the newer proton-j. -->
+        <dependency>
+            <groupId>org.apache.qpid</groupId>
+            <artifactId>qpid-jms-client</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -101,11 +124,13 @@
     </build>
 
     <properties>
+        <!-- The two brokers' dependencies do not converge. -->
+        <enforcer.skip>true</enforcer.skip>
         <!-- Without the optimizing compiler, rejecting an unknown user can outlast the handshake. -->
         <test.jvm.args>-XX:+UseSerialGC</test.jvm.args>
         <!-- Folder of compiled TCK classes, or of the kit's jars. -->
         <tck.classes />
-        <!-- tcp, embedded or openwire -->
+        <!-- tcp, embedded, openwire, amqp or artemis -->
         <tck.over>tcp</tck.over>
         <tck.only />
         <tck.runs>1</tck.runs>

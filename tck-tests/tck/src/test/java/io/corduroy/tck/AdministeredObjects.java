@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Properties;
 import javax.naming.Context;
 import org.apache.activemq.jndi.ActiveMQInitialContextFactory;
+import org.apache.qpid.jms.jndi.JmsInitialContextFactory;
 
 /** The factories and destinations that the TCK and JORAM look up, as JNDI properties for each client. */
 final class AdministeredObjects {
@@ -54,6 +55,13 @@ final class AdministeredObjects {
                 url + "?jms.trustAllPackages=true&jms.nestedMapAndListEnabled=false");
         properties.setProperty("connectionFactoryNames", String.join(",", FACTORIES) + "," + DURABLE_FACTORY);
         properties.setProperty("connection." + DURABLE_FACTORY + ".clientID", CLIENT_ID);
+        return properties;
+    }
+
+    static Properties ofQpid(String url) {
+        Properties properties = destinations(JmsInitialContextFactory.class, url);
+        FACTORIES.forEach(name -> properties.setProperty("connectionfactory." + name, url));
+        properties.setProperty("connectionfactory." + DURABLE_FACTORY, url + "?jms.clientID=" + CLIENT_ID);
         return properties;
     }
 

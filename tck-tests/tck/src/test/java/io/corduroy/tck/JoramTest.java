@@ -36,4 +36,9 @@ class JoramTest {
     void whatPassesOnClassicPassesOverOpenWire(@TempDir Path folder) throws Exception {
         new TckHarness(new TckClasses(List.of(), CLASSES), folder).judge(Provider.OPENWIRE);
     }
+
+    @Test
+    void passesOverAmqp(@TempDir Path folder) throws Exception {
+        new TckHarness(new TckClasses(List.of(), CLASSES), folder).judge(Provider.AMQP);
+    }
 }

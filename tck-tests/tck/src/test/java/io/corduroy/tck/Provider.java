@@ -16,10 +16,18 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import org.apache.activemq.artemis.core.config.Configuration;
+import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.security.CheckType;
+import org.apache.activemq.artemis.core.security.Role;
+import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
+import org.apache.activemq.artemis.spi.core.security.ActiveMQSecurityManager;
 import org.apache.activemq.broker.BrokerPlugin;
 import org.apache.activemq.broker.BrokerService;
 import org.apache.activemq.security.AuthenticationUser;
 import org.apache.activemq.security.SimpleAuthenticationPlugin;
+import org.jspecify.annotations.Nullable;
 
 /** A client and the broker that it connects to. */
 enum Provider {
@@ -30,14 +38,24 @@ enum Provider {
     OPENWIRE,
 
     /** ActiveMQ Classic's client on its own broker. */
-    CLASSIC;
+    CLASSIC,
+
+    /** Qpid JMS on Corduroy. */
+    AMQP,
+
+    /** Qpid JMS on Artemis. */
+    ARTEMIS;
 
     /** A running broker, and the JNDI properties that lead to it. */
     record Broker(Properties jndi, AutoCloseable stop) {}
 
     /** The provider whose passes this one must match. Without a peer, every test must pass. */
     Optional<Provider> peer() {
-        return this == OPENWIRE ? Optional.of(CLASSIC) : Optional.empty();
+        return switch (this) {
+            case OPENWIRE -> Optional.of(CLASSIC);
+            case AMQP -> Optional.of(ARTEMIS);
+            default -> Optional.empty();
+        };
     }
 
     /** Starts an empty broker in memory. The same arguments give the same JNDI properties. */
@@ -56,6 +74,9 @@ enum Provider {
                         AdministeredObjects.ofClassic("tcp://" + address), node(folder, "openwire.address=" + address));
             case CLASSIC ->
                 new Broker(AdministeredObjects.ofClassic("tcp://" + address), classic(folder, "tcp://" + address));
+            case AMQP ->
+                new Broker(AdministeredObjects.ofQpid("amqp://" + address), node(folder, "amqp.address=" + address));
+            case ARTEMIS -> new Broker(AdministeredObjects.ofQpid("amqp://" + address), artemis(folder, address));
         };
     }
 
@@ -98,5 +119,31 @@ enum Provider {
         classic.addConnector(connector);
         classic.start();
         return classic::stop;
+    }
+
+    private static AutoCloseable artemis(Path folder, String address) throws Exception {
+        Configuration config = new ConfigurationImpl()
+                .setPersistenceEnabled(false)
+                .setJMXManagementEnabled(false)
+                .addAcceptorConfiguration(
+                        "amqp", "tcp://" + address + "?protocols=AMQP;useEpoll=false;remotingThreads=1;quietPeriod=0");
+        config.setBrokerInstance(folder.toFile());
+        EmbeddedActiveMQ artemis = new EmbeddedActiveMQ()
+                .setConfiguration(config)
+                .setSecurityManager(new ArtemisLogins())
+                .start();
+        return artemis::stop;
+    }
+
+    private static final class ArtemisLogins implements ActiveMQSecurityManager {
+        @Override
+        public boolean validateUser(@Nullable String user, @Nullable String password) {
+            return user == null || (USER.equals(user) && PASSWORD.equals(password));
+        }
+
+        @Override
+        public boolean validateUserAndRole(String user, String password, Set<Role> roles, CheckType type) {
+            return true;
+        }
     }
 }
