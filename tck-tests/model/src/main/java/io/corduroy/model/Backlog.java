@@ -36,6 +36,8 @@ final class Backlog {
         boolean delayed;
         boolean uncounted;
         int count;
+        /** How many of its deliveries only the client knows of. */
+        int unreported;
 
         /** How many sessions with several consumers have closed since its last delivery. */
         int jointCloses;
@@ -223,6 +225,9 @@ final class Backlog {
                     + consumers.stream().filter(any -> any.closesWithOthers).count();
             counted |= count > (forgotten ? 1 : copy.count) && count <= copy.count + 1 + unseen;
         }
+        counted |= count <= copy.count
+                && count > copy.count - copy.unreported
+                && (copy.receiver != consumer || copy.delayed);
         if (redelivered != count > 1 || !(counted || copy.uncounted || closingForgets())) {
             String seen = "with JMSRedelivered=" + redelivered + " and count " + count + " after count " + copy.count;
             throw violation("count", consumer, copy, seen);
@@ -394,14 +399,27 @@ final class Backlog {
         release(consumer.session, copy -> copy.receiver == consumer, nowMs);
     }
 
+    /** The client goes on with its prefetch, also in the message's group. */
+    void releaseUnseen(Consumer consumer) {
+        for (Copy copy : held.getOrDefault(consumer.session, List.of())) {
+            copy.delayed = true;
+            if (copy.group != null) {
+                copy.group.unjudged = true;
+            }
+        }
+        release(consumer, 0);
+    }
+
     private void release(Session session, Predicate<Copy> which, long nowMs) {
+        boolean local = session.recoversLocally && !session.closing;
         Redelivery redelivery = source.kind() == Kind.READER ? Redelivery.IMMEDIATE : model.history.redelivery();
         for (Copy copy : settle(session, which)) {
             copy.holder = null;
             copy.uncounted |= session.uncounted;
+            copy.unreported += local ? 1 : 0;
             copy.returnedBy = session;
             copy.waitingSince = model.tick();
-            copy.notBeforeMs = redelivery == Redelivery.IMMEDIATE ? 0 : nowMs + History.REDELIVERY_DELAY_MS;
+            copy.notBeforeMs = redelivery == Redelivery.IMMEDIATE || local ? 0 : nowMs + History.REDELIVERY_DELAY_MS;
             copy.passedBy = 0;
             copy.mayPass |= ~session.bit;
             copy.delayed |= redelivery == Redelivery.DELAYED;

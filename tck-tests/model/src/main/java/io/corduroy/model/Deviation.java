@@ -40,7 +40,15 @@ enum Deviation {
     /** Starting a connection ends a blocking redelivery delay, out of order. The driver does not stop then. */
     START_ENDS_DELAY,
     /** Closing a consumer returns what its session holds. The driver closes the connection with it. */
-    CONSUMER_CLOSE_RECOVERS;
+    CONSUMER_CLOSE_RECOVERS,
+    /** The client recovers from its own buffer, so the broker neither delays nor counts that. */
+    RECOVERS_LOCALLY,
+    /** A listener's exception returns its message as unseen, behind the prefetch. In individual mode it returns nothing. */
+    EXCEPTION_RELEASES,
+    /** A closed consumer stays subscribed until its messages are settled. The driver settles them after the close. */
+    CLOSE_DEFERRED,
+    /** A rollback starts the consumers of a stopped connection. The driver stops it again. */
+    ROLLBACK_STARTS;
 
     /** The given deviations, without the one that {@code model.strict} names, which shows that a provider needs it. */
     static Set<Deviation> unlessStrict(Deviation... deviations) {

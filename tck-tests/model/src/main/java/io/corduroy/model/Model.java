@@ -27,6 +27,9 @@ final class Model {
         /** Set where {@link Deviation#INDIVIDUAL_UNCOUNTED} applies. */
         boolean uncounted;
 
+        /** Set where {@link Deviation#RECOVERS_LOCALLY} applies. */
+        boolean recoversLocally;
+
         boolean running;
         boolean closing;
         long stoppedAt;
@@ -210,6 +213,11 @@ final class Model {
     /** Before an exception in a listener that returns only the messages of its consumer. */
     synchronized void rollBack(Consumer consumer, long nowMs) {
         consumer.backlog.release(consumer, nowMs);
+    }
+
+    /** Before an exception in a listener, where {@link Deviation#EXCEPTION_RELEASES} applies. */
+    synchronized void releaseUnseen(Consumer consumer) {
+        consumer.backlog.releaseUnseen(consumer);
     }
 
     /** Before a broker is stopped or killed. */

@@ -60,6 +60,7 @@ final class Receiver {
         script = new SplittableRandom(seed);
         session = model.connect(name);
         session.uncounted = client.mode() == Mode.INDIVIDUAL && driver.deviates(Deviation.INDIVIDUAL_UNCOUNTED);
+        session.recoversLocally = client.mode() != Mode.TRANSACTED && driver.deviates(Deviation.RECOVERS_LOCALLY);
         boolean named = client.sources().stream().anyMatch(source -> source.kind() == Kind.DURABLE);
         String clientId = named ? driver.names.prefix() + "-" + name : null;
         work = new Work(
@@ -113,6 +114,8 @@ final class Receiver {
         model.closing(session, modelled, withConnection);
         if (withConnection) {
             work.connection.close();
+        } else if (driver.deviates(Deviation.CLOSE_DEFERRED)) {
+            closeAndSettle();
         } else if (client.mode() == Mode.INDIVIDUAL) {
             closeAndReturn();
         } else {
@@ -124,6 +127,17 @@ final class Receiver {
         consumers.clear();
         modelled.clear();
         failing.release(excluded ? 1 : 0);
+    }
+
+    /** The client does not wait for the broker to end the consumers, so a round trip follows. */
+    private void closeAndSettle() throws JMSException, XAException {
+        for (MessageConsumer consumer : consumers) {
+            consumer.close();
+        }
+        if (!client.mode().isAutomatic()) {
+            settle(client.mode() != Mode.INDIVIDUAL && script.nextBoolean());
+        }
+        work.connection.createSession().close();
     }
 
     /** In individual mode, closing a consumer returns what it has received. Listeners pause, because they acknowledge. */
@@ -194,6 +208,9 @@ final class Receiver {
     void settleFromOutside(boolean commit) throws JMSException, XAException {
         if (!client.mode().isAutomatic() && !(client.listens() && started)) {
             settle(commit);
+            if (!started && driver.deviates(Deviation.ROLLBACK_STARTS)) {
+                work.connection.stop();
+            }
         }
     }
 
@@ -235,7 +252,9 @@ final class Receiver {
         failing.release(thrown ? 1 : 0);
         boolean fails = script.nextInt(heard++ < 20 ? 5 : 100) == 0 && mayFail();
         boolean throwing = fails && script.nextBoolean();
-        boolean recoversOnReturn = fails && (automatic || (throwing && client.mode() == Mode.INDIVIDUAL)); // 8.7
+        boolean releases = throwing && driver.deviates(Deviation.EXCEPTION_RELEASES);
+        boolean recoversOnReturn =
+                fails && !releases && (automatic || (throwing && client.mode() == Mode.INDIVIDUAL)); // 8.7
         try {
             judge(consumer, message);
             if (throwing) {
@@ -244,6 +263,8 @@ final class Receiver {
                         && driver.provider.individualMode(driver.history) == CLASSIC_INDIVIDUAL) {
                     held.removeIf(each -> each.consumer() == consumer);
                     model.rollBack(consumer, System.currentTimeMillis());
+                } else if (releases && automatic) {
+                    model.releaseUnseen(consumer);
                 } else if (recoversOnReturn) {
                     announceRollback();
                 }

@@ -4,6 +4,7 @@ import io.corduroy.model.History.Client;
 import io.corduroy.model.History.Layout;
 import io.corduroy.model.History.Redelivery;
 import io.corduroy.model.History.Trait;
+import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.nio.file.Path;
@@ -29,6 +30,16 @@ final class Artemis implements Provider {
                 .addAcceptorConfiguration("vm", "vm://0")
                 .addAddressSetting("#", new AddressSettings().setMaxDeliveryAttempts(-1));
         server = new EmbeddedActiveMQ().setConfiguration(configuration).start();
+    }
+
+    /** Starts an AMQP acceptor, and returns its address. */
+    String acceptAmqp() throws Exception {
+        String address = "127.0.0.1:" + LocalPorts.reserve();
+        server.getActiveMQServer()
+                .getRemotingService()
+                .createAcceptor("amqp", "tcp://" + address + "?protocols=AMQP")
+                .start();
+        return address;
     }
 
     static boolean runs(History history) {

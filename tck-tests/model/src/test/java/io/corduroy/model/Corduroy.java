@@ -158,6 +158,19 @@ final class Corduroy implements Provider {
         }
     }
 
+    /** Gives a prepared history's only destination its redelivery delay, for clients that cannot ask for one. */
+    void delayRedeliveries(History history, String prefix) throws JMSException {
+        boolean exists = history.partitioned() || history.layout() == Layout.STREAM;
+        AdminVerb ofQueue = exists ? AdminVerb.QUEUE_ALTER : AdminVerb.QUEUE_CREATE;
+        AdminVerb ofTopic = exists ? AdminVerb.TOPIC_ALTER : AdminVerb.TOPIC_CREATE;
+        create(
+                history.layout() == Layout.QUEUE ? ofQueue : ofTopic,
+                Map.of(
+                        "name", prefix + "." + history.targets().get(0).get(0),
+                        "redelivery-delay", History.REDELIVERY_DELAY_MS + "ms",
+                        "redelivery-blocking", String.valueOf(history.redelivery() == Redelivery.BLOCKING)));
+    }
+
     /** A command that loses its response to a fault is not repeated by the client. */
     private void create(AdminVerb verb, Map<String, String> arguments) throws JMSException {
         for (int attempt = 1; ; attempt++) {

@@ -1,94 +1,34 @@
 package io.corduroy.model;
 
-import io.corduroy.harness.Sizes;
-import io.corduroy.transport.LocalPorts;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Compares Classic's client on Corduroy with the model. The deployments share {@code model.histories}. */
-class OpenWireModelTest {
-    private static final int HISTORIES = Integer.getInteger("model.histories", Sizes.of(60, 500));
-    private static final int PER_SERVER = 2000;
-    private static final int PER_FAULT = 50;
-    private static final int NODES = 3;
-
-    private final List<String> addresses = new ArrayList<>();
-
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    Path directory;
-
+/** Compares Classic's client on Corduroy with the model. */
+class OpenWireModelTest extends ListenerModel {
     /** Groups during a commit, and rollbacks of prepared branches: with competitors, before a close, and of non-durable subscribers. */
     @Test
     void rareHistories() throws Exception {
         steady(
-                new Findings("OpenWireModelTest#onePartition", " -Pfull"),
+                findings("onePartition", " -Pfull"),
                 LongStream.of(216, 223, 225, 328, 421, 506, 914, 947, 1011, 1_001_299)
                         .mapToObj(Generator::history)
                         .toList(),
                 1);
     }
 
-    @Test
-    @Tag("full")
-    void onePartition() throws Exception {
-        steady(new Findings("OpenWireModelTest#onePartition", " -Pfull"), share(0), 1);
+    @Override
+    String setting() {
+        return "openwire.address";
     }
 
-    @Test
-    void fourPartitions() throws Exception {
-        steady(new Findings("OpenWireModelTest#fourPartitions", ""), share(1_000_000), 4);
+    @Override
+    Provider client(Corduroy servers, String address) {
+        return new ClassicClient(servers, address);
     }
 
-    /** The clients' own node stays up, and has to hide that another is killed or stopped. */
-    @Test
-    @Tag("full")
-    void leaderChanges() throws Exception {
-        Findings findings = new Findings("OpenWireModelTest#leaderChanges", " -Pfull");
-        List<History> all = Findings.histories(2_000_000, HISTORIES / 5, ClassicClient::runs);
-        int round = 0;
-        for (List<History> histories : CorduroyModelTest.split(all, PER_SERVER)) {
-            try (Corduroy servers = start(NODES, 4)) {
-                for (List<History> wave : CorduroyModelTest.split(histories, PER_FAULT)) {
-                    servers.startMissing();
-                    round++;
-                    Provider client = new ClassicClient(servers, addresses.get((round + 1) % NODES));
-                    new Runner(client, findings).run(wave, servers.fault(round, round % 4 != 2), true);
-                }
-            }
-        }
-        findings.assertNone();
-    }
-
-    private static List<History> share(long offset) {
-        return Findings.histories(offset, HISTORIES * 2 / 5, ClassicClient::runs);
-    }
-
-    private void steady(Findings findings, List<History> all, int partitions) throws Exception {
-        for (List<History> histories : CorduroyModelTest.split(all, PER_SERVER)) {
-            try (Corduroy server = start(1, partitions)) {
-                Provider client = new ClassicClient(server, addresses.get(0));
-                new Runner(client, findings).run(histories, Findings.CONCURRENCY);
-                findings.shrinkIfAsked(client);
-            }
-        }
-        findings.assertNone();
-    }
-
-    private Corduroy start(int nodes, int partitions) throws Exception {
-        addresses.clear();
-        while (addresses.size() < nodes) {
-            addresses.add("127.0.0.1:" + LocalPorts.reserve());
-        }
-        List<List<String>> settings = addresses.stream()
-                .map(address -> List.of("openwire.address=" + address))
-                .toList();
-        return new Corduroy(Files.createTempDirectory(directory, "servers"), settings, partitions, false);
+    @Override
+    List<History> histories(long offset, int count) {
+        return Findings.histories(offset, count, ClassicClient::runs);
     }
 }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,17 +20,24 @@ class PeersModelTest {
 
     @Test
     void artemis() throws Exception {
-        compare("artemis", Artemis::runs, () -> new Artemis(directory));
+        compare("artemis", Findings.histories(0, HISTORIES, Artemis::runs), () -> new Artemis(directory));
     }
 
     @Test
     void classic() throws Exception {
-        compare("classic", Classic::runs, () -> new Classic(directory));
+        compare("classic", Findings.histories(0, HISTORIES, Classic::runs), () -> new Classic(directory));
     }
 
-    private static void compare(String test, Predicate<History> supported, Callable<Provider> start) throws Exception {
+    @Test
+    void qpidOnArtemis() throws Exception {
+        compare("qpidOnArtemis", QpidClient.histories(0, HISTORIES / 4, Artemis::runs), () -> {
+            Artemis artemis = new Artemis(directory);
+            return new QpidClient(artemis, artemis.acceptAmqp());
+        });
+    }
+
+    private static void compare(String test, List<History> all, Callable<Provider> start) throws Exception {
         Findings findings = new Findings("PeersModelTest#" + test, " -Partemis");
-        List<History> all = Findings.histories(0, HISTORIES, supported);
         for (int from = 0; from < all.size(); from += PER_BROKER) {
             try (Provider peer = start.call()) {
                 List<History> histories = all.subList(from, Math.min(from + PER_BROKER, all.size()));

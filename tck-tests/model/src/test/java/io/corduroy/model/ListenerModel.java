@@ -1,0 +1,93 @@
+package io.corduroy.model;
+
+import io.corduroy.harness.Sizes;
+import io.corduroy.transport.LocalPorts;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares another product's client on Corduroy with the model. The deployments share {@code model.histories}. */
+abstract class ListenerModel {
+    private static final int HISTORIES = Integer.getInteger("model.histories", Sizes.of(60, 500));
+    private static final int PER_SERVER = 2000;
+    private static final int PER_FAULT = 50;
+    private static final int NODES = 3;
+
+    private final List<String> addresses = new ArrayList<>();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
+    /** The setting with the listener's address. */
+    abstract String setting();
+
+    abstract Provider client(Corduroy servers, String address);
+
+    abstract List<History> histories(long offset, int count);
+
+    @Test
+    @Tag("full")
+    void onePartition() throws Exception {
+        steady(findings("onePartition", " -Pfull"), share(0), 1);
+    }
+
+    @Test
+    void fourPartitions() throws Exception {
+        steady(findings("fourPartitions", ""), share(1_000_000), 4);
+    }
+
+    /** The clients' own node stays up, and has to hide that another is killed or stopped. */
+    @Test
+    @Tag("full")
+    void leaderChanges() throws Exception {
+        Findings findings = findings("leaderChanges", " -Pfull");
+        List<History> all = histories(2_000_000, HISTORIES / 5);
+        int round = 0;
+        for (List<History> histories : CorduroyModelTest.split(all, PER_SERVER)) {
+            try (Corduroy servers = start(NODES, 4)) {
+                for (List<History> wave : CorduroyModelTest.split(histories, PER_FAULT)) {
+                    servers.startMissing();
+                    round++;
+                    Provider client = client(servers, addresses.get((round + 1) % NODES));
+                    new Runner(client, findings).run(wave, servers.fault(round, round % 4 != 2), true);
+                }
+            }
+        }
+        findings.assertNone();
+    }
+
+    final Findings findings(String method, String options) {
+        return new Findings(getClass().getSimpleName() + "#" + method, options);
+    }
+
+    private List<History> share(long offset) {
+        return histories(offset, HISTORIES * 2 / 5);
+    }
+
+    final void steady(Findings findings, List<History> all, int partitions) throws Exception {
+        for (List<History> histories : CorduroyModelTest.split(all, PER_SERVER)) {
+            try (Corduroy server = start(1, partitions)) {
+                Provider client = client(server, addresses.get(0));
+                new Runner(client, findings).run(histories, Findings.CONCURRENCY);
+                findings.shrinkIfAsked(client);
+            }
+        }
+        findings.assertNone();
+    }
+
+    private Corduroy start(int nodes, int partitions) throws Exception {
+        addresses.clear();
+        while (addresses.size() < nodes) {
+            addresses.add("127.0.0.1:" + LocalPorts.reserve());
+        }
+        List<List<String>> settings = addresses.stream()
+                .map(address -> List.of(setting() + "=" + address))
+                .toList();
+        return new Corduroy(Files.createTempDirectory(directory, "servers"), settings, partitions, false);
+    }
+}
