@@ -1,5 +1,11 @@
 package io.corduroy.gateway;
 
+import io.corduroy.client.engine.ClientEngine;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.protocol.LaneRange;
+import java.util.List;
+
 /** How a client settles a message. */
 public enum Outcome {
     /** It is consumed. */
@@ -11,5 +17,15 @@ public enum Outcome {
     /** The destination's redelivery settings apply. */
     FAILED,
     /** It becomes a dead letter. */
-    DEAD
+    DEAD;
+
+    void submit(ClientEngine engine, int consumerId, List<LaneRange> ranges, Completion<Nothing> done) {
+        switch (this) {
+            case ACCEPTED -> engine.acknowledge(consumerId, false, ranges, done);
+            case UNSEEN -> engine.release(consumerId, false, ranges, done);
+            case RETURNED -> engine.releaseClosed(consumerId, ranges, done);
+            case FAILED -> engine.release(consumerId, true, ranges, done);
+            case DEAD -> engine.deadLetter(consumerId, ranges, done);
+        }
+    }
 }

@@ -93,15 +93,6 @@ final class Prefetch {
         host.addUnsent(delivery.sizeBytes());
     }
 
-    /** Puts a released message before the later ones of its lane. */
-    void addReturned(Delivery delivery) {
-        List<Delivery> later = new ArrayList<>();
-        waiting.removeIf(
-                each -> each.lane() == delivery.lane() && each.sequence() > delivery.sequence() && later.add(each));
-        add(delivery);
-        later.forEach(each -> each.addTo(waiting));
-    }
-
     /** A message whose body is being fetched is not overtaken. */
     Delivery first() {
         return assembly == null ? waiting.getFirst() : assembly.delivery;

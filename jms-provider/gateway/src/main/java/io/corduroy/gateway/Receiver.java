@@ -58,11 +58,11 @@ public final class Receiver {
         void onClosed(Failure failure);
     }
 
+    private final Returns returns;
     private final GatewayEngine host;
     private final boolean browses;
     private final Listener listener;
     private final Prefetch prefetch;
-    private final Returns returns = new Returns();
     private final Set<Unsettled> unsettled = new LinkedHashSet<>();
     private final Map<LaneRange, Unsettled> lost = new HashMap<>();
     private SessionPool.@Nullable Session session;
@@ -76,8 +76,9 @@ public final class Receiver {
     private int id;
     private long credit;
     private int taken;
-    private long arrivals;
+    private long changes;
     private boolean returnsSurplus;
+    private boolean competes;
     private boolean awake;
     private boolean closed;
     private boolean browsed;
@@ -99,6 +100,7 @@ public final class Receiver {
         this.browses = browses;
         this.listener = listener;
         this.prefetch = new Prefetch(host, this::wake);
+        this.returns = new Returns(host, this, prefetch);
         host.addHandles(HANDLES);
     }
 
@@ -118,6 +120,7 @@ public final class Receiver {
         Mode mode = browses
                 ? Mode.BROWSE
                 : target.exclusive() && target.name().kind().isQueue() ? Mode.EXCLUSIVE : Mode.SHARED;
+        competes = !browses && target.subscription().kind().isShared();
         host.engine.openConsumer(
                 new ConsumerSpec(
                         id,
@@ -148,6 +151,13 @@ public final class Receiver {
         returnsSurplus = false;
         drained = null;
         wake();
+    }
+
+    /** The client has given up credit, so messages that would wait here are left to its competitors. */
+    public void withdraw() {
+        if (competes && !returnsSurplus) {
+            returns.suspend();
+        }
     }
 
     /** Asks for one message. One that arrives when nobody waits goes back to the broker. */
@@ -191,18 +201,15 @@ public final class Receiver {
         } else if (returnsSurplus && prefetch.size() >= credit) {
             return false;
         } else if (host.socket.isOpen() || closed) { // otherwise it returns when the connection ends
-            arrivals++;
-            if (returns.onArrived(delivery)) {
-                prefetch.addReturned(delivery);
-            } else {
-                prefetch.add(delivery);
-            }
+            changes++;
+            prefetch.add(delivery);
         }
         wake();
         return true;
     }
 
     List<LaneRange> recall(Predicate<Delivery> which) {
+        changes++;
         wake();
         return prefetch.remove(which);
     }
@@ -222,21 +229,12 @@ public final class Receiver {
         }
         boolean ready = true;
         while (ready && !closed && credit > 0 && prefetch.size() > 0 && host.socket.isWritable()) {
-            ready = !returns.precede(prefetch.first()) && passFirst(from);
+            ready = !returns.arePending() && passFirst(from);
         }
-        long wanted = host.socket.isWritable() ? Math.max(credit, browses ? 1 : lost.size()) : 0;
+        long wanted = host.socket.isWritable() && !returns.arePending() ? Math.max(credit, browses ? 1 : lost.size()) : 0;
         int most = host.gateway.context.buffers().isOutputScarce() ? 1 : window;
-        boolean fetchesReturns = wanted > 0 && returns.beginFetch();
-        if (fetchesReturns && prefetch.size() <= MAX_IN_TRANSIT) {
-            taken += prefetch.size(); // those that wait must not use up the window
-        }
         host.engine.demand(id, taken, (int) Math.min(wanted, most));
         taken = 0;
-        if (fetchesReturns) {
-            host.steps.start(
-                    Completion.<Nothing>ignored().precededBy(this::wake).precededBy(returns::endFetch),
-                    done -> host.engine.drain(id, done));
-        }
         reportOldest();
         boolean exhausted = browsed && prefetch.size() == 0;
         if (exhausted && !reportedBrowsed) {
@@ -249,19 +247,19 @@ public final class Receiver {
                 && !browses
                 && !draining
                 && prefetch.size() == 0
-                && wanted > 0
-                && returns.isEmpty()) {
+                && wanted > 0) {
             askForRest(drained);
         }
     }
 
-    /** The engine's window may be smaller than the credit, so only a drain that brings nothing is the last. */
+    /** The engine's window may be small or recalled, so only a drain that changes nothing is the last. */
     private void askForRest(Runnable request) {
-        long before = arrivals;
+        long before = changes;
         draining = true;
         Runnable responded = () -> {
             draining = false;
-            if (arrivals == before && request.equals(drained) && !closed) {
+            if (changes == before && request.equals(drained) && !closed && !returns.arePending()) {
+                withdraw();
                 endDrain();
             }
             wake();
@@ -358,17 +356,22 @@ public final class Receiver {
         if (ranges.isEmpty()) {
             completion.onDone(Nothing.NOTHING);
         } else if (outcome == Outcome.ACCEPTED && !completion.isAwaited()) {
-            host.steps.run(() -> submit(ranges, outcome, completion));
+            host.steps.run(() -> outcome.submit(host.engine, id, ranges, completion));
         } else {
-            host.steps.start(completion, done -> submit(ranges, outcome, done));
+            host.steps.start(completion, done -> outcome.submit(host.engine, id, ranges, done));
         }
         afterSettlement();
     }
 
     /** Like {@link #settle} for messages that may come back here. Later ones wait for those that do so at once. */
     public void release(List<Unsettled> messages, Outcome outcome, Completion<Nothing> completion) {
-        returns.onReleasing(messages);
-        settle(messages, outcome, completion.precededBy(this::wake).precededBy(returns::onReleased));
+        List<Unsettled> held = messages.stream().filter(each -> each.state == State.HELD).toList();
+        if (closed || held.isEmpty()) {
+            settle(messages, outcome, completion);
+        } else {
+            returns.add(Unsettled.rangesOf(held), outcome, completion);
+            take(messages);
+        }
     }
 
     /** The client finds a message expired. If its clock is ahead, returning the message at once would bring it back. */
@@ -409,16 +412,6 @@ public final class Receiver {
         message.state = State.SETTLED;
         message.onSettled.run();
         host.addHandles(unsettled.remove(message) ? -1 : 0);
-    }
-
-    private void submit(List<LaneRange> ranges, Outcome outcome, Completion<Nothing> done) {
-        switch (outcome) {
-            case ACCEPTED -> host.engine.acknowledge(id, false, ranges, done);
-            case UNSEEN -> host.engine.release(id, false, ranges, done);
-            case RETURNED -> host.engine.releaseClosed(id, ranges, done);
-            case FAILED -> host.engine.release(id, true, ranges, done);
-            case DEAD -> host.engine.deadLetter(id, ranges, done);
-        }
     }
 
     int id() {
@@ -511,7 +504,7 @@ public final class Receiver {
             host.engine.closeConsumer(
                     id, browses ? List.of() : unseen.toList(), settled.isEmpty() ? done : Completion.ignored());
             if (!settled.isEmpty()) {
-                submit(settled, outcome, done);
+                outcome.submit(host.engine, id, settled, done);
             }
         });
         afterSettlement();

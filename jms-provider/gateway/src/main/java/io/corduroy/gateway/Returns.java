@@ -1,73 +1,77 @@
 package io.corduroy.gateway;
 
-import io.corduroy.client.engine.Delivery;
-import java.util.HashMap;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The messages that a receiver has released and may get again. They may also go to a competitor or be delayed, so the receiver
- * fetches until a round brings none of them.
+ * Releases messages that may come back to their receiver. The receiver gives up its prefetch too, and pauses until all is
+ * confirmed, so that the broker alone decides the order. Clients release one by one, so a turn's releases are merged.
  */
 final class Returns {
-    private final Map<Integer, TreeSet<Long>> sequencesByLane = new HashMap<>(0);
+    private record Batch(Outcome outcome, LaneRangeSet ranges, List<Completion<Nothing>> completions) {}
+
+    private final GatewayEngine host;
+    private final Receiver receiver;
+    private final Prefetch prefetch;
+    private @Nullable Batch unsent;
     private int unconfirmed;
-    private boolean fetching;
-    private boolean changed;
 
-    void onReleasing(List<Unsettled> messages) {
-        for (Unsettled each : messages) {
-            if (each.state == Unsettled.State.HELD) {
-                sequencesByLane
-                        .computeIfAbsent(each.delivery.lane(), lane -> new TreeSet<>())
-                        .add(each.delivery.sequence());
-            }
+    Returns(GatewayEngine host, Receiver receiver, Prefetch prefetch) {
+        this.host = host;
+        this.receiver = receiver;
+        this.prefetch = prefetch;
+    }
+
+    boolean arePending() {
+        return unconfirmed > 0;
+    }
+
+    void add(List<LaneRange> ranges, Outcome outcome, Completion<Nothing> completion) {
+        Batch batch = unsent != null && unsent.outcome() == outcome ? unsent : beginBatch(outcome);
+        batch.ranges().addAll(ranges);
+        batch.completions().add(completion);
+    }
+
+    /** Gives up the prefetch and the credit that the broker has, unless that is under way. */
+    void suspend() {
+        if (!arePending()) {
+            host.steps.start(counted(List.of()), done -> host.engine.suspend(receiver.id(), done));
         }
+    }
+
+    private Batch beginBatch(Outcome outcome) {
+        Batch batch = new Batch(outcome, new LaneRangeSet(), new ArrayList<>());
+        unsent = batch;
+        host.steps.add(next -> host.schedule(0, next));
+        suspend();
+        host.steps.start(counted(batch.completions()), done -> {
+            unsent = null;
+            outcome.submit(host.engine, receiver.id(), batch.ranges().toList(), done);
+        });
+        return batch;
+    }
+
+    private Completion<Nothing> counted(List<Completion<Nothing>> all) {
         unconfirmed++;
-        changed = true;
+        return Completion.<Nothing>of(
+                        done -> all.forEach(each -> each.onDone(done)),
+                        failure -> all.forEach(each -> each.onFailed(failure)))
+                .precededBy(this::onConfirmed);
     }
 
-    void onReleased() {
-        unconfirmed--;
-    }
-
-    /** Returns whether it is one of them. */
-    boolean onArrived(Delivery delivery) {
-        TreeSet<Long> sequences = sequencesByLane.get(delivery.lane());
-        if (sequences == null || !sequences.remove(delivery.sequence())) {
-            return false;
+    private void onConfirmed() {
+        if (--unconfirmed == 0) {
+            // A recall can be lost with its leader. A stream reader has rewound by itself.
+            List<LaneRange> left = prefetch.remove(each -> !each.readByOffset());
+            if (!left.isEmpty()) {
+                add(left, Outcome.UNSEEN, Completion.ignored());
+            }
+            receiver.wake();
         }
-        if (sequences.isEmpty()) {
-            sequencesByLane.remove(delivery.lane());
-        }
-        changed = true;
-        return true;
-    }
-
-    boolean precede(Delivery delivery) {
-        TreeSet<Long> sequences = sequencesByLane.get(delivery.lane());
-        return sequences != null && sequences.first() < delivery.sequence();
-    }
-
-    /** Returns whether a round is due. */
-    boolean beginFetch() {
-        if (fetching || unconfirmed > 0 || isEmpty()) {
-            return false;
-        }
-        fetching = true;
-        changed = false;
-        return true;
-    }
-
-    void endFetch() {
-        fetching = false;
-        if (!changed) {
-            sequencesByLane.clear();
-        }
-    }
-
-    boolean isEmpty() {
-        return sequencesByLane.isEmpty();
     }
 }

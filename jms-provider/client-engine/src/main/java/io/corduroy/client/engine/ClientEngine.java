@@ -81,6 +81,14 @@ public final class ClientEngine extends ConnectionEngine {
         taken(consumerId, taken);
     }
 
+    /** Has the broker recall a consumer's credit and prefetch. It gets no more before the next {@link #demand}. */
+    public void suspend(int consumerId, Completion<Nothing> completion) {
+        if (!life.failsAtOnce(completion)) {
+            consumers.demand(consumerId, 0);
+            credits.awaitSuspension(credits.suspend(registry.shares(consumerId)), completion);
+        }
+    }
+
     /** Stops delivery: until {@link #start}, consumers that may have competitors prefetch nothing. */
     public void stop() {
         credits.onStopped();

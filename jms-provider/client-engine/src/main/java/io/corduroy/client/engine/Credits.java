@@ -77,13 +77,18 @@ final class Credits {
 
     /** Suspends competing consumers, so that the broker recalls their credit and prefetch, and returns them. */
     List<ConsumerState> onStopped() {
-        List<ConsumerState> suspended = new ArrayList<>();
         if (stopped || !registry.isFlowing()) {
-            return suspended;
+            return List.of();
         }
         stopped = true;
-        for (ConsumerState consumer : registry.consumers()) {
-            if (isSuspended(consumer) && consumer.takesDeliveries() && requests.isLive(consumer.partition())) {
+        return suspend(registry.consumers().stream().filter(this::isSuspended).toList());
+    }
+
+    /** Returns those that a leader was told of; the others have no credit. */
+    List<ConsumerState> suspend(List<ConsumerState> consumers) {
+        List<ConsumerState> suspended = new ArrayList<>();
+        for (ConsumerState consumer : consumers) {
+            if (consumer.takesDeliveries() && requests.isLive(consumer.partition())) {
                 requests.uplink.send(new ClientFrame.Suspend(consumer.partition(), consumer.wireId()));
                 suspended.add(consumer);
             }
