@@ -34,13 +34,13 @@
         <dependency>
             <groupId>org.apache.artemis</groupId>
             <artifactId>artemis-server</artifactId>
-            <version>${artemis.version}</version>
+            <version>${artemis-amqp.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>org.apache.artemis</groupId>
             <artifactId>artemis-jakarta-client</artifactId>
-            <version>${artemis.version}</version>
+            <version>${artemis-amqp.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -52,7 +52,7 @@
         <dependency>
             <groupId>org.apache.artemis</groupId>
             <artifactId>artemis-amqp-protocol</artifactId>
-            <version>2.55.0</version>
+            <version>${artemis-amqp.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>

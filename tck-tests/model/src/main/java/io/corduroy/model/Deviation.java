@@ -47,7 +47,7 @@ enum Deviation {
     EXCEPTION_RELEASES,
     /** A closed consumer stays subscribed until its messages are settled. The driver settles them after the close. */
     CLOSE_DEFERRED,
-    /** A rollback starts the consumers of a stopped connection. The driver stops it again. */
+    /** A rollback starts the consumers of a stopped connection. The driver stops receivers again, and spares listeners. */
     ROLLBACK_STARTS;
 
     /** The given deviations, without the one that {@code model.strict} names, which shows that a provider needs it. */

@@ -206,9 +206,11 @@ final class Receiver {
 
     /** Ends the unit of work, unless a running listener or the acknowledgment mode does that. */
     void settleFromOutside(boolean commit) throws JMSException, XAException {
-        if (!client.mode().isAutomatic() && !(client.listens() && started)) {
+        boolean starts = !commit && !started && client.mode() == Mode.TRANSACTED && driver.deviates(Deviation.ROLLBACK_STARTS);
+        if (!client.mode().isAutomatic() && !(client.listens() && (started || starts))) {
             settle(commit);
-            if (!started && driver.deviates(Deviation.ROLLBACK_STARTS)) {
+            if (starts) {
+                work.connection.start();
                 work.connection.stop();
             }
         }
