@@ -117,8 +117,13 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
                     "transactional acquisition is not supported; give the outcome in the transaction"));
             return;
         }
+        long before = credit;
         if (flow.hasLinkCredit()) {
             credit = Math.max(0, flow.getLinkCredit() - (deliveryCount - (int) flow.getDeliveryCount()));
+        }
+        if (credit < before) {
+            receiver().credit(0);
+            receiver().withdraw();
         }
         draining = flow.getDrain();
         if (draining ? flow.getLinkCredit() == 0 : flow.getEcho()) {
