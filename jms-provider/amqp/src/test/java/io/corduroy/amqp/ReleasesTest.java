@@ -1,17 +1,13 @@
 package io.corduroy.amqp;
 
 import static io.corduroy.harness.AmqpClient.receiver;
-import static io.corduroy.harness.AmqpClient.settled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.AmqpClient;
-import io.corduroy.harness.AmqpClient.Delivery;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
-import java.util.Map;
-import org.apache.qpid.protonj2.types.messaging.Released;
 import org.apache.qpid.protonj2.types.transport.Flow;
 import org.junit.jupiter.api.Test;
 

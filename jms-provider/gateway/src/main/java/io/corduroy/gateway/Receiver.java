@@ -231,7 +231,8 @@ public final class Receiver {
         while (ready && !closed && credit > 0 && prefetch.size() > 0 && host.socket.isWritable()) {
             ready = !returns.arePending() && passFirst(from);
         }
-        long wanted = host.socket.isWritable() && !returns.arePending() ? Math.max(credit, browses ? 1 : lost.size()) : 0;
+        long wanted =
+                host.socket.isWritable() && !returns.arePending() ? Math.max(credit, browses ? 1 : lost.size()) : 0;
         int most = host.gateway.context.buffers().isOutputScarce() ? 1 : window;
         host.engine.demand(id, taken, (int) Math.min(wanted, most));
         taken = 0;
@@ -243,11 +244,7 @@ public final class Receiver {
         }
         if (drained != null && (credit == 0 || exhausted)) {
             endDrain();
-        } else if (drained != null
-                && !browses
-                && !draining
-                && prefetch.size() == 0
-                && wanted > 0) {
+        } else if (drained != null && !browses && !draining && prefetch.size() == 0 && wanted > 0) {
             askForRest(drained);
         }
     }
@@ -365,7 +362,8 @@ public final class Receiver {
 
     /** Like {@link #settle} for messages that may come back here. Later ones wait for those that do so at once. */
     public void release(List<Unsettled> messages, Outcome outcome, Completion<Nothing> completion) {
-        List<Unsettled> held = messages.stream().filter(each -> each.state == State.HELD).toList();
+        List<Unsettled> held =
+                messages.stream().filter(each -> each.state == State.HELD).toList();
         if (closed || held.isEmpty()) {
             settle(messages, outcome, completion);
         } else {

@@ -206,7 +206,8 @@ final class Receiver {
 
     /** Ends the unit of work, unless a running listener or the acknowledgment mode does that. */
     void settleFromOutside(boolean commit) throws JMSException, XAException {
-        boolean starts = !commit && !started && client.mode() == Mode.TRANSACTED && driver.deviates(Deviation.ROLLBACK_STARTS);
+        boolean starts =
+                !commit && !started && client.mode() == Mode.TRANSACTED && driver.deviates(Deviation.ROLLBACK_STARTS);
         if (!client.mode().isAutomatic() && !(client.listens() && (started || starts))) {
             settle(commit);
             if (starts) {
