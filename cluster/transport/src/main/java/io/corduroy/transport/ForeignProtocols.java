@@ -17,8 +17,8 @@ final class ForeignProtocols {
         }
         return switch (new String(bytes(firstBytes), StandardCharsets.ISO_8859_1)) {
             case "GET ", "POST", "HEAD", "PUT ", "DELE", "OPTI", "PATC", "TRAC", "PRI " -> speaks("HTTP", record);
-            case "CONN", "STOM" -> speaks("STOMP or HTTP", record);
-            case "AMQP" -> speaks("AMQP", record);
+            case "CONN", "STOM" -> speaks("STOMP or HTTP", record) + "; STOMP clients connect to stomp.address";
+            case "AMQP" -> speaks("AMQP", record) + "; AMQP 1.0 clients connect to amqp.address";
             case "ARTE" -> speaks("the Artemis protocol", record);
             case "SSH-" -> speaks("SSH", record);
             case Challenge.GREETING -> "the peer requires a shared secret, and this side has none: " + record;

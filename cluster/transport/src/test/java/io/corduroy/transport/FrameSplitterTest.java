@@ -154,6 +154,13 @@ final class FrameSplitterTest {
                 .hasMessageStartingWith(description);
     }
 
+    @ParameterizedTest
+    @CsvSource({"AMQP0100, amqp.address", "CONNECT, stomp.address", "STOMP, stomp.address"})
+    void namesTheListenerOfAnotherProtocol(String said, String setting) {
+        assertThatThrownBy(() -> cut(said.getBytes(StandardCharsets.ISO_8859_1)))
+                .hasMessageEndingWith(setting);
+    }
+
     private List<String> cut(byte[] chunk) throws MalformedFrameException {
         ByteBuf in = Unpooled.wrappedBuffer(chunk);
         List<String> frames = new ArrayList<>();

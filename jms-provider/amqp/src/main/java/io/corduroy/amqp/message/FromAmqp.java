@@ -110,6 +110,10 @@ public final class FromAmqp {
     private static void copyProperties(Properties properties, OutboundMessage out) {
         Optional.ofNullable(properties.getCorrelationId())
                 .ifPresent(id -> out.fields.correlationId(Ids.toText(id, false)));
+        if (properties.getCorrelationId()
+                instanceof Binary id) { // beside the text, which survives being copied to a reply
+            out.fields.correlationIdBytes(id.asByteArray());
+        }
         Optional.ofNullable(properties.getSubject()).ifPresent(out.fields::type);
         given(properties.getGroupId()).ifPresent(out.fields::groupId);
         if (properties.getGroupSequence() != 0) {

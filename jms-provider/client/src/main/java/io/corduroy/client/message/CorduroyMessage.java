@@ -451,7 +451,9 @@ public class CorduroyMessage implements Message {
     @Override
     public final @Nullable String getJMSCorrelationID() {
         decodeHeaders();
-        return correlationIdBytes == null ? correlationId : new String(correlationIdBytes, StandardCharsets.UTF_8);
+        return correlationId != null || correlationIdBytes == null
+                ? correlationId
+                : new String(correlationIdBytes, StandardCharsets.UTF_8);
     }
 
     @Override

@@ -57,7 +57,9 @@ final class MessageToRecord {
         message.forEachProperty(add);
         ForeignHeader.messageIdOf(message).ifPresent(id -> add.accept(JmsHeaders.MESSAGE_ID, id));
         message.correlationId().ifPresent(id -> add.accept(JmsHeaders.CORRELATION_ID, id));
-        message.correlationIdBytes().ifPresent(id -> headers.add(new RecordHeader(JmsHeaders.CORRELATION_ID, id)));
+        message.correlationIdBytes()
+                .filter(id -> message.correlationId().isEmpty())
+                .ifPresent(id -> headers.add(new RecordHeader(JmsHeaders.CORRELATION_ID, id)));
         message.type().ifPresent(type -> add.accept(JmsHeaders.TYPE, type));
         message.replyTo().ifPresent(to -> add.accept(JmsHeaders.REPLY_TO, JmsHeaders.format(to)));
         message.groupSeq().ifPresent(sequence -> add.accept(JmsHeaders.GROUP_SEQ, sequence));

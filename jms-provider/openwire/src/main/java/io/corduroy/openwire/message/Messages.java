@@ -198,9 +198,8 @@ public final class Messages {
     }
 
     private static @Nullable String correlationId(EncodedMessage head) {
-        return head.correlationIdBytes()
-                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-                .or(head::correlationId)
+        return head.correlationId()
+                .or(() -> head.correlationIdBytes().map(bytes -> new String(bytes, StandardCharsets.UTF_8)))
                 .orElse(null);
     }
 
