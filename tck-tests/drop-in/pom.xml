@@ -15,6 +15,7 @@
         <test.jvm.args>-XX:TieredStopAtLevel=1</test.jvm.args>
         <!-- The newest lines that run on Java 17. -->
         <spring.version>6.2.19</spring.version>
+        <reactor-netty.version>1.2.18</reactor-netty.version>
         <camel.version>4.18.2</camel.version>
         <pooled-jms.version>3.2.6</pooled-jms.version>
         <!-- What others depend on is theirs: they do not agree on a logger's version. -->
@@ -94,6 +95,12 @@
             <groupId>org.apache.camel</groupId>
             <artifactId>camel-core-engine</artifactId>
             <version>${camel.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.projectreactor.netty</groupId>
+            <artifactId>reactor-netty-http</artifactId>
+            <version>${reactor-netty.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -1,0 +1,129 @@
+package io.corduroy.dropin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.Await;
+import io.corduroy.server.EmbeddedBroker;
+import io.corduroy.server.login.PasswordHash;
+import io.corduroy.server.login.Users;
+import io.corduroy.transport.LocalPorts;
+import jakarta.jms.JMSContext;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
+import org.springframework.messaging.simp.stomp.StompBrokerRelayMessageHandler;
+import org.springframework.messaging.simp.stomp.StompCommand;
+import org.springframework.messaging.simp.stomp.StompHeaderAccessor;
+import org.springframework.messaging.support.ExecutorSubscribableChannel;
+import org.springframework.messaging.support.MessageBuilder;
+
+/** The relay behind {@code enableStompBrokerRelay}, with channels in place of a browser's WebSocket. */
+@Tag("full")
+@Timeout(120)
+class SpringStompRelayTest {
+    private static final String USER = "shop";
+    private static final String PASSWORD = "a:\\n\\\\c";
+
+    private final BlockingQueue<Message<?>> toBrowser = new LinkedBlockingQueue<>();
+    private final ExecutorSubscribableChannel fromBrowser = new ExecutorSubscribableChannel();
+    private final ExecutorSubscribableChannel fromApplication = new ExecutorSubscribableChannel();
+    private final StompBrokerRelayMessageHandler relay = new StompBrokerRelayMessageHandler(
+            fromBrowser, (message, timeout) -> toBrowser.add(message), fromApplication, List.of("/queue/", "/topic/"));
+    private Map<String, String> settings;
+    private EmbeddedBroker broker;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        Path users = directory.resolve("users");
+        Users.none()
+                .with(USER, PasswordHash.of(PASSWORD, 1_000, new SecureRandom()))
+                .write(users);
+        int port = LocalPorts.reserve();
+        settings = Map.of("stomp.address", "127.0.0.1:" + port, "login.users", users.toString());
+        broker = EmbeddedBroker.inMemory(settings);
+        relay.setRelayHost("127.0.0.1");
+        relay.setRelayPort(port);
+        relay.setSystemLogin(USER);
+        relay.setSystemPasscode(PASSWORD);
+        relay.setClientLogin(USER);
+        relay.setClientPasscode(PASSWORD);
+        relay.start();
+    }
+
+    @AfterEach
+    void stop() {
+        relay.stop();
+        broker.close();
+    }
+
+    @Test
+    void aBrowserTalksWithAJmsService() throws Exception {
+        connectAndSubscribe();
+        write(StompCommand.SEND, "order", Map.of("destination", "/queue/orders"));
+        try (JMSContext jms = new CorduroyConnectionFactory(broker.url()).createContext(USER, PASSWORD)) {
+            assertThat(jms.createConsumer(jms.createQueue("orders")).receiveBody(byte[].class))
+                    .asString(UTF_8)
+                    .isEqualTo("order");
+            jms.createProducer().send(jms.createTopic("news"), "shipped");
+        }
+        assertThat(next(StompCommand.MESSAGE)).isEqualTo("shipped");
+        write(StompCommand.DISCONNECT, "", Map.of("receipt", "2"));
+        next(StompCommand.RECEIPT);
+    }
+
+    @Test
+    void theApplicationBroadcastsAgainAfterARestart() throws Exception {
+        connectAndSubscribe();
+        broker.close();
+        next(StompCommand.ERROR);
+        Await.until("the relay has noticed", () -> !relay.isBrokerAvailable() && relay.getConnectionCount() == 1);
+        broker = EmbeddedBroker.inMemory(settings);
+        toBrowser.clear();
+
+        connectAndSubscribe();
+        new SimpMessagingTemplate(fromApplication).convertAndSend("/topic/news", "back".getBytes(UTF_8));
+        assertThat(next(StompCommand.MESSAGE)).isEqualTo("back");
+    }
+
+    private void connectAndSubscribe() throws InterruptedException {
+        Await.until("the relay is connected", relay::isBrokerAvailable);
+        write(StompCommand.CONNECT, "", Map.of("accept-version", "1.1,1.2"));
+        next(StompCommand.CONNECTED);
+        write(StompCommand.SUBSCRIBE, "", Map.of("id", "sub-0", "destination", "/topic/news", "receipt", "1"));
+        next(StompCommand.RECEIPT);
+    }
+
+    private void write(StompCommand command, String body, Map<String, String> headers) {
+        StompHeaderAccessor frame = StompHeaderAccessor.create(command);
+        frame.setSessionId("browser");
+        headers.forEach(frame::setNativeHeader);
+        frame.setDestination(headers.get("destination"));
+        fromBrowser.send(MessageBuilder.createMessage(body.getBytes(UTF_8), frame.getMessageHeaders()));
+    }
+
+    /** The body of the next frame that is no heartbeat. */
+    private String next(StompCommand expected) throws InterruptedException {
+        Message<?> message = toBrowser.take();
+        while (StompHeaderAccessor.wrap(message).isHeartbeat()) {
+            message = toBrowser.take();
+        }
+        assertThat(StompHeaderAccessor.wrap(message).getCommand())
+                .as("%s", message)
+                .isEqualTo(expected);
+        return new String((byte[]) message.getPayload(), UTF_8);
+    }
+}
