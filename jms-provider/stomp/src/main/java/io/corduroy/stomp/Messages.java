@@ -40,7 +40,9 @@ final class Messages {
     private Messages() {}
 
     static OutboundMessage toGateway(StompFrame frame, Destinations destinations) throws MalformedFrameException {
-        refuseTransformation(frame);
+        if (!frame.headers().containsKey(StompFrame.CONTENT_LENGTH)) { // Classic does not transform bytes either
+            refuseTransformation(frame);
+        }
         OutboundMessage out = new OutboundMessage(destinations.of(frame, "destination-type"));
         out.persistent = frame.flag("persistent");
         out.priority = (int) frame.number("priority", Integer.MIN_VALUE, Integer.MAX_VALUE, out.priority);

@@ -87,8 +87,8 @@ class HeadersTest extends EveryVersion {
     void bytesSurvive(int length) throws IOException {
         byte[] body = new byte[length];
         new Random(1).nextBytes(body);
-        Frame message = roundTrip(body, "content-length:" + length);
-        assertThat(message.headers()).containsKey("content-length");
+        Frame message = roundTrip(body, "content-length:" + length, "transformation:jms-map-xml");
+        assertThat(message.headers()).containsKeys("content-length", "transformation");
         assertThat(Arrays.mismatch(message.body(), body)).isNegative();
     }
 
