@@ -13,6 +13,8 @@ interface Catalogue {
             new FrameInputs(),
             new KafkaInputs(),
             new OpenWireInputs(),
+            new AmqpInputs(),
+            new StompInputs(),
             new HttpInputs(),
             new VerbInputs());
 

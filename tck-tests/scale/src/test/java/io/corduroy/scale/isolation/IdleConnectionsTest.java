@@ -2,7 +2,9 @@ package io.corduroy.scale.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.AmqpClient;
 import io.corduroy.harness.OpenWireClient;
+import io.corduroy.harness.StompClient;
 import io.corduroy.scale.ServerHeap;
 import jakarta.jms.Connection;
 import jakarta.jms.Session;
@@ -14,9 +16,8 @@ import java.util.concurrent.Callable;
 import org.apache.activemq.command.ActiveMQTopic;
 import org.apache.activemq.command.MessageDispatch;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Thousands of idle clients of the gateway fit into a 512 MiB heap, and others are served. */
 @Tag("full")
@@ -27,7 +28,11 @@ class IdleConnectionsTest {
     private static final int MAX_BYTES_EACH = 24 << 10;
 
     /** A client that has logged in and has a session and a consumer. */
-    private record Idle(AutoCloseable socket, Callable<?> receive) {}
+    private record Idle(AutoCloseable socket, Callable<?> receive, Callable<?> heartbeat) {
+        Idle(AutoCloseable socket, Callable<?> receive) {
+            this(socket, receive, () -> true);
+        }
+    }
 
     enum Protocol {
         OPENWIRE {
@@ -37,25 +42,51 @@ class IdleConnectionsTest {
                 client.must(client.consumer(new ActiveMQTopic(topic), 1_000));
                 return new Idle(client, () -> client.next(MessageDispatch.class).getMessage());
             }
+        },
+        AMQP {
+            @Override
+            Idle subscribe(Target target, String topic) throws IOException {
+                AmqpClient client = AmqpInputs.logIn(target);
+                client.attach(AmqpClient.receiver(0, "topic://" + topic));
+                client.send(client.flow(0, 1_000));
+                return new Idle(client, client::receive, () -> client.write(AmqpClient.frame(0)));
+            }
+        },
+        STOMP {
+            @Override
+            Idle subscribe(Target target, String topic) throws IOException {
+                StompClient client = StompInputs.logIn(target);
+                client.subscribe("/topic/" + topic);
+                return new Idle(client, client::receive);
+            }
         };
 
         abstract Idle subscribe(Target target, String topic) throws IOException;
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void allStayUsable(Protocol protocol, @TempDir Path directory) throws Exception {
+    /** All protocols share one server. */
+    @Test
+    void allStayUsable(@TempDir Path directory) throws Exception {
         List<Idle> clients = new ArrayList<>();
-        try (Target target = new Target(directory, 512, List.of());
+        try (Target target = new Target(directory, 512, List.of("listen.max-connections=" + 4 * CONNECTIONS));
                 Connection publisher = target.factory().createConnection()) {
             Bystander bystander = new Bystander(target.url(), target.process().pid());
             bystander.await(1);
-            long before = ServerHeap.usedBytes(target.process().pid());
-            for (int i = 0; i < CONNECTIONS; i++) {
-                clients.add(protocol.subscribe(target, "news"));
+            for (Protocol protocol : Protocol.values()) {
+                long before = ServerHeap.usedBytes(target.process().pid());
+                for (int i = 1; i <= CONNECTIONS; i++) {
+                    clients.add(protocol.subscribe(target, "news"));
+                    if (i % 1_000 == 0) {
+                        for (Idle client : clients) {
+                            client.heartbeat().call();
+                        }
+                    }
+                }
+                long each = (ServerHeap.usedBytes(target.process().pid()) - before) / CONNECTIONS;
+                System.out.println(
+                        protocol + ": " + each + " bytes of heap for each of " + CONNECTIONS + " connections");
+                assertThat(each).isLessThan(MAX_BYTES_EACH);
             }
-            long each = (ServerHeap.usedBytes(target.process().pid()) - before) / CONNECTIONS;
-            System.out.println(protocol + ": " + each + " bytes of heap for each of " + CONNECTIONS + " connections");
 
             Session session = publisher.createSession();
             session.createProducer(session.createTopic("news")).send(session.createTextMessage("hello"));
@@ -64,7 +95,6 @@ class IdleConnectionsTest {
             }
             bystander.await(10);
             bystander.close();
-            assertThat(each).isLessThan(MAX_BYTES_EACH);
             assertThat(target.log()).doesNotContain(" ERROR ");
         } finally {
             for (Idle client : clients) {

@@ -5,6 +5,7 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.StandardSocketOptions;
@@ -130,6 +131,16 @@ class Peer implements AutoCloseable {
         } catch (EOFException | SocketException e) {
             return Optional.empty();
         }
+    }
+
+    final void endOutput() throws IOException {
+        channel.shutdownOutput();
+    }
+
+    /** Waits until the server closes the connection. */
+    final void skipToEnd() throws IOException {
+        channel.configureBlocking(true);
+        in.transferTo(OutputStream.nullOutputStream());
     }
 
     /** Resets the connection, so that the server notices even if it is not reading. */

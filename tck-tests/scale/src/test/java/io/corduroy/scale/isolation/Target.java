@@ -37,6 +37,8 @@ final class Target implements AutoCloseable {
     private final int httpPort = LocalPorts.reserve();
     private final int kafkaPort = LocalPorts.reserve();
     private final int openWirePort = LocalPorts.reserve();
+    private final int amqpPort = LocalPorts.reserve();
+    private final int stompPort = LocalPorts.reserve();
     private final BrokerProcess process;
 
     Target(Path directory, List<String> settings) throws IOException {
@@ -51,6 +53,8 @@ final class Target implements AutoCloseable {
         options.addAll(List.of("--set", "kafka.address=" + HOST + ":" + kafkaPort));
         options.addAll(List.of("--set", "kafka.initial-rebalance-delay=0s"));
         options.addAll(List.of("--set", "openwire.address=" + HOST + ":" + openWirePort));
+        options.addAll(List.of("--set", "amqp.address=" + HOST + ":" + amqpPort));
+        options.addAll(List.of("--set", "stomp.address=" + HOST + ":" + stompPort));
         settings.forEach(setting -> options.addAll(List.of("--set", setting)));
         List<String> jvmOptions = new ArrayList<>(JVM_OPTIONS);
         jvmOptions.addAll(List.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m"));
@@ -82,6 +86,14 @@ final class Target implements AutoCloseable {
 
     InetSocketAddress openWireAddress() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), openWirePort);
+    }
+
+    InetSocketAddress amqpAddress() {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), amqpPort);
+    }
+
+    InetSocketAddress stompAddress() {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), stompPort);
     }
 
     InetSocketAddress httpAddress() {
