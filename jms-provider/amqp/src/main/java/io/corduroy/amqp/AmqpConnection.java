@@ -72,6 +72,10 @@ final class AmqpConnection {
         });
     }
 
+    void dropUnfinished() {
+        sessions.values().forEach(AmqpSession::dropUnfinished);
+    }
+
     /** The client closes in order, so its consumers have not crashed. */
     void stop() {
         sessions.values().forEach(AmqpSession::stop);

@@ -24,6 +24,9 @@ abstract class AmqpLink {
     final AmqpConnection connection;
     final long handle;
 
+    /** What it counts as until the client detaches it. A subscription keeps the name. */
+    final int chargedHandles;
+
     private @Nullable DestinationName temporary;
     private boolean stopped;
     private boolean detached;
@@ -32,6 +35,7 @@ abstract class AmqpLink {
         this.session = session;
         connection = session.connection;
         handle = request.getHandle();
+        chargedHandles = Gateway.handlesOf(request.getName());
     }
 
     /** Fills in the server's terminus, and completes. Throws only before it has passed the completion on. */
@@ -44,6 +48,8 @@ abstract class AmqpLink {
     void onTransfer(Transfer transfer, ByteBuffer payload) throws AmqpException {
         throw new AmqpException(AmqpError.NOT_ALLOWED, "a receiver has sent a transfer");
     }
+
+    void dropUnfinished() {}
 
     /** Releases what the link has open. */
     abstract void onStopped();

@@ -80,7 +80,7 @@ final class AmqpSession {
             Optional.ofNullable(find(detach.getHandle())).ifPresent(link -> {
                 links.remove(detach.getHandle());
                 link.onDetach(detach.getClosed());
-                connection.calls.addHandles(-1);
+                connection.calls.addHandles(-link.chargedHandles);
             });
         } else {
             throw new AmqpException(
@@ -106,7 +106,7 @@ final class AmqpSession {
                 : target instanceof Coordinator ? new CoordinatorLink(this, attach) : new ProducerLink(this, attach);
         links.put(attach.getHandle(), link);
         link.attach(attach);
-        connection.calls.addHandles(1);
+        connection.calls.addHandles(link.chargedHandles);
     }
 
     private void onFlow(Flow flow) {
@@ -155,11 +155,16 @@ final class AmqpSession {
         }
     }
 
+    void dropUnfinished() {
+        links.values().forEach(AmqpLink::dropUnfinished);
+    }
+
     /** Transactions roll back last, when their messages can no longer come back to these consumers. */
     void stop() {
         List<AmqpLink> all = List.copyOf(links.values());
         links.clear();
-        connection.calls.addHandles(-all.size());
+        connection.calls.addHandles(
+                -all.stream().mapToInt(link -> link.chargedHandles).sum());
         all.stream().filter(link -> link instanceof ConsumerLink).forEach(AmqpLink::stop);
         all.forEach(AmqpLink::stop);
     }

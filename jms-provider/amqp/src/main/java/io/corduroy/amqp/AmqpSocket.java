@@ -81,6 +81,14 @@ final class AmqpSocket extends StreamSocket {
         return frames.unfinishedBytes() + (connection == null ? 0 : connection.unfinishedBytes);
     }
 
+    @Override
+    protected void dropUnfinished() {
+        frames.dropUnfinished();
+        if (connection != null) {
+            connection.dropUnfinished();
+        }
+    }
+
     private void onHeader(long header) {
         long ours = header == PLAIN_HEADER || credentials != null ? PLAIN_HEADER : SASL_HEADER;
         link.send(ByteBuffer.allocate(Long.BYTES).putLong(0, ours));
@@ -129,6 +137,7 @@ final class AmqpSocket extends StreamSocket {
             throw new AmqpException(AmqpError.INVALID_FIELD, "max-frame-size must be at least " + Frames.MIN_BYTES);
         }
         frames.maxSentBytes = (int) Math.min(open.getMaxFrameSize(), Frames.MAX_BYTES);
+        long idleTimeoutMs = open.getIdleTimeout();
         String container = open.getContainerId();
         String clientId = Addresses.has(open.getDesiredCapabilities(), SOLE_CONNECTION) ? container : "";
         Map<Symbol, Object> about = Objects.requireNonNullElse(open.getProperties(), Map.of());
@@ -145,8 +154,8 @@ final class AmqpSocket extends StreamSocket {
                             connection = new AmqpConnection(this, opened, container, clientId);
                             writeOpen("topic-prefix", Addresses.TOPIC_PREFIX);
                             link.setReadIdle(IDLE_TIMEOUT_MS);
-                            if (open.getIdleTimeout() > 0) {
-                                link.lowerWriteIdle((int) Math.max(MIN_HEARTBEAT_MS, open.getIdleTimeout() / 2));
+                            if (idleTimeoutMs > 0) {
+                                link.lowerWriteIdle((int) Math.max(MIN_HEARTBEAT_MS, idleTimeoutMs / 2));
                             }
                         },
                         this::onFailed));

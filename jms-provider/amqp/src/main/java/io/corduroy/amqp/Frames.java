@@ -45,6 +45,10 @@ final class Frames {
         return part.size() == count ? part.take() : null;
     }
 
+    void dropUnfinished() {
+        part.take();
+    }
+
     int unfinishedBytes() {
         return part.size();
     }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** A link on which the client sends. Assembles messages, and renews the credit as they are confirmed. */
 abstract class IncomingLink extends AmqpLink {
     private static final int MAX_CREDIT = 500;
+    private static final int MAX_TRANSACTION_ID_BYTES = 32;
 
     /** Credit does not count bytes, so it shrinks for large messages. A full queue then stops this link before the socket. */
     private static final int CREDIT_BYTES = 1 << 20;
@@ -99,6 +100,10 @@ abstract class IncomingLink extends AmqpLink {
         arriving = delivery;
         delivery.settled |= transfer.getSettled();
         if (transfer.getState() instanceof TransactionalState state) {
+            if (state.getTxnId().getLength() > MAX_TRANSACTION_ID_BYTES) {
+                throw new AmqpException(
+                        AmqpError.INVALID_FIELD, "a transaction ID may have " + MAX_TRANSACTION_ID_BYTES + " bytes");
+            }
             delivery.transactionId = state.getTxnId();
         }
         if (payload.remaining() > maxBytes - bytes.size() || connection.unfinishedBytes > 2L * maxBytes) {
@@ -118,6 +123,11 @@ abstract class IncomingLink extends AmqpLink {
             arriving = null;
             onComplete(delivery, bytes.size() > 0 ? takeBytes() : payload, transfer.getAborted());
         }
+    }
+
+    @Override
+    final void dropUnfinished() {
+        takeBytes();
     }
 
     private ByteBuffer takeBytes() {

@@ -77,7 +77,7 @@ final class SaslExchange {
         }
     }
 
-    /** The login needs the container ID, which comes later. Wrong credentials log in at once, to be audited. */
+    /** The login needs the container ID, which comes later. Wrong credentials log in at once, to be audited even if the client has left. */
     private void check(String user, String password) {
         Credentials credentials = new Credentials(socket.gateway, socket.link, user, password);
         Completion<Boolean> checked = socket.holding(Completion.of(
@@ -85,14 +85,17 @@ final class SaslExchange {
                     if (accepted) {
                         socket.write(new SaslOutcome().setCode(SaslCode.OK));
                         onAccepted.accept(credentials);
-                    } else {
-                        socket.logIn(
-                                new Login(credentials, "", "AMQP"),
-                                Completion.of(connection -> reject(Failure.closed()), this::reject));
                     }
                 },
                 this::reject));
-        credentials.check(checked::onDone);
+        credentials.check(accepted -> {
+            if (!accepted) {
+                socket.logIn(
+                        new Login(credentials, "", "AMQP"),
+                        Completion.of(connection -> reject(Failure.closed()), this::reject));
+            }
+            checked.onDone(accepted);
+        });
     }
 
     private void reject(Failure failure) {

@@ -16,6 +16,7 @@ final class Backlog {
 
     private final Link<?> socket;
     private final BufferBudget buffers;
+    private final GatewayConnection.Listener listener;
     private int calls;
     private int lookups;
     private int sends;
@@ -23,7 +24,8 @@ final class Backlog {
     private boolean paused;
     private @Nullable Runnable whenEmpty;
 
-    Backlog(Link<?> socket, BufferBudget buffers) {
+    Backlog(Link<?> socket, BufferBudget buffers, GatewayConnection.Listener listener) {
+        this.listener = listener;
         this.socket = socket;
         this.buffers = buffers;
     }
@@ -41,7 +43,7 @@ final class Backlog {
         change(-1, sendBytes);
         if (paused && !isAbove(2)) {
             paused = false;
-            socket.resumeReading();
+            listener.onBacklogCleared(socket);
         }
         Runnable action = whenEmpty;
         if (calls == 0 && action != null) {

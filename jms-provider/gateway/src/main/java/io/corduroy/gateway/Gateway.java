@@ -27,6 +27,13 @@ public final class Gateway {
 
     public final AwaitedLogins awaitedLogins;
 
+    /** Input that disconnected clients have left gets an eighth of the heap. */
+    private static final int HEAP_PER_UNREAD_BYTE = 8;
+
+    /** What all listeners of a node have taken of its heap. */
+    private record Memory(
+            Upload.Pool uploads, AtomicLong assemblingBytes, AtomicLong unreadBytes, AtomicLong handles) {}
+
     final ListenerContext context;
     final String protocol;
     final OpenBranches openBranches = new OpenBranches();
@@ -36,15 +43,22 @@ public final class Gateway {
     final AtomicLong compressedBytes = new AtomicLong();
     private final long heapBytes = Runtime.getRuntime().maxMemory();
     private final int maxMessageBytes;
-    private final AtomicLong assemblingBytes = new AtomicLong();
-    private final AtomicLong handles = new AtomicLong();
+    private final Memory memory;
 
     public Gateway(ListenerContext context, String protocol) {
         this.context = context;
         this.protocol = protocol;
         this.awaitedLogins = new AwaitedLogins(context.config().get(Settings.LISTEN_MAX_CONNECTIONS));
         this.claims = new BranchClaims(context, protocol, openBranches);
-        this.uploads = new Upload.Pool(heapBytes / HEAP_PER_MESSAGE, context.buffers());
+        this.memory = (Memory) context.shared()
+                .computeIfAbsent(
+                        Memory.class,
+                        type -> new Memory(
+                                new Upload.Pool(heapBytes / HEAP_PER_MESSAGE, context.buffers()),
+                                new AtomicLong(),
+                                new AtomicLong(),
+                                new AtomicLong()));
+        this.uploads = memory.uploads;
         this.maxMessageBytes =
                 (int) Math.min(context.config().get(GatewaySettings.MAX_MESSAGE_SIZE), heapBytes / HEAP_PER_MESSAGE);
     }
@@ -81,15 +95,16 @@ public final class Gateway {
 
     /** Whether connections should drop the state that they can do without. */
     public boolean isCrowded() {
-        return handles.get() > heapBytes / HEAP_PER_HANDLE / 2;
+        return memory.handles.get() > heapBytes / HEAP_PER_HANDLE / 2;
     }
 
     /** What the connections have charged to the memory limits; 0 when all have ended. */
     public long chargedBytes() {
         return context.buffers().usedBytes()
                 + uploads.usedBytes()
-                + assemblingBytes.get()
-                + handles.get() * HANDLE_BYTES;
+                + memory.unreadBytes.get()
+                + memory.assemblingBytes.get()
+                + memory.handles.get() * HANDLE_BYTES;
     }
 
     /** Messages that wait to be inflated do not count, or they could wait for each other. */
@@ -99,7 +114,7 @@ public final class Gateway {
 
     /** Reserves memory for a large body on its way to a client. */
     boolean tryAssemble(long bytes) {
-        long total = assemblingBytes.addAndGet(bytes);
+        long total = memory.assemblingBytes.addAndGet(bytes);
         if (total > bytes && total > heapBytes / HEAP_PER_MESSAGE) {
             endAssembly(bytes);
             return false;
@@ -108,12 +123,17 @@ public final class Gateway {
     }
 
     void endAssembly(long bytes) {
-        assemblingBytes.addAndGet(-bytes);
+        memory.assemblingBytes.addAndGet(-bytes);
+    }
+
+    /** Counts input that is read but not executed; returns whether all of it is within its limit. */
+    boolean addUnread(long bytes) {
+        return memory.unreadBytes.addAndGet(bytes) <= heapBytes / HEAP_PER_UNREAD_BYTE;
     }
 
     /** Counts unsettled messages and other small state; returns how many one connection may have now. */
     long addHandles(long count) {
-        long total = handles.addAndGet(count);
+        long total = memory.handles.addAndGet(count);
         long most = heapBytes / HEAP_PER_HANDLE;
         return total <= most ? most : total <= 2 * most ? ORDINARY_HANDLES : FEW_HANDLES;
     }

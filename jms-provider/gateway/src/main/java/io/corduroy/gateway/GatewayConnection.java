@@ -36,6 +36,11 @@ public final class GatewayConnection {
 
         /** Non-durable subscriptions or temporary queues may have missed messages in a leader change. */
         void onGap(JMSException description);
+
+        /** The connection has paused the socket's reading, and takes calls again. */
+        default void onBacklogCleared(Link<?> socket) {
+            socket.resumeReading();
+        }
     }
 
     private final GatewayEngine host;
@@ -192,7 +197,7 @@ public final class GatewayConnection {
         }
         host.beginClosing();
         Cancellable timeout = host.schedule(CLOSE_TIMEOUT_MS, () -> end(false));
-        host.run(this::limitBlocking);
+        onClientGone();
         host.steps.run(() -> {
             limitBlocking();
             host.engine.onTurnEnd();
@@ -205,6 +210,11 @@ public final class GatewayConnection {
                 end(true);
             }));
         });
+    }
+
+    /** Sends no longer wait long for room. */
+    void onClientGone() {
+        host.run(this::limitBlocking);
     }
 
     private void limitBlocking() {

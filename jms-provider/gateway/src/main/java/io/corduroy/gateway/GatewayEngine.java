@@ -79,7 +79,7 @@ final class GatewayEngine extends EngineHost {
         this.gateway = gateway;
         this.socket = socket;
         this.listener = listener;
-        backlog = new Backlog(socket, gateway.context.buffers());
+        backlog = new Backlog(socket, gateway.context.buffers(), listener);
         steps = new Steps(this, backlog);
         IntSupplier sessionIds = () -> ++lastSessionId;
         names = Names.interpreting(engine, sessionIds, this::nextConsumerId);

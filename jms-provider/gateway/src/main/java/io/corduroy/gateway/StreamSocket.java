@@ -7,6 +7,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.server.text.Printable;
+import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.FrameCodec;
 import io.corduroy.transport.FrameOutput;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +33,10 @@ import org.slf4j.LoggerFactory;
 public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayConnection.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(StreamSocket.class);
     private static final int RETRY_MS = 20;
-    private static final int LAST_INPUT_TIMEOUT_MS = 30_000;
+    private static final long LAST_INPUT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+
+    /** After so long, the loop's other sockets come before the next frame. */
+    private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private record Bytes(int maxFrameBytes) implements FrameCodec<ByteBuffer> {
         /** What a queued buffer takes beside its bytes. */
@@ -75,6 +80,9 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     private final Upload upload;
     private @Nullable GatewayConnection connection;
     private int holds;
+    private long unreadBytes;
+    private long lastReadNs;
+    private boolean awake;
     private boolean watching;
     private boolean disconnected;
     private boolean ended;
@@ -108,6 +116,9 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         gateway.awaitedLogins.add(link, reason -> onFailed(Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, reason)));
     }
 
+    /** Frees them. Timers and the closing connection keep the socket reachable for a while. */
+    protected abstract void dropUnfinished();
+
     /** Opens the socket's connection. Further input waits for the outcome. */
     public void logIn(Login login, Completion<GatewayConnection> completion) {
         GatewayConnection opening = new GatewayConnection(gateway, link, login, this);
@@ -115,6 +126,9 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         gateway.awaitedLogins.remove(link);
         link.raiseFrameLimit(); // the client has done its part, and the login has its own timeout
         opening.open(holding(completion.after(done -> completion.onDone(opening))));
+        if (ended) {
+            opening.close(Completion.ignored());
+        }
     }
 
     /** Makes further input wait until the result is completed. The argument is not completed after the end. */
@@ -129,8 +143,8 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         holds--;
         if (!ended) {
             outcome.run();
-            if (!unread.isEmpty() || disconnected) {
-                LoopTasks.queue(link.loop(), this::readUnread);
+            if (!unread.isEmpty()) {
+                wake(0);
             }
         }
     }
@@ -140,22 +154,40 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
 
     @Override
     public void onFrame(Link<ByteBuffer> from, ByteBuffer in) {
-        if (unread.isEmpty()) {
+        if (unread.isEmpty() && mayRead()) {
             consume(in);
         }
         if (in.hasRemaining() && !ended) {
-            unread.add(ByteBuffer.allocate(in.remaining()).put(in).flip());
-            link.pauseReading();
+            keep(in);
         }
     }
 
-    private void consume(ByteBuffer in) {
-        if (holds == 0 && !upload.mayGrow()) {
-            Completion<Nothing> waited = holding(Completion.ignored());
-            LoopTasks.schedule(link.loop(), RETRY_MS, () -> waited.onDone(Nothing.NOTHING));
+    /** The pause leaves the rest with the kernel. When the client disconnects, all of that arrives here. */
+    private void keep(ByteBuffer in) {
+        unreadBytes += in.remaining();
+        if (!gateway.addUnread(in.remaining()) && unreadBytes > BufferBudget.FREE_BYTES) {
+            abandon("do not fit into the server's heap");
+        } else {
+            unread.add(ByteBuffer.allocate(in.remaining()).put(in).flip());
+            link.pauseReading();
+            wake(0);
         }
+    }
+
+    private void abandon(String why) {
+        refuse(
+                ErrorCode.RESOURCE_EXHAUSTED,
+                "the client has disconnected without waiting for confirmation, and its last frames " + why);
+    }
+
+    private boolean mayRead() {
+        return !isHeld() && upload.mayGrow();
+    }
+
+    private void consume(ByteBuffer in) {
+        lastReadNs = link.loop().nowNs();
         try {
-            while (in.hasRemaining() && holds == 0 && !ended) {
+            while (in.hasRemaining() && holds == 0 && !ended && link.loop().nowNs() - lastReadNs < TURN_NS) {
                 read(in);
                 upload.resize(ended ? 0 : unfinishedBytes());
             }
@@ -166,21 +198,58 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         watchUpload();
     }
 
+    private void wake(int delayMs) {
+        if (!awake) {
+            awake = true;
+            LoopTasks.schedule(link.loop(), delayMs, this::readUnread);
+        }
+    }
+
     private void readUnread() {
+        awake = false;
         ByteBuffer first = unread.peek();
-        if (first != null) {
-            consume(first);
-            if (!first.hasRemaining()) {
-                unread.poll();
-            }
+        if (first == null) {
+            return;
+        } else if (!mayRead()) {
+            awaitRoom();
+            return;
         }
-        if (unread.isEmpty() && disconnected && holds == 0) {
+        consume(first);
+        if (!first.hasRemaining() && !ended) {
+            unreadBytes -= unread.remove().capacity();
+            gateway.addUnread(-first.capacity());
+        }
+        if (!unread.isEmpty()) {
+            wake(0);
+        } else if (disconnected) {
             end(Completion.ignored());
-        } else if (unread.isEmpty() && !isBacklogged()) {
+        } else if (!isBacklogged()) {
             link.resumeReading();
-        } else if (!unread.isEmpty() && holds == 0) {
-            LoopTasks.schedule(link.loop(), isBacklogged() ? RETRY_MS : 0, this::readUnread);
         }
+    }
+
+    private void awaitRoom() {
+        if (disconnected && connection != null) {
+            connection.onClientGone();
+        }
+        if (disconnected && link.loop().nowNs() - lastReadNs > LAST_INPUT_TIMEOUT_NS) {
+            abandon("could not be executed in time");
+        } else if (disconnected || !isHeld()) {
+            wake(RETRY_MS);
+        }
+    }
+
+    @Override
+    public void onBacklogCleared(Link<?> socket) {
+        if (unread.isEmpty()) {
+            link.resumeReading();
+        } else {
+            wake(0);
+        }
+    }
+
+    private boolean isHeld() {
+        return holds > 0 || isBacklogged();
     }
 
     private boolean isBacklogged() {
@@ -192,7 +261,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
             watching = true;
             LoopTasks.schedule(link.loop(), Upload.STALL_MS, () -> {
                 watching = false;
-                if (upload.isCharged() && upload.blocksOthers(holds > 0 || isBacklogged())) {
+                if (upload.isCharged() && upload.blocksOthers(isHeld())) {
                     onFailed(Failure.refused(
                             ErrorCode.RESOURCE_EXHAUSTED,
                             "the client has stalled within a message while other connections wait for that memory"));
@@ -210,6 +279,8 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         ended = true;
         gateway.awaitedLogins.remove(link);
         unread.clear();
+        gateway.addUnread(-unreadBytes);
+        dropUnfinished();
         upload.resize(0);
         if (connection == null) {
             completion.onDone(Nothing.NOTHING);
@@ -272,13 +343,8 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         if (unread.isEmpty()) {
             end(Completion.ignored());
         } else {
-            LoopTasks.schedule(link.loop(), LAST_INPUT_TIMEOUT_MS, () -> {
-                if (!ended) {
-                    refuse(
-                            ErrorCode.RESOURCE_EXHAUSTED,
-                            "the client has disconnected, and its last frames could not be executed in time");
-                }
-            });
+            lastReadNs = link.loop().nowNs();
+            wake(0);
         }
     }
 }

@@ -1,7 +1,8 @@
 package io.corduroy.gateway;
 
 import io.corduroy.transport.BufferBudget;
-import org.jspecify.annotations.Nullable;
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 /** The memory of one socket's unfinished frames and messages, whose lengths are not known in advance. */
 final class Upload {
@@ -10,13 +11,16 @@ final class Upload {
     /** A socket that the server itself has paused gets so many periods. */
     private static final int PAUSED_PERIODS = 10;
 
-    /** Beyond the limit one upload at a time goes on, so that they cannot wait for each other. Any thread. */
+    /**
+     * An upload grows while it is smaller than what is free, which leaves room for smaller ones. The others queue, and the first
+     * goes on beyond the limit, so that they cannot wait for each other. Any thread.
+     */
     static final class Pool {
         private final long limitBytes;
         private final BufferBudget buffers;
+        private final Set<Upload> queue = new LinkedHashSet<>();
         private long usedBytes;
         private long refusals;
-        private @Nullable Upload beyondLimit;
 
         Pool(long limitBytes, BufferBudget buffers) {
             this.limitBytes = limitBytes;
@@ -24,18 +28,23 @@ final class Upload {
         }
 
         private synchronized boolean admits(Upload upload) {
-            if (usedBytes > limitBytes && beyondLimit == null) {
-                beyondLimit = upload;
+            Upload first = queue.isEmpty() ? null : queue.iterator().next();
+            long freeBytes = limitBytes - usedBytes + (first == null ? 0 : first.chargedBytes);
+            if (upload.chargedBytes >= freeBytes) {
+                queue.add(upload);
+                if (first != null && first != upload) {
+                    refusals++;
+                    return false;
+                }
             }
-            boolean fits = usedBytes <= limitBytes || beyondLimit == upload;
-            refusals += fits ? 0 : 1;
-            return fits && buffers.freeInputBytes() >= 0;
+            return buffers.freeInputBytes() >= 0;
         }
 
         private synchronized void charge(Upload upload, long bytes) {
             usedBytes += bytes - upload.chargedBytes;
-            if (bytes == 0 && beyondLimit == upload) {
-                beyondLimit = null;
+            upload.chargedBytes = bytes;
+            if (bytes == 0) {
+                queue.remove(upload);
             }
         }
 
@@ -66,11 +75,10 @@ final class Upload {
     }
 
     void resize(long bytes) {
-        long counted = bytes > BufferBudget.FREE_BYTES ? bytes : 0;
+        long counted = Math.max(0, bytes - BufferBudget.FREE_BYTES);
         if (counted != chargedBytes) {
+            grownBytes += Math.max(0, (isCharged() ? counted : bytes) - chargedBytes);
             pool.charge(this, counted);
-            grownBytes += Math.max(0, counted - chargedBytes);
-            chargedBytes = counted;
         }
     }
 

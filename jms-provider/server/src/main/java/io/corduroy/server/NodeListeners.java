@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -105,6 +106,7 @@ final class NodeListeners {
             throw new ConfigException("kafka.advertised needs kafka.address");
         }
         BufferBudget buffers = HeapShares.clientBuffers(Runtime.getRuntime().maxMemory());
+        ConcurrentMap<Class<?>, Object> shared = new ConcurrentHashMap<>();
         for (ListenerProtocol protocol : ListenerProtocol.configured(config)) {
             start(
                     protocol,
@@ -120,7 +122,8 @@ final class NodeListeners {
                             foreignSockets(),
                             userLinks,
                             buffers,
-                            queries));
+                            queries,
+                            shared));
         }
     }
 

@@ -29,7 +29,7 @@ final class StompSocket extends StreamSocket {
     final boolean forcePersistent;
     Version version = Version.V1_0;
 
-    private final StompParser parser = new StompParser();
+    private StompParser parser = new StompParser();
     private @Nullable Commands commands;
 
     StompSocket(Gateway gateway, Link<ByteBuffer> link, boolean forcePersistent) {
@@ -58,6 +58,11 @@ final class StompSocket extends StreamSocket {
     @Override
     protected long unfinishedBytes() {
         return parser.unfinishedBytes();
+    }
+
+    @Override
+    protected void dropUnfinished() {
+        parser = new StompParser();
     }
 
     private void connect(StompFrame frame) throws MalformedFrameException {

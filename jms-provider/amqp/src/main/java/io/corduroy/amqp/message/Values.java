@@ -71,9 +71,7 @@ public final class Values {
         for (int values = 0; values <= descriptors; ) {
             int code = (int) unsigned(in, 1);
             if (code != 0) {
-                long length = isSized(code) ? unsigned(in, widthOf(code)) : widthOf(code);
-                require(length <= in.remaining(), "a value is longer than what contains it");
-                in.position(in.position() + (int) length);
+                skip(in, code);
                 values++;
             } else {
                 require(++descriptors <= MAX_DESCRIPTORS, "descriptors are nested too deeply");
@@ -82,7 +80,14 @@ public final class Values {
         return in.slice(start, in.position() - start);
     }
 
-    private static long unsigned(ByteBuffer in, int width) {
+    /** Moves past what follows a format code. */
+    static void skip(ByteBuffer in, int code) {
+        long length = isSized(code) ? unsigned(in, widthOf(code)) : widthOf(code);
+        require(length <= in.remaining(), "a value is longer than what contains it");
+        in.position(in.position() + (int) length);
+    }
+
+    static long unsigned(ByteBuffer in, int width) {
         require(width <= in.remaining(), "a value ends too early");
         return width == 0 ? 0 : width == 1 ? in.get() & 0xff : Integer.toUnsignedLong(in.getInt());
     }
@@ -122,6 +127,7 @@ public final class Values {
     /** Decodes one value, and moves past it. */
     public static @Nullable Object decode(Decoder decoder, ByteBuffer in) {
         ByteBuffer value = next(in);
+        ValueCount.check(value);
         try {
             ProtonBuffer bytes = new ProtonByteArrayBuffer(
                             value.array(), value.arrayOffset(), value.remaining(), value.array().length)

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -183,7 +184,8 @@ class KafkaConnectionTest {
                 SocketLimit.none(),
                 new UserLinks(1, acceptor, Authenticator.ANYBODY),
                 new BufferBudget(BUDGET_BYTES, BUDGET_BYTES),
-                (node, name, arguments) -> CompletableFuture.completedFuture(List.of()));
+                (node, name, arguments) -> CompletableFuture.completedFuture(List.of()),
+                new ConcurrentHashMap<>());
     }
 
     /** Responds only to Attach. */

@@ -12,6 +12,7 @@ import io.corduroy.transport.SocketLimit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
  * @param clockMs the wall clock of the node's partitions
  * @param sockets the listener's share of the file descriptors
  * @param buffers shared by all protocols of the gateway
+ * @param shared what the node's listeners have in common, by its type
  */
 public record ListenerContext(
         NodeConfig config,
@@ -37,7 +39,8 @@ public record ListenerContext(
         SocketLimit sockets,
         UserLinks userLinks,
         BufferBudget buffers,
-        Queries queries) {
+        Queries queries,
+        ConcurrentMap<Class<?>, Object> shared) {
 
     /** Calls a handler in another node's {@link FrontDoor#queryHandlers}. */
     public interface Queries {

@@ -236,6 +236,19 @@ final class AmqpInputs extends StreamSocketInputs {
                                 frame(0, AmqpClient.sender(i, "")),
                                 frame(0, transfer(i, i).setMore(true).setState(state)))))
                 .contains("32 bytes");
+        state.setTxnId(new Binary(new byte[32]));
+        byte[] tag = new byte[PAYLOAD_BYTES];
+        assertThat(untilClosed(
+                        target,
+                        i -> encode(
+                                frame(0, AmqpClient.sender(i, "")),
+                                frame(
+                                        0,
+                                        transfer(i, i)
+                                                .setDeliveryTag(tag)
+                                                .setMore(true)
+                                                .setState(state)))))
+                .containsAnyOf(CROWDED, "tag");
     }
 
     private void ranges(Target target) throws Exception {

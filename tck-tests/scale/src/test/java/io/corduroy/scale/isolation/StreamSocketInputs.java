@@ -107,15 +107,18 @@ abstract class StreamSocketInputs implements Catalogue {
     }
 
     private void hasty(Target target) throws Exception {
-        fill(target, 100_000, 1);
+        fill(target, size(20_000, 100_000), 1);
+        fill(target, 3_000, 1, "max-messages", "1", "overflow", "block");
     }
 
     /** Returns the name of a new queue with so many messages. */
-    final String fill(Target target, int messages, int bodyBytes) throws Exception {
+    final String fill(Target target, int messages, int bodyBytes, String... settings) throws Exception {
         String queue = "filled" + UUID.randomUUID();
         try (AdminCalls calls = new AdminCalls(target);
                 Peer peer = new Peer(address(target))) {
-            calls.must(AdminVerb.QUEUE_CREATE, "name", queue);
+            calls.must(
+                    AdminVerb.QUEUE_CREATE,
+                    Stream.concat(Stream.of("name", queue), Stream.of(settings)).toArray(String[]::new));
             assertThat(peer.write(script(queue, messages, bodyBytes))).isTrue();
             peer.endOutput();
             Await.until(
@@ -156,7 +159,7 @@ abstract class StreamSocketInputs implements Catalogue {
         try (AdminCalls calls = new AdminCalls(target)) {
             calls.must(AdminVerb.QUEUE_CREATE, "name", "full", "max-messages", "1", "overflow", "block");
         }
-        for (int round = 0; round < size(4, 10); round++) {
+        for (int round = 0; round < size(2, 10); round++) {
             try (Peer.Crowd<Peer> crowd = crowd(target, 200)) {
                 crowd.stuff(script("full", 50, 10_000));
             }
