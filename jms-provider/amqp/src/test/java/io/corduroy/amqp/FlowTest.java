@@ -1,15 +1,198 @@
 package io.corduroy.amqp;
 
+import static io.corduroy.harness.AmqpClient.receiver;
+import static io.corduroy.harness.AmqpClient.sender;
+import static io.corduroy.harness.AmqpClient.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.AmqpClient;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.qpid.protonj2.types.Binary;
+import org.apache.qpid.protonj2.types.Symbol;
+import org.apache.qpid.protonj2.types.messaging.Accepted;
+import org.apache.qpid.protonj2.types.messaging.Source;
+import org.apache.qpid.protonj2.types.transport.Disposition;
+import org.apache.qpid.protonj2.types.transport.Flow;
+import org.apache.qpid.protonj2.types.transport.Open;
+import org.apache.qpid.protonj2.types.transport.SenderSettleMode;
+import org.apache.qpid.protonj2.types.transport.Transfer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+/** Link credit and session windows. */
 class FlowTest extends ListenerFixture {
-    @Test
-    void drainsInOrder() throws Exception {
-        send(queue, "a", "b");
+    /** Earlier frames have arrived when this returns. */
+    private static Flow echo(AmqpClient client, Flow flow) throws IOException {
+        client.take(Flow.class);
+        client.send(flow.setEcho(true));
+        return client.next(Flow.class);
+    }
 
-        assertThat(rest(queue)).containsExactly("a", "b");
+    @Test
+    void deliversWithinTheCreditAndLeavesTheRestToOthers() throws Exception {
+        send(queue, "a", "b", "c", "d");
+        AmqpClient client = attached(receiver(0, queue));
+        Flow two = client.flow(0, 2);
+        client.send(two);
+        assertThat(client.receive().show() + client.receive().show()).isEqualTo("ab");
+
+        Flow state = echo(client, two);
+
+        assertThat(List.of(state.getDeliveryCount(), state.getLinkCredit())).containsExactly(2L, 0L);
+        assertThat(rest(queue)).containsExactly("c", "d");
+    }
+
+    @Test
+    void aStoppedLinkKeepsNothingFromOthers() throws Exception {
+        AmqpClient client = attached(receiver(0, queue));
+        echo(client, client.flow(0, 10));
+        echo(client, client.flow(0, 0));
+        send(queue, "a");
+
+        AmqpClient other = attached(receiver(0, queue));
+        other.send(other.flow(0, 1));
+
+        assertThat(other.receive().show()).isEqualTo("a");
+    }
+
+    @Test
+    void drainsAllThatIsAvailable() throws Exception {
+        String[] texts = IntStream.range(0, 40).mapToObj(String::valueOf).toArray(String[]::new);
+        send(queue, texts);
+
+        assertThat(rest(queue)).containsExactly(texts);
         assertThat(rest(queue)).isEmpty();
+    }
+
+    @Test
+    void echoesADrainWhoseCreditMessagesHaveUsed() throws Exception {
+        send(queue, "a");
+        AmqpClient client = attached(receiver(0, queue));
+
+        assertThat(echo(client, client.flow(0, 1).setDrain(true)).getLinkCredit())
+                .isZero();
+        assertThat(client.take(Transfer.class)).hasSize(1);
+    }
+
+    @Test
+    void aReceiversDeliveryCountWraps() throws Exception {
+        AmqpClient client = attached(receiver(0, queue));
+        assertThat(echo(client, client.flow(0, 0xffff_ffffL).setDeliveryCount(1))
+                        .getLinkCredit())
+                .isEqualTo(0xffff_ffffL);
+        client.send(client.flow(0, 0xffff_ffffL).setDrain(true));
+        assertThat(client.next(Flow.class).getDeliveryCount()).isEqualTo(0xffff_ffffL);
+        send(queue, "a", "b", "c");
+
+        Flow two = client.flow(0, 2);
+        client.send(two);
+
+        assertThat(client.receive().show() + client.receive().show()).isEqualTo("ab");
+        Flow state = echo(client, two);
+        assertThat(List.of(state.getDeliveryCount(), state.getLinkCredit())).containsExactly(1L, 0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0x7fff_fffeL, 0xffff_fffeL})
+    void aSendersNumbersWrap(long first) throws Exception {
+        AmqpClient client = raw().logIn(
+                        new Open().setContainerId(queue), AmqpClient.begin(1).setNextOutgoingId(first));
+        client.attach(sender(0, queue).setInitialDeliveryCount(first));
+
+        for (int i = 0; i < 4; i++) {
+            client.write(client.transfer(0), text("m"));
+            assertThat(client.next(Disposition.class).getFirst()).isEqualTo((first + i) % (1L << 32));
+        }
+
+        Flow state = echo(client, client.flow().setHandle(0));
+        assertThat(state.getDeliveryCount())
+                .isEqualTo(state.getNextIncomingId())
+                .isEqualTo((first + 4) % (1L << 32));
+    }
+
+    @Test
+    void keepsToASmallWindowAndSmallFrames() throws Exception {
+        String body = "0123456789".repeat(300);
+        send(queue, body);
+        AmqpClient client = raw().logIn(new Open().setContainerId(queue).setMaxFrameSize(512), AmqpClient.begin(0));
+        client.attach(receiver(0, queue));
+        client.send(client.flow(0, 1).setIncomingWindow(0));
+
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        Transfer transfer;
+        do {
+            Flow one = client.flow().setIncomingWindow(1);
+            client.send(one);
+            AmqpClient.Frame frame = client.nextFrame(Transfer.class);
+            assertThat(frame.sizeBytes()).isLessThanOrEqualTo(512);
+            assertThat(echo(client, one).getNextOutgoingId()).isEqualTo(one.getNextIncomingId() + 1);
+            all.write(frame.payload().asByteArray());
+            transfer = (Transfer) frame.performative();
+        } while (transfer.getMore());
+
+        assertThat(new AmqpClient.Delivery(transfer, new Binary(all.toByteArray())).show())
+                .isEqualTo(body);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"move", "copy"})
+    void creditThatIsWithdrawnAtAClosedWindowSkipsNothing(String mode) throws Exception {
+        send(queue, "a", "b", "c");
+        AmqpClient client = attached(
+                receiver(0, queue).setSource(new Source().setAddress(queue).setDistributionMode(Symbol.valueOf(mode))));
+        client.send(client.flow(0, 3).setIncomingWindow(1));
+        client.receive();
+
+        echo(client, client.flow(0, 0));
+        echo(client, client.flow());
+
+        assertThat(client.take(Transfer.class)).isEmpty();
+        assertThat(drain(client, 0)).containsExactly("b", "c");
+    }
+
+    @Test
+    void anyLinksFlowReopensTheWindow() throws Exception {
+        send(queue, "a", "b");
+        AmqpClient client = attached(receiver(0, queue), receiver(1, queue + "x"));
+        client.send(client.flow(0, 2).setIncomingWindow(1));
+        client.receive();
+
+        client.send(client.flow(1, 0));
+
+        assertThat(client.receive().show()).isEqualTo("b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3,1", "1,20000"})
+    void aFullQueueStopsOnlyItsLinksAndSettlesNothingEarly(int links, int bytes) throws Exception {
+        createQueue(Map.of("max-messages", "1", "overflow", "block"));
+        send(queue, "first");
+        AmqpClient client = attached();
+        for (int link = 0; link < links; link++) {
+            client.attach(sender(link, queue));
+            for (long credit = client.next(Flow.class).getLinkCredit(); credit > 0; credit--) {
+                client.write(client.transfer(link), text("x".repeat(bytes)));
+            }
+            assertThat(echo(client, client.flow().setHandle(link)).getLinkCredit())
+                    .isZero();
+        }
+
+        client.attach(sender(links, queue + "x"));
+        Transfer elsewhere = client.transfer(links);
+        client.write(elsewhere, text("free"));
+        assertThat(client.next(Disposition.class).getFirst()).isEqualTo(elsewhere.getDeliveryId());
+
+        client.attach(receiver(9, queue).setSenderSettleMode(SenderSettleMode.SETTLED));
+        client.send(client.flow(9, 10_000));
+        for (long i = 0; i < elsewhere.getDeliveryId(); i++) {
+            assertThat(client.next(Disposition.class).getState()).isInstanceOf(Accepted.class);
+        }
+        assertThat(client.take(Flow.class)).anyMatch(flow -> flow.getHandle() == 0 && flow.getLinkCredit() > 0);
     }
 }

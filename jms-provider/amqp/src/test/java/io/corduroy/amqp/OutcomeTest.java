@@ -1,0 +1,158 @@
+package io.corduroy.amqp;
+
+import static io.corduroy.harness.AmqpClient.receiver;
+import static io.corduroy.harness.AmqpClient.settled;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.corduroy.harness.AmqpClient;
+import java.io.IOException;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.qpid.protonj2.types.UnsignedInteger;
+import org.apache.qpid.protonj2.types.UnsignedLong;
+import org.apache.qpid.protonj2.types.messaging.Accepted;
+import org.apache.qpid.protonj2.types.messaging.Modified;
+import org.apache.qpid.protonj2.types.messaging.Outcome;
+import org.apache.qpid.protonj2.types.messaging.Received;
+import org.apache.qpid.protonj2.types.messaging.Rejected;
+import org.apache.qpid.protonj2.types.messaging.Released;
+import org.apache.qpid.protonj2.types.messaging.Source;
+import org.apache.qpid.protonj2.types.transport.Attach;
+import org.apache.qpid.protonj2.types.transport.Close;
+import org.apache.qpid.protonj2.types.transport.DeliveryState;
+import org.apache.qpid.protonj2.types.transport.Detach;
+import org.apache.qpid.protonj2.types.transport.Disposition;
+import org.apache.qpid.protonj2.types.transport.ReceiverSettleMode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** How receivers settle. */
+class OutcomeTest extends ListenerFixture {
+    @BeforeEach
+    void fillQueue() throws Exception {
+        createQueue(Map.of("max-deliveries", "3", "dead-letter-queue", queue + "dead"));
+        send(queue, "a", "b", "c");
+    }
+
+    private static AmqpClient.Delivery firstOf(AmqpClient client, int count) throws IOException {
+        client.send(client.flow(0, count));
+        AmqpClient.Delivery first = client.receive();
+        for (int i = 1; i < count; i++) {
+            client.receive();
+        }
+        return first;
+    }
+
+    private String afterDetach(AmqpClient client) throws IOException {
+        client.send(new Detach().setHandle(0));
+        assertThat(client.next(Detach.class).getError()).isNull();
+        return String.join("", rest(queue));
+    }
+
+    static Stream<Arguments> outcomes() {
+        return Stream.of(
+                arguments(Accepted.getInstance(), "bc", 0),
+                arguments(Released.getInstance(), "abc", 0),
+                arguments(new Modified(false, false), "abc", 0),
+                arguments(new Modified(true, false), "a*bc", 0),
+                arguments(new Modified(true, true), "bc", 1),
+                arguments(new Rejected(), "bc", 1));
+    }
+
+    @ParameterizedTest
+    @MethodSource("outcomes")
+    void anOutcomeKeepsTheOrder(DeliveryState outcome, String next, int dead) throws Exception {
+        AmqpClient client = attached(receiver(0, queue));
+
+        client.send(settled(firstOf(client, 1), outcome));
+
+        assertThat(String.join("", drain(client, 0))).isEqualTo(next);
+        assertThat(rest(queue + "dead")).hasSize(dead);
+    }
+
+    @ParameterizedTest
+    @MethodSource("outcomes")
+    void aSettlementWithoutStateTakesTheDefault(Outcome outcome, String next, int dead) throws Exception {
+        AmqpClient client = attached(withDefault(outcome));
+
+        client.send(settled(firstOf(client, 1), null));
+
+        assertThat(afterDetach(client)).isEqualTo(next);
+        assertThat(rest(queue + "dead")).hasSize(dead);
+    }
+
+    private Attach withDefault(Outcome outcome) {
+        return receiver(0, queue).setSource(new Source().setAddress(queue).setDefaultOutcome(outcome));
+    }
+
+    @ParameterizedTest
+    @MethodSource("outcomes")
+    void aReceiverThatSettlesSecondIsToldWhenTheOutcomeApplies(DeliveryState outcome, String next, int dead)
+            throws Exception {
+        AmqpClient client = attached(receiver(0, queue).setReceiverSettleMode(ReceiverSettleMode.SECOND));
+
+        client.send(settled(firstOf(client, 1), outcome).setSettled(false));
+
+        assertThat(client.next(Disposition.class).getSettled()).isTrue();
+        assertThat(rest(queue + "dead")).hasSize(dead);
+        assertThat(afterDetach(client)).isEqualTo(next);
+    }
+
+    static Stream<Arguments> defaults() {
+        return Stream.of(
+                arguments(null, "a*bc"),
+                arguments(Released.getInstance(), "abc"),
+                arguments(Accepted.getInstance(), "bc"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("defaults")
+    void aDetachAppliesTheDefaultToUndecidedMessages(Outcome outcome, String next) throws Exception {
+        AmqpClient client = attached(withDefault(outcome));
+        Received part = new Received().setSectionNumber(UnsignedInteger.ZERO).setSectionOffset(UnsignedLong.ZERO);
+
+        client.send(settled(firstOf(client, 1), part).setSettled(false));
+
+        assertThat(afterDetach(client)).isEqualTo(next);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,1,c*", "1,1,a*c*", "1,2000000000,a*", "4294967290,0,b*c*", "7,9,a*b*c*"})
+    void aRangeSettlesItsDeliveriesOnce(long first, long last, String left) throws Exception {
+        AmqpClient client = attached(receiver(0, queue));
+        Disposition range = settled(firstOf(client, 3), Accepted.getInstance())
+                .setFirst(first)
+                .setLast(last);
+
+        client.send(range, range.copy().setState(Released.getInstance()));
+
+        assertThat(afterDetach(client)).isEqualTo(left);
+    }
+
+    @Test
+    void aReversedRangeConsumesNothing() throws Exception {
+        AmqpClient client = attached(receiver(0, queue));
+
+        client.send(
+                settled(firstOf(client, 3), Accepted.getInstance()).setFirst(1).setLast(0), new Close());
+
+        assertThat(client.awaitClose()).startsWith("amqp:invalid-field");
+        assertThat(firstOf(attached(receiver(0, queue)), 3).show()).isEqualTo("a*");
+    }
+
+    @Test
+    void aCrashingConsumersMessageBecomesADeadLetterAndItsPrefetchDoesNot() throws Exception {
+        for (int crashes = 0; crashes < 3; crashes++) {
+            assertThat(firstOf(attached(receiver(0, queue)), 3).show()).startsWith("a");
+            closeClients();
+        }
+
+        assertThat(firstOf(attached(receiver(0, queue)), 2).show()).startsWith("b*");
+        assertThat(rest(queue + "dead")).singleElement().asString().startsWith("a");
+    }
+}
