@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.qpid.protonj2.types.messaging.Terminus;
 import org.apache.qpid.protonj2.types.transactions.Coordinator;
+import org.apache.qpid.protonj2.types.transactions.TransactionalState;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.Attach;
 import org.apache.qpid.protonj2.types.transport.Begin;
@@ -58,15 +59,18 @@ final class AmqpSession {
     }
 
     void execute(Frames.Frame frame) throws AmqpException {
+        Object performative = frame.performative();
         if (ended) { // the client has not seen the error yet
+            drop(performative);
             return;
         }
-        Object performative = frame.performative();
         if (performative instanceof Transfer transfer) {
             nextIncomingId++;
             AmqpLink link = find(transfer.getHandle());
             if (link != null && link.isOpen()) {
                 link.onTransfer(transfer, frame.payload());
+            } else {
+                drop(transfer);
             }
         } else if (performative instanceof Disposition disposition) {
             if (disposition.getRole() == Role.RECEIVER) { // a sender's settlement changes nothing
@@ -85,6 +89,12 @@ final class AmqpSession {
         } else {
             throw new AmqpException(
                     AmqpError.ILLEGAL_STATE, performative.getClass().getSimpleName() + " came within a session");
+        }
+    }
+
+    private void drop(Object performative) {
+        if (performative instanceof Transfer transfer && transfer.getState() instanceof TransactionalState state) {
+            connection.transactions.doom(state.getTxnId(), "a message came on a link that had ended");
         }
     }
 
@@ -117,9 +127,7 @@ final class AmqpSession {
             writeFlow(new Flow());
         }
         while (clientWindow > 0 && !awaitingWindow.isEmpty()) {
-            ConsumerLink next = awaitingWindow.iterator().next();
-            awaitingWindow.remove(next);
-            next.onWindow();
+            awaitingWindow.iterator().next().onWindow();
         }
     }
 
@@ -134,7 +142,7 @@ final class AmqpSession {
         return true;
     }
 
-    void onStopped(ConsumerLink link) {
+    void stopWaiting(ConsumerLink link) {
         awaitingWindow.remove(link);
     }
 

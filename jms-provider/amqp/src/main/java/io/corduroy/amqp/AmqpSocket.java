@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AmqpSocket extends StreamSocket {
     private static final long PLAIN_HEADER = 0x414d5150_00010000L;
-    private static final long SASL_HEADER = 0x414d5150_03010000L;
+    static final long SASL_HEADER = 0x414d5150_03010000L;
     private static final String SOLE_CONNECTION = "sole-connection-for-container";
 
     /** The client is told half of it (2.4.5). */
@@ -90,8 +90,15 @@ final class AmqpSocket extends StreamSocket {
     }
 
     private void onHeader(long header) {
-        long ours = header == PLAIN_HEADER || credentials != null ? PLAIN_HEADER : SASL_HEADER;
-        link.send(ByteBuffer.allocate(Long.BYTES).putLong(0, ours));
+        if (header == PLAIN_HEADER && credentials == null) {
+            sasl.skip(checked -> {
+                credentials = checked;
+                onHeader(header);
+            });
+            return;
+        }
+        long ours = credentials != null ? PLAIN_HEADER : SASL_HEADER;
+        writeHeader(ours);
         if (header != ours) {
             refuse(
                     ErrorCode.PROTOCOL,
@@ -144,8 +151,7 @@ final class AmqpSocket extends StreamSocket {
         String product = Login.productOf(
                 about.getOrDefault(Symbol.valueOf("product"), "AMQP"), about.get(Symbol.valueOf("version")));
         logIn(
-                new Login(
-                        credentials == null ? new Credentials(gateway, link, "", "") : credentials, clientId, product),
+                new Login(Objects.requireNonNull(credentials), clientId, product),
                 Completion.of(
                         opened -> {
                             if (clientId.isEmpty()) {
@@ -171,6 +177,10 @@ final class AmqpSocket extends StreamSocket {
                         .map(Symbol::valueOf)
                         .toArray(Symbol[]::new))
                 .setProperties(Map.of(Symbol.valueOf("product"), "Corduroy", Symbol.valueOf(property), value)));
+    }
+
+    void writeHeader(long header) {
+        link.send(ByteBuffer.allocate(Long.BYTES).putLong(0, header));
     }
 
     void write(Object performative) {

@@ -48,6 +48,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
     private int deliveryCount;
     private long credit;
     private boolean draining;
+    private boolean owesFlow;
 
     ConsumerLink(AmqpSession session, Attach request) {
         super(session, request);
@@ -120,14 +121,19 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         long before = credit;
         if (flow.hasLinkCredit()) {
             credit = Math.max(0, flow.getLinkCredit() - (deliveryCount - (int) flow.getDeliveryCount()));
+            credit = Math.min(credit, Integer.toUnsignedLong(-1));
         }
         if (credit < before) {
             receiver().credit(0);
             receiver().withdraw();
         }
         draining = flow.getDrain();
-        if (draining ? flow.getLinkCredit() == 0 : flow.getEcho()) {
+        owesFlow |= flow.getEcho() || (draining && flow.getLinkCredit() == 0);
+        if (owesFlow && (!draining || credit == 0)) {
             writeFlow();
+        }
+        if (unsent != null) {
+            onWindow();
         }
         passCredit();
     }
@@ -141,7 +147,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
 
     /** If messages have used up the credit, the client knows that already. */
     private void onDrained() {
-        if (credit > 0 && isOpen()) {
+        if ((credit > 0 || owesFlow) && isOpen()) {
             deliveryCount += (int) credit;
             credit = 0;
             writeFlow();
@@ -150,6 +156,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
     }
 
     private void writeFlow() {
+        owesFlow = false;
         session.writeFlow(new Flow()
                 .setHandle(handle)
                 .setDeliveryCount(deliveryCount)
@@ -175,7 +182,10 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
     void onWindow() {
         OutgoingMessage waiting = Objects.requireNonNull(unsent);
         boolean withdrawn = credit == 0 && !waiting.hasBegun();
-        if (withdrawn) {
+        session.stopWaiting(this);
+        if (withdrawn && browses) { // a browser would not get it again
+            return;
+        } else if (withdrawn) {
             receiver().release(List.of(waiting.held), Outcome.UNSEEN, Completion.ignored());
         }
         if (withdrawn || write(waiting)) {
@@ -245,7 +255,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
      */
     @Override
     void onStopped() {
-        session.onStopped(this);
+        session.stopWaiting(this);
         Unsettled unfinished = unsent == null ? null : unsent.held;
         dropUnsent();
         List<SentDelivery> all = List.copyOf(unsettled);

@@ -14,7 +14,7 @@ import org.apache.qpid.protonj2.types.transport.LinkError;
 /** Turns failures into error conditions. */
 final class Errors {
     /** So that an error fits the smallest frame that a client may ask for. */
-    private static final int MAX_DESCRIPTION_BYTES = 360;
+    private static final int MAX_DESCRIPTION_BYTES = 300;
 
     private Errors() {}
 

@@ -3,9 +3,12 @@ package io.corduroy.amqp;
 import io.corduroy.amqp.message.Addresses;
 import io.corduroy.gateway.GrowingBuffer;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Map;
 import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.messaging.Rejected;
+import org.apache.qpid.protonj2.types.transactions.TransactionErrors;
 import org.apache.qpid.protonj2.types.transactions.TransactionalState;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.Attach;
@@ -21,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A link on which the client sends. Assembles messages, and renews the credit as they are confirmed. */
 abstract class IncomingLink extends AmqpLink {
-    private static final int MAX_CREDIT = 500;
+    private static final int FIRST_CREDIT = 100;
+    private static final int MAX_CREDIT = 250;
+    private static final int MAX_TAG_BYTES = 32;
     private static final int MAX_TRANSACTION_ID_BYTES = 32;
 
     /** Credit does not count bytes, so it shrinks for large messages. A full queue then stops this link before the socket. */
@@ -34,6 +39,7 @@ abstract class IncomingLink extends AmqpLink {
     static final class Incoming {
         final int id;
         final long format;
+        final byte[] tag;
 
         @Nullable
         Binary transactionId;
@@ -43,6 +49,8 @@ abstract class IncomingLink extends AmqpLink {
         Incoming(Transfer first) {
             id = (int) first.getDeliveryId();
             format = first.getMessageFormat();
+            byte[] sent = first.getDeliveryTag().tagBytes();
+            tag = Arrays.copyOf(sent, Math.min(sent.length, MAX_TAG_BYTES));
         }
     }
 
@@ -53,7 +61,7 @@ abstract class IncomingLink extends AmqpLink {
     private @Nullable Incoming arriving;
     private int deliveryCount;
     private int credit;
-    private int window = MAX_CREDIT;
+    private int window = FIRST_CREDIT;
     private int unconfirmed;
 
     IncomingLink(AmqpSession session, Attach request) {
@@ -91,10 +99,11 @@ abstract class IncomingLink extends AmqpLink {
     final void onTransfer(Transfer transfer, ByteBuffer payload) throws AmqpException {
         if (arriving == null
                 ? !transfer.hasDeliveryId() || !transfer.hasDeliveryTag()
-                : transfer.hasDeliveryId() && (int) transfer.getDeliveryId() != arriving.id) {
+                : (transfer.hasDeliveryId() && (int) transfer.getDeliveryId() != arriving.id)
+                        || (transfer.hasMessageFormat() && transfer.getMessageFormat() != arriving.format)) {
             throw new AmqpException(
                     AmqpError.INVALID_FIELD,
-                    "a delivery needs an ID and a tag, and must end before the link's next one begins");
+                    "a delivery needs an ID, a tag and one format, and must end before the link's next one begins");
         }
         Incoming delivery = arriving == null ? new Incoming(transfer) : arriving;
         arriving = delivery;
@@ -121,7 +130,10 @@ abstract class IncomingLink extends AmqpLink {
         }
         if (isLast) {
             arriving = null;
+            connection.transactions.unfinished.remove(delivery);
             onComplete(delivery, bytes.size() > 0 ? takeBytes() : payload, transfer.getAborted());
+        } else if (delivery.transactionId != null) {
+            connection.transactions.unfinished.add(delivery);
         }
     }
 
@@ -171,10 +183,16 @@ abstract class IncomingLink extends AmqpLink {
         renewCredit();
     }
 
-    /** A sender that cannot be told an outcome learns it from the end of its link. */
-    final void reject(Incoming delivery, ErrorCondition error) {
+    /** A sender that cannot be told an outcome learns it from its commit, or else from the end of its link. */
+    final void reject(Incoming delivery, ErrorCondition cause) {
+        ErrorCondition error = new ErrorCondition(
+                cause.getCondition(),
+                cause.getDescription(),
+                Map.of(Symbol.valueOf("delivery-tag"), new Binary(delivery.tag)));
+        boolean failsCommit =
+                delivery.transactionId != null && !cause.getCondition().equals(TransactionErrors.UNKNOWN_ID);
         doom(delivery, error.getDescription());
-        if (delivery.settled || !takesRejected) {
+        if (delivery.settled ? !failsCommit : !takesRejected) {
             connection.socket.warn("a send failed, and the client expects no outcome", error.getDescription());
             fail(error);
         } else {
@@ -201,6 +219,9 @@ abstract class IncomingLink extends AmqpLink {
 
     @Override
     void onStopped() {
+        if (arriving != null && connection.transactions.unfinished.remove(arriving)) {
+            doom(arriving, "a link ended within a message");
+        }
         takeBytes();
     }
 }

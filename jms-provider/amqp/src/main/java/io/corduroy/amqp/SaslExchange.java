@@ -52,7 +52,7 @@ final class SaslExchange {
         } else if (!mechanisms().contains(String.valueOf(init.getMechanism()))) {
             reject(Failure.refused(ErrorCode.AUTHENTICATION_FAILED, "the SASL mechanism is none of " + mechanisms()));
         } else if (!init.getMechanism().toString().equals("PLAIN")) {
-            check("", "");
+            check("", "", this::accept, this::reject);
         } else if (textOf(init.getInitialResponse()).isEmpty()) {
             challenged = true;
             socket.write(new SaslChallenge().setChallenge(new Binary(new byte[0])));
@@ -69,7 +69,7 @@ final class SaslExchange {
     private void checkPlain(String response) {
         String[] parts = response.split("\0", 3);
         if (parts.length == 3 && (parts[0].isEmpty() || parts[0].equals(parts[1]))) {
-            check(parts[1], parts[2]);
+            check(parts[1], parts[2], this::accept, this::reject);
         } else {
             reject(Failure.refused(
                     ErrorCode.AUTHENTICATION_FAILED,
@@ -77,22 +77,34 @@ final class SaslExchange {
         }
     }
 
+    /** A client that needs SASL gets that layer's header instead of its own (2.2). */
+    void skip(Consumer<Credentials> onAllowed) {
+        check("", "", onAllowed, failure -> {
+            socket.writeHeader(AmqpSocket.SASL_HEADER);
+            socket.refuse(failure.code(), failure.text());
+        });
+    }
+
+    private void accept(Credentials credentials) {
+        socket.write(new SaslOutcome().setCode(SaslCode.OK));
+        onAccepted.accept(credentials);
+    }
+
     /** The login needs the container ID, which comes later. Wrong credentials log in at once, to be audited even if the client has left. */
-    private void check(String user, String password) {
+    private void check(String user, String password, Consumer<Credentials> onRight, Consumer<Failure> onWrong) {
         Credentials credentials = new Credentials(socket.gateway, socket.link, user, password);
         Completion<Boolean> checked = socket.holding(Completion.of(
                 accepted -> {
                     if (accepted) {
-                        socket.write(new SaslOutcome().setCode(SaslCode.OK));
-                        onAccepted.accept(credentials);
+                        onRight.accept(credentials);
                     }
                 },
-                this::reject));
+                onWrong));
         credentials.check(accepted -> {
             if (!accepted) {
                 socket.logIn(
                         new Login(credentials, "", "AMQP"),
-                        Completion.of(connection -> reject(Failure.closed()), this::reject));
+                        Completion.of(connection -> onWrong.accept(Failure.closed()), onWrong));
             }
             checked.onDone(accepted);
         });

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.apache.qpid.protonj2.types.transactions.TransactionalState;
+import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.Disposition;
 
 /** Numbers a session's deliveries to the client, and finds those that a disposition covers. */
@@ -34,10 +35,10 @@ final class SentDeliveries {
 
     void onDisposition(Disposition disposition) throws AmqpException {
         long first = nextNumber - ((int) nextNumber - (int) disposition.getFirst());
-        long last = first
-                + (disposition.hasLast()
-                        ? Integer.toUnsignedLong((int) (disposition.getLast() - disposition.getFirst()))
-                        : 0);
+        long last = first + (disposition.hasLast() ? (int) (disposition.getLast() - disposition.getFirst()) : 0);
+        if (last < first) {
+            throw new AmqpException(AmqpError.INVALID_FIELD, "a disposition's last delivery precedes its first");
+        }
         boolean settled = disposition.getSettled();
         if (settled) {
             take(enlisted, first, last).forEach(each -> each.settledByClient = true);

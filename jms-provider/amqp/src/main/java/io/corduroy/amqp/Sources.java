@@ -84,11 +84,16 @@ final class Sources {
         if (stored.subscription().noLocal()) {
             filters.put(Symbol.valueOf("no-local"), new UnknownDescribedType(NO_LOCAL, List.of()));
         }
+        List<String> capabilities = !stored.subscription().kind().isShared()
+                ? List.of("topic")
+                : stored.subscription().clientId().isEmpty()
+                        ? List.of("topic", "shared", "global")
+                        : List.of("topic", "shared");
         return new Source()
                 .setAddress(Addresses.text(stored.visibleName()))
                 .setDurable(TerminusDurability.UNSETTLED_STATE)
                 .setExpiryPolicy(TerminusExpiryPolicy.NEVER)
-                .setCapabilities(Symbol.valueOf("topic"))
+                .setCapabilities(capabilities.stream().map(Symbol::valueOf).toArray(Symbol[]::new))
                 .setFilter(filters.isEmpty() ? null : filters);
     }
 }

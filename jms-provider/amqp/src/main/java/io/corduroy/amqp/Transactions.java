@@ -8,10 +8,12 @@ import io.corduroy.gateway.Transaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.transactions.TransactionErrors;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class Transactions {
     /** A transaction, and the deliveries whose outcomes depend on it. */
     record Work(Transaction transaction, List<SentDelivery> retired) {}
+
+    /** Sends whose last frame has not arrived. Their transactions cannot commit. */
+    final Set<IncomingLink.Incoming> unfinished = new HashSet<>(0);
 
     private final GatewayConnection calls;
     private final Map<Binary, Work> open = new HashMap<>(0);
@@ -52,6 +57,9 @@ final class Transactions {
     }
 
     void discharge(Binary id, boolean commits, Completion<Nothing> completion) {
+        if (unfinished.stream().anyMatch(each -> id.equals(each.transactionId))) {
+            doom(id, "a message had not arrived completely");
+        }
         Work work = Objects.requireNonNull(open.remove(id));
         if (commits) {
             work.transaction()

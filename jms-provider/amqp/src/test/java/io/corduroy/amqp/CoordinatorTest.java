@@ -16,6 +16,7 @@ import org.apache.qpid.protonj2.types.transactions.Coordinator;
 import org.apache.qpid.protonj2.types.transactions.Declare;
 import org.apache.qpid.protonj2.types.transactions.Declared;
 import org.apache.qpid.protonj2.types.transactions.Discharge;
+import org.apache.qpid.protonj2.types.transactions.TransactionErrors;
 import org.apache.qpid.protonj2.types.transactions.TransactionalState;
 import org.apache.qpid.protonj2.types.transport.Detach;
 import org.apache.qpid.protonj2.types.transport.Disposition;
@@ -147,5 +148,17 @@ class CoordinatorTest extends ListenerFixture {
 
         client.send(client.flow(0, 1));
         assertThat(client.receive().show()).hasSize(200_000);
+    }
+
+    @Test
+    void aFailedPresettledSendEndsItsLinkOnlyIfNoCommitCanReportIt() throws Exception {
+        AmqpClient client = controller();
+        TransactionalState in = declare(client);
+
+        client.write(client.transfer(1).setState(in).setSettled(true), new byte[1]);
+        assertThat(discharge(client, in, false)).isEqualTo("amqp:transaction:rollback");
+        client.write(client.transfer(1).setState(in).setSettled(true), text("late"));
+
+        assertThat(client.next(Detach.class).getError().getCondition()).isEqualTo(TransactionErrors.UNKNOWN_ID);
     }
 }

@@ -9,8 +9,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.corduroy.harness.AmqpClient;
+import io.corduroy.server.EmbeddedBroker;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.Symbol;
@@ -25,6 +32,7 @@ import org.apache.qpid.protonj2.types.transport.Open;
 import org.apache.qpid.protonj2.types.transport.SessionError;
 import org.apache.qpid.protonj2.types.transport.Transfer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -133,5 +141,24 @@ class FramingTest extends ListenerFixture {
         AmqpClient client = raw().logIn(new Open().setContainerId(queue).setIdleTimeout(50), AmqpClient.begin(1));
 
         assertThat(client.nextFrame(String.class).sizeBytes()).isEqualTo(8);
+    }
+
+    @Test
+    void aClientThatNeedsALoginAndSkipsSaslGetsItsHeader(@TempDir Path directory) throws Exception {
+        Map<String, String> settings = Map.of(
+                "amqp.address",
+                "127.0.0.1:0",
+                "login.users",
+                Files.createFile(directory.resolve("users")).toString());
+        try (EmbeddedBroker secured = EmbeddedBroker.inMemory(settings);
+                AmqpClient client = new AmqpClient(new InetSocketAddress(
+                        InetAddress.getLoopbackAddress(),
+                        URI.create("amqp://" + secured.amqpAddress().orElseThrow())
+                                .getPort()))) {
+            client.write(AmqpClient.header(AmqpClient.AMQP));
+
+            assertThat(client.readHeader()).isEqualTo(AmqpClient.SASL);
+            assertThat(client.awaitClose()).isEmpty();
+        }
     }
 }

@@ -54,6 +54,15 @@ class OutcomeTest extends ListenerFixture {
         return String.join("", rest(queue));
     }
 
+    /** They may be on their way from another partition. */
+    private void assertDeadLetters(int count) throws IOException {
+        AmqpClient client = attached(receiver(0, queue + "dead"));
+        if (count > 0) {
+            assertThat(firstOf(client, count).show()).startsWith("a");
+        }
+        assertThat(drain(client, 0)).isEmpty();
+    }
+
     static Stream<Arguments> outcomes() {
         return Stream.of(
                 arguments(Accepted.getInstance(), "bc", 0),
@@ -72,7 +81,7 @@ class OutcomeTest extends ListenerFixture {
         client.send(settled(firstOf(client, 1), outcome));
 
         assertThat(String.join("", drain(client, 0))).isEqualTo(next);
-        assertThat(rest(queue + "dead")).hasSize(dead);
+        assertDeadLetters(dead);
     }
 
     @ParameterizedTest
@@ -83,7 +92,7 @@ class OutcomeTest extends ListenerFixture {
         client.send(settled(firstOf(client, 1), null));
 
         assertThat(afterDetach(client)).isEqualTo(next);
-        assertThat(rest(queue + "dead")).hasSize(dead);
+        assertDeadLetters(dead);
     }
 
     private Attach withDefault(Outcome outcome) {
@@ -99,7 +108,7 @@ class OutcomeTest extends ListenerFixture {
         client.send(settled(firstOf(client, 1), outcome).setSettled(false));
 
         assertThat(client.next(Disposition.class).getSettled()).isTrue();
-        assertThat(rest(queue + "dead")).hasSize(dead);
+        assertDeadLetters(dead);
         assertThat(afterDetach(client)).isEqualTo(next);
     }
 
@@ -153,6 +162,6 @@ class OutcomeTest extends ListenerFixture {
         }
 
         assertThat(firstOf(attached(receiver(0, queue)), 2).show()).startsWith("b*");
-        assertThat(rest(queue + "dead")).singleElement().asString().startsWith("a");
+        assertDeadLetters(1);
     }
 }

@@ -12,6 +12,7 @@ import jakarta.jms.DeliveryMode;
 import jakarta.jms.Session;
 import java.util.Arrays;
 import java.util.Map;
+import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.messaging.AmqpValue;
 import org.apache.qpid.protonj2.types.messaging.Header;
@@ -30,6 +31,7 @@ import org.apache.qpid.protonj2.types.transport.ReceiverSettleMode;
 import org.apache.qpid.protonj2.types.transport.Transfer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How senders' frames become messages. */
@@ -68,12 +70,13 @@ class TransferTest extends ListenerFixture {
         assertThat(rest(queue)).containsExactly("a", "b");
     }
 
-    @Test
-    void deliveriesOfOneLinkMayNotInterleave() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"1,0", "0,1"})
+    void aDeliveryKeepsItsIdAndFormat(int id, int format) throws Exception {
         AmqpClient client = attached(sender(0, queue));
 
         client.write(client.transfer(0).setMore(true), HEAD);
-        client.write(client.transfer(0), text("a"));
+        client.write(client.transfer(0).setDeliveryId(id).setMessageFormat(format), text("a"));
 
         assertThat(client.awaitClose()).startsWith("amqp:invalid-field");
         assertThat(rest(queue)).isEmpty();
@@ -102,6 +105,8 @@ class TransferTest extends ListenerFixture {
         Rejected rejected = (Rejected) client.ask(client.transfer(0), text("b"));
         client.write(client.transfer(0).setSettled(true), text("c"));
 
+        assertThat(rejected.getError().getInfo())
+                .containsEntry(Symbol.valueOf("delivery-tag"), new Binary(new byte[4]));
         assertThat(client.next(Detach.class).getError().getCondition())
                 .isEqualTo(rejected.getError().getCondition())
                 .isEqualTo(AmqpError.RESOURCE_LIMIT_EXCEEDED);
