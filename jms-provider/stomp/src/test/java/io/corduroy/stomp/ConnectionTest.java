@@ -3,6 +3,7 @@ package io.corduroy.stomp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.Sizes;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.StompClient.Frame;
 import java.io.IOException;
@@ -59,7 +60,9 @@ class ConnectionTest extends EveryVersion {
     @ParameterizedTest
     @CsvSource({"false,false", "false,true", "true,false", "true,true"})
     void aScriptMayCloseWithoutReading(boolean transacted, boolean disconnects) throws IOException {
-        List<String> texts = IntStream.range(0, 100).mapToObj(Integer::toString).toList();
+        List<String> texts = IntStream.range(0, Sizes.of(20, 100))
+                .mapToObj(Integer::toString)
+                .toList();
         StringBuilder script = new StringBuilder("CONNECT\naccept-version:" + version + "\n\n\0");
         for (String text : texts) {
             String send = "destination:" + queue + "\npersistent:true\n\n" + text + "\0";

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Bad frames and full queues. */
-class RefusalTest extends EveryVersion {
+class RefusalTest extends StompFixture {
     @ParameterizedTest
     @CsvSource({
         "SHOUT,not a command",
