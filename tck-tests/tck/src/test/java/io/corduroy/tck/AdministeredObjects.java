@@ -65,6 +65,18 @@ final class AdministeredObjects {
         return properties;
     }
 
+    /**
+     * Three tests leave a second consumer on a connection that they never start. Qpid JMS prefetches for it nevertheless, so it
+     * would take their message on any broker.
+     */
+    static Properties forClass(String className, Properties properties) {
+        if (className.contains(".core20.jmsconsumertests.")
+                && properties.containsValue(JmsInitialContextFactory.class.getName())) {
+            properties.setProperty("default.connectionfactory.prefetchPolicy.queuePrefetch", "0");
+        }
+        return properties;
+    }
+
     private static Properties destinations(Class<?> contextFactory, String url) {
         Properties properties = new Properties();
         properties.setProperty(Context.INITIAL_CONTEXT_FACTORY, contextFactory.getName());

@@ -45,7 +45,7 @@ final class ClassRun implements TestExecutionListener {
         ClassLoader previous = Thread.currentThread().getContextClassLoader();
         try (TckLoader loader = new TckLoader(folder, classPath)) {
             try (Writer out = Files.newBufferedWriter(folder.resolve("jndi.properties"))) {
-                broker.jndi().store(out, null);
+                AdministeredObjects.forClass(className, broker.jndi()).store(out, null);
             }
             Thread.currentThread().setContextClassLoader(loader);
             var request = LauncherDiscoveryRequestBuilder.request()

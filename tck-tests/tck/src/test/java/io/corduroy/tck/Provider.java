@@ -51,11 +51,7 @@ enum Provider {
 
     /** The provider whose passes this one must match. Without a peer, every test must pass. */
     Optional<Provider> peer() {
-        return switch (this) {
-            case OPENWIRE -> Optional.of(CLASSIC);
-            case AMQP -> Optional.of(ARTEMIS);
-            default -> Optional.empty();
-        };
+        return this == OPENWIRE ? Optional.of(CLASSIC) : Optional.empty();
     }
 
     /** Starts an empty broker in memory. The same arguments give the same JNDI properties. */

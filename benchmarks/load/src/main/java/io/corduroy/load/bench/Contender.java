@@ -1,5 +1,6 @@
 package io.corduroy.load.bench;
 
+import io.corduroy.load.CallPattern;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -334,6 +335,7 @@ record Contender(
     boolean can(Scenario scenario) {
         return (jms || !scenario.needsJms())
                 && (!scenario.needsStreams() || !jms || name.startsWith(STREAMS))
+                && !(factory.equals(QPID) && scenario.name().equals(CallPattern.XA_FORWARD.scenario()))
                 && !(isSecured() && scenario.driverStarts());
     }
 
