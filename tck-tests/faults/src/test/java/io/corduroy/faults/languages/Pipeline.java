@@ -37,8 +37,13 @@ final class Pipeline implements AutoCloseable {
     Pipeline(Path directory, String kind, Library from, Library to, int firstNode) throws IOException {
         name = from.name() + "-" + kind + "-" + to.name();
         consumer = to.start(directory, "consume", kind, name, firstNode);
-        Await.until(name + " has its consumer", () -> consumer.output().contains(SUBSCRIBED));
         producer = from.start(directory, "produce", kind, name, firstNode + 1);
+    }
+
+    /** Lets the producer begin once the subscription exists. */
+    void begin() throws IOException {
+        Await.until(name + " has its consumer", () -> consumer.output().contains(SUBSCRIBED));
+        producer.input(List.of("go"));
     }
 
     void mark() throws IOException {

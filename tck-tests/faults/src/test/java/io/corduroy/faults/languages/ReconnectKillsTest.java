@@ -92,6 +92,9 @@ class ReconnectKillsTest {
                 pipelines.add(new Pipeline(directory, kind, producers.get(i), consumers.get(i), pipelines.size()));
             }
         }
+        for (Pipeline each : pipelines) {
+            each.begin();
+        }
     }
 
     private static Path script(String name) {

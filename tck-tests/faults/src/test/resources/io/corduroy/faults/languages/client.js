@@ -61,4 +61,9 @@ function stomp() {
   });
 }
 
-({ amqp, stomp })[protocol]();
+const run = { amqp, stomp }[protocol];
+if (role === 'produce') {
+  process.stdin.on('end', run).resume();
+} else {
+  run();
+}

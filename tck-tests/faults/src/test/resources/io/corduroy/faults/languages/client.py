@@ -1,7 +1,7 @@
 """A client that reconnects: client.py amqp|stomp produce|consume queue|topic NAME PORT,PORT,...
 
-A producer prints each number that is confirmed, and repeats none. A consumer prints "subscribed", and each number with its
-redelivery flag before it acknowledges it.
+A producer begins when its input ends. It prints each number that is confirmed, and repeats none.
+A consumer prints "subscribed", and each number with its redelivery flag before it acknowledges it.
 """
 import itertools
 import sys
@@ -84,6 +84,8 @@ class Stomp(stomp.ConnectionListener):
         self.lost.set()
 
 
+if role == "produce":
+    sys.stdin.read()
 if protocol == "amqp":
     Container(Amqp()).run()
     sys.exit("Proton has given up")
