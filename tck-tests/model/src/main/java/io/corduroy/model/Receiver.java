@@ -135,7 +135,11 @@ final class Receiver {
             consumer.close();
         }
         if (!client.mode().isAutomatic()) {
-            settle(client.mode() != Mode.INDIVIDUAL && script.nextBoolean());
+            // The client's recover fails on several closed consumers.
+            boolean commit = script.nextBoolean() || (consumers.size() > 1 && client.mode() != Mode.TRANSACTED);
+            do {
+                settle(commit);
+            } while (!held.isEmpty());
         }
         work.connection.createSession().close();
     }

@@ -43,10 +43,14 @@ record QpidClient(Provider broker, String address) implements Provider {
                 history.targets(),
                 history.sources(),
                 history.producers().stream().map(QpidClient::local).toList(),
-                history.clients().stream()
-                        .map(each -> new Client(local(each.mode()), each.listens(), each.sources(), each.selector()))
-                        .toList(),
+                history.clients().stream().map(QpidClient::adapt).toList(),
                 history.steps());
+    }
+
+    /** After a stop or a recovery, the client may call two listeners of one session at once. */
+    private static Client adapt(Client client) {
+        boolean listens = client.listens() && client.sources().size() == 1;
+        return new Client(local(client.mode()), listens, client.sources(), client.selector());
     }
 
     private static Mode local(Mode mode) {
