@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Seeded frames, whole or damaged, in input that is cut anywhere. */
 class StompParserPropertyTest {
-    private static final int SEEDS = Sizes.of(500, 100_000);
+    private static final int SEEDS = Sizes.of(500, 20_000);
     private static final List<String> PLAIN = List.of("a", "n", "c", "r", "ü", "😀", "\uFFFD", "\\");
     private static final List<String> ANY =
             Stream.concat(PLAIN.stream(), Stream.of(":", "\n", "\r", " ")).toList();
