@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.access.Right;
 import io.corduroy.client.AdminConnection;
+import io.corduroy.harness.StompClient;
 import io.corduroy.harness.TokenIssuer;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
@@ -34,10 +35,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -57,12 +60,16 @@ class AuthorizationMatrixTest {
     /** Before the name of a user who has no rules, and gets the rights through the roles in an access token. */
     private static final String BEARER = "bearer-";
 
-    /** Before the name of a user's OpenWire connection. */
-    private static final String OPENWIRE = "openwire-";
+    /** Before the name of a user's OpenWire or AMQP connection. */
+    private static final String GATEWAY = "gateway-";
 
     private final TokenIssuer issuer = new TokenIssuer(0);
     private final SecuredNode server = new SecuredNode(Stream.concat(
-                    Stream.of("http.address=127.0.0.1:0", "openwire.address=127.0.0.1:0"),
+                    Stream.of(
+                            "http.address=127.0.0.1:0",
+                            "openwire.address=127.0.0.1:0",
+                            "amqp.address=127.0.0.1:0",
+                            "stomp.address=127.0.0.1:0"),
                     TokenIssuer.settings(issuer.port()).stream())
             .toArray(String[]::new));
     private final HttpClient http =
@@ -274,43 +281,117 @@ class AuthorizationMatrixTest {
     @Test
     void messagingThroughOpenWire() throws Exception {
         for (String user : users) {
-            connections.put(OPENWIRE + user, server.connectOpenWire(user, SecuredNode.PASSWORD));
+            connections.put(GATEWAY + user, server.connectOpenWire(user, SecuredNode.PASSWORD));
             connections.put(
-                    OPENWIRE + BEARER + user,
+                    GATEWAY + BEARER + user,
                     server.connectOpenWire("", Objects.requireNonNull(tokens.get(BEARER + user))));
         }
-        Session owner = connection(OPENWIRE + "admin").createSession();
-        Queue queue = owner.createQueue("app.spread");
-        Topic topic = owner.createTopic("app.a");
-        Queue replies = owner.createTemporaryQueue();
-        openWire("send", "send", (session, user) -> send(session, queue));
+        messagingThroughGateway("openwire");
+    }
+
+    /** Qpid JMS sends no password without a user. */
+    @Test
+    void messagingThroughAmqp() throws Exception {
+        for (String user : users) {
+            connections.put(GATEWAY + user, server.connectAmqp(user, SecuredNode.PASSWORD));
+            connections.put(
+                    GATEWAY + BEARER + user,
+                    server.connectAmqp(BEARER + user, Objects.requireNonNull(tokens.get(BEARER + user))));
+        }
+        Session owner = connection("admin").createSession();
+        owner.createSharedDurableConsumer(owner.createTopic("app.a"), "global");
+        check("join a durable subscription", "", user -> {
+            try (Connection unnamed = new JmsConnectionFactory(
+                            "amqp://" + server.node.amqpAddress().orElseThrow())
+                    .createConnection(user, SecuredNode.PASSWORD)) {
+                Session session = unnamed.createSession();
+                session.createSharedDurableConsumer(session.createTopic("app.a"), "global");
+                return "";
+            } catch (JMSSecurityException e) {
+                return e.toString();
+            }
+        });
+        messagingThroughGateway("amqp");
+    }
+
+    @Test
+    void messagingThroughStomp() throws Exception {
+        String replies =
+                connection("admin").createSession().createTemporaryQueue().getQueueName();
+        String durable = "SUBSCRIBE id:1 destination:/topic/app.a activemq.subscriptionName:s";
+        stomp("send", "SEND destination:/queue/app.spread");
+        stomp("send", "SEND destination:/topic/app.a");
+        stomp("send", "SEND destination:/remote-temp-queue/" + replies);
+        stomp("send", "BEGIN transaction:t", "SEND destination:app.b transaction:t", "COMMIT transaction:t");
+        stomp("", "SEND destination:/queue/app.b,/queue/secret");
+        stomp("create+send manage+send", "SEND destination:/queue/app.stomp.USER");
+        stomp("consume", "SUBSCRIBE id:1 destination:/queue/app.spread ack:client");
+        stomp("browse", "SUBSCRIBE id:1 destination:/queue/app.spread browser:true");
+        stomp("consume", "SUBSCRIBE id:1 destination:/topic/app.a");
+        stomp("", "SUBSCRIBE id:1 destination:/topic/>");
+        stomp("consume", durable, "UN" + durable);
+        stomp("create", "SUBSCRIBE id:1 destination:/temp-queue/t", "SEND destination:/temp-queue/t");
         check(
                 "send with a token",
                 "send",
-                user -> attempt(OPENWIRE + BEARER + user, (session, name) -> send(session, queue)));
-        openWire(
+                user -> stompAs("", Objects.requireNonNull(tokens.get(BEARER + user)), "SEND destination:app.b"));
+        assertThat(wrongCells).isEmpty();
+    }
+
+    /** A frame is its command and headers, separated by spaces. */
+    private void stomp(String sufficient, String... frames) throws Exception {
+        check(String.join(", ", frames), sufficient, user -> stompAs(user, SecuredNode.PASSWORD, frames));
+    }
+
+    private String stompAs(String user, String password, String... frames) throws IOException {
+        try (StompClient client = new StompClient(
+                SecuredNode.socketOf(server.node.stompAddress().orElseThrow()).getPort())) {
+            client.connect("1.2", "login:" + user, "passcode:" + password, "client-id:" + UUID.randomUUID());
+            for (String frame : frames) {
+                String[] words = frame.replace("USER", user).split(" ", 2);
+                StompClient.Frame response = client.tryRequest(words[0], new byte[0], words[1].split(" ", -1));
+                if (response.command().equals("ERROR")) {
+                    return response.text();
+                }
+            }
+            client.request("DISCONNECT");
+            return "";
+        }
+    }
+
+    private void messagingThroughGateway(String protocol) throws Exception {
+        Session owner = connection(GATEWAY + "admin").createSession();
+        Queue queue = owner.createQueue("app.spread");
+        Topic topic = owner.createTopic("app.a");
+        Queue replies = owner.createTemporaryQueue();
+        gateway("send", "send", (session, user) -> send(session, queue));
+        check(
+                "send with a token",
+                "send",
+                user -> attempt(GATEWAY + BEARER + user, (session, name) -> send(session, queue)));
+        gateway(
                 "send anonymously",
                 "send",
                 (session, user) -> session.createProducer(null).send(queue, session.createMessage()));
-        openWire("send to a composite", "", (session, user) -> send(session, session.createQueue("app.b,secret")));
-        openWire("receive", "consume", (session, user) -> session.createConsumer(queue));
-        openWire(
+        gateway("send to a composite", "", (session, user) -> send(session, session.createQueue("app.b,secret")));
+        gateway("receive", "consume", (session, user) -> session.createConsumer(queue));
+        gateway(
                 "browse",
                 "browse",
                 (session, user) -> session.createBrowser(queue).getEnumeration().hasMoreElements());
-        openWire("publish", "send", (session, user) -> send(session, topic));
-        openWire("subscribe", "consume", (session, user) -> session.createConsumer(topic));
-        openWire("subscribe to all topics", "", (session, user) -> session.createConsumer(session.createTopic(">")));
-        openWire("subscribe durably and unsubscribe", "consume", (session, user) -> {
+        gateway("publish", "send", (session, user) -> send(session, topic));
+        gateway("subscribe", "consume", (session, user) -> session.createConsumer(topic));
+        gateway("subscribe to all topics", "", (session, user) -> session.createConsumer(session.createTopic(">")));
+        gateway("subscribe durably and unsubscribe", "consume", (session, user) -> {
             session.createDurableSubscriber(topic, user).close();
             session.unsubscribe(user);
         });
-        openWire(
+        gateway(
                 "create on first use",
                 "create+send manage+send",
-                (session, user) -> send(session, session.createQueue("app." + user)));
-        openWire("reply", "send", (session, user) -> send(session, replies));
-        openWire("use a temporary queue", "create", (session, user) -> {
+                (session, user) -> send(session, session.createQueue("app." + protocol + "." + user)));
+        gateway("reply", "send", (session, user) -> send(session, replies));
+        gateway("use a temporary queue", "create", (session, user) -> {
             var temporary = session.createTemporaryQueue();
             send(session, temporary);
             session.createConsumer(temporary).close();
@@ -435,8 +516,8 @@ class AuthorizationMatrixTest {
         check(name, sufficient, user -> attempt(user, operation));
     }
 
-    private void openWire(String name, String sufficient, JmsOperation operation) throws Exception {
-        check(name, sufficient, user -> attempt(OPENWIRE + user, operation));
+    private void gateway(String name, String sufficient, JmsOperation operation) throws Exception {
+        check(name, sufficient, user -> attempt(GATEWAY + user, operation));
     }
 
     private String attempt(String user, JmsOperation operation) {

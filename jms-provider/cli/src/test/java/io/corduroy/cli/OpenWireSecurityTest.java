@@ -1,23 +1,18 @@
 package io.corduroy.cli;
 
+import static io.corduroy.cli.CertificateLogins.KEYS;
+import static io.corduroy.cli.CertificateLogins.STORE_PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.OpenWireClient;
 import io.corduroy.server.Node;
-import io.corduroy.server.config.NodeConfig;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.util.Base64;
 import java.util.List;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.ActiveMQSslConnectionFactory;
@@ -40,8 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Logins and ownership over OpenWire. {@link AuthorizationMatrixTest} has the rights and the tokens. */
 @Timeout(120)
 class OpenWireSecurityTest {
-    private static final Path KEYS = Path.of("../../cluster/transport/src/test/resources/tls");
-    private static final String STORE_PASSWORD = "changeit";
     private static final String LISTENER = "openwire.address=127.0.0.1:0";
 
     /** Who the broker says has sent a message that claims to be from "admin". */
@@ -79,20 +72,7 @@ class OpenWireSecurityTest {
 
     @Test
     void aCertificateNamesTheUser(@TempDir Path directory) throws Exception {
-        byte[] certificate = KeyStore.getInstance(KEYS.resolve("client.p12").toFile(), STORE_PASSWORD.toCharArray())
-                .getCertificate("it")
-                .getEncoded();
-        Path trusted = Files.writeString(
-                directory.resolve("client.pem"),
-                "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(certificate)
-                        + "\n-----END CERTIFICATE-----\n");
-        NodeConfig config =
-                NodeConfig.parse("test", """
-                listen: {address: "127.0.0.1:0"}
-                login: {certificate: cn, populate-user-id: true}
-                tls: {enabled: true, key-store: %s, key-store-password: %s, trusted: %s, client-auth: want}
-                """.formatted(KEYS.resolve("listener.p12"), STORE_PASSWORD, trusted));
-        try (Node node = Node.start(config.withAssignment(LISTENER))) {
+        try (Node node = Node.start(CertificateLogins.config(directory).withAssignment(LISTENER))) {
             node.listen();
             ActiveMQSslConnectionFactory factory = new ActiveMQSslConnectionFactory(
                     "ssl://" + node.openWireAddress().orElseThrow());
@@ -156,9 +136,8 @@ class OpenWireSecurityTest {
     }
 
     private static OpenWireClient connect(SecuredNode server) throws IOException {
-        int port = URI.create("tcp://" + server.node.openWireAddress().orElseThrow())
-                .getPort();
-        return new OpenWireClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+        return new OpenWireClient(
+                SecuredNode.socketOf(server.node.openWireAddress().orElseThrow()), 0);
     }
 
     private static ConnectionInfo login(OpenWireClient withIdOf, String user, String clientId) {

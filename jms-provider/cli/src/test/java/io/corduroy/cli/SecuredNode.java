@@ -2,7 +2,9 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.gateway.Login;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.Authentication;
@@ -14,6 +16,9 @@ import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.qpid.jms.JmsConnectionFactory;
 import picocli.CommandLine;
 
 /** A listening node on which every user's password is "secret", and everyone is in the group "staff". */
@@ -32,7 +38,7 @@ final class SecuredNode implements AutoCloseable {
     private final List<Connection> connections = new ArrayList<>();
     private final CommandLine commandLine = Main.commandLine(); // slow to build
 
-    /** Leaves logins without a name to the configured sources. */
+    /** Leaves other passwords to the configured sources. */
     private record TestUsers(Authenticator configured) implements Authenticator {
         @Override
         public boolean acceptsTokens() {
@@ -46,7 +52,7 @@ final class SecuredNode implements AutoCloseable {
 
         @Override
         public CompletionStage<Authentication> identify(Login login) {
-            if (acceptsTokens() && login.user().isEmpty()) {
+            if (acceptsTokens() && !login.password().equals(PASSWORD)) {
                 return configured.identify(login);
             }
             return CompletableFuture.completedFuture(
@@ -100,6 +106,17 @@ final class SecuredNode implements AutoCloseable {
         String address = "tcp://" + node.openWireAddress().orElseThrow()
                 + "?jms.watchTopicAdvisories=false&jms.clientID=" + UUID.randomUUID();
         return started(new ActiveMQConnectionFactory(address).createConnection(user, password));
+    }
+
+    /** The same through Qpid JMS. */
+    Connection connectAmqp(String user, String password) throws JMSException {
+        String address = "amqp://" + node.amqpAddress().orElseThrow() + "?jms.clientID=" + UUID.randomUUID();
+        return started(new JmsConnectionFactory(address).createConnection(user, password));
+    }
+
+    static InetSocketAddress socketOf(String address) {
+        return new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), URI.create("tcp://" + address).getPort());
     }
 
     private Connection started(Connection connection) throws JMSException {

@@ -25,14 +25,18 @@ public final class Gateway {
 
     private static final int FEW_HANDLES = 32;
 
-    public final AwaitedLogins awaitedLogins;
-
     /** Input that disconnected clients have left gets an eighth of the heap. */
     private static final int HEAP_PER_UNREAD_BYTE = 8;
 
     /** What all listeners of a node have taken of its heap. */
     private record Memory(
-            Upload.Pool uploads, AtomicLong assemblingBytes, AtomicLong unreadBytes, AtomicLong handles) {}
+            Upload.Pool uploads,
+            AtomicLong assemblingBytes,
+            AtomicLong unreadBytes,
+            AtomicLong loginBytes,
+            AtomicLong handles) {}
+
+    public final AwaitedLogins awaitedLogins;
 
     final ListenerContext context;
     final String protocol;
@@ -55,6 +59,7 @@ public final class Gateway {
                         Memory.class,
                         type -> new Memory(
                                 new Upload.Pool(heapBytes / HEAP_PER_MESSAGE, context.buffers()),
+                                new AtomicLong(),
                                 new AtomicLong(),
                                 new AtomicLong(),
                                 new AtomicLong()));
@@ -103,6 +108,7 @@ public final class Gateway {
         return context.buffers().usedBytes()
                 + uploads.usedBytes()
                 + memory.unreadBytes.get()
+                + memory.loginBytes.get()
                 + memory.assemblingBytes.get()
                 + memory.handles.get() * HANDLE_BYTES;
     }
@@ -129,6 +135,11 @@ public final class Gateway {
     /** Counts input that is read but not executed; returns whether all of it is within its limit. */
     boolean addUnread(long bytes) {
         return memory.unreadBytes.addAndGet(bytes) <= heapBytes / HEAP_PER_UNREAD_BYTE;
+    }
+
+    /** The same for unfinished frames of clients that have not logged in. */
+    boolean addUnfinishedLogin(long bytes) {
+        return memory.loginBytes.addAndGet(bytes) <= heapBytes / HEAP_PER_MESSAGE;
     }
 
     /** Counts unsettled messages and other small state; returns how many one connection may have now. */

@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
 public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayConnection.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(StreamSocket.class);
     private static final int RETRY_MS = 20;
+    private static final int FREE_LOGIN_BYTES = 512;
     private static final long LAST_INPUT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     /** After so long, the loop's other sockets come before the next frame. */
@@ -81,6 +82,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     private @Nullable GatewayConnection connection;
     private int holds;
     private long unreadBytes;
+    private long loginBytes;
     private long lastReadNs;
     private boolean awake;
     private boolean watching;
@@ -189,13 +191,24 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         try {
             while (in.hasRemaining() && holds == 0 && !ended && link.loop().nowNs() - lastReadNs < TURN_NS) {
                 read(in);
-                upload.resize(ended ? 0 : unfinishedBytes());
+                charge(ended ? 0 : unfinishedBytes());
             }
         } catch (RuntimeException bug) {
             LOG.error("{} connection failed: peer={}", gateway.protocol, link.peer(), bug);
             onFailed(Failure.refused(ErrorCode.INTERNAL, "internal error; see the server's log"));
         }
         watchUpload();
+    }
+
+    /** Clients that have not logged in have their own limit, so they cannot hold up uploads. */
+    private void charge(long unfinishedBytes) {
+        long before = loginBytes;
+        loginBytes = connection == null ? unfinishedBytes : 0;
+        upload.resize(unfinishedBytes - loginBytes);
+        if (loginBytes != before && !gateway.addUnfinishedLogin(loginBytes - before) && loginBytes > FREE_LOGIN_BYTES) {
+            onFailed(Failure.refused(
+                    ErrorCode.RESOURCE_EXHAUSTED, "the memory for unfinished logins is used up; try again later"));
+        }
     }
 
     private void wake(int delayMs) {
@@ -281,7 +294,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         unread.clear();
         gateway.addUnread(-unreadBytes);
         dropUnfinished();
-        upload.resize(0);
+        charge(0);
         if (connection == null) {
             completion.onDone(Nothing.NOTHING);
         } else {

@@ -26,7 +26,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 
 /** Calls each parser and catches only its documented failure. The methods return whether the input is valid. */
@@ -49,6 +51,16 @@ final class Parsers {
             Map.of("s", "a".repeat(200), "i", Integer.MIN_VALUE, "l", -1L, "d", Double.NaN, "b", true);
 
     private Parsers() {}
+
+    /** The input in small parts, as a socket may deliver it. */
+    static List<ByteBuffer> cut(byte[] input) {
+        List<ByteBuffer> parts = new ArrayList<>();
+        int step = 1 + input.length % 7;
+        for (int at = 0; at < input.length; at += step) {
+            parts.add(ByteBuffer.wrap(input, at, Math.min(step, input.length - at)));
+        }
+        return parts;
+    }
 
     static boolean frame(FrameCodec<?> codec, byte[] input) {
         try {

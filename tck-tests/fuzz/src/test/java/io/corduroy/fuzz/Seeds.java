@@ -41,6 +41,8 @@ final class Seeds {
             KafkaParsers.requestSeeds().forEach(seed -> seeds.add(array(seed)));
         } else if (target == Target.KAFKA_BATCH) {
             KafkaParsers.batchSeeds().forEach(seed -> seeds.add(array(seed)));
+        } else if (target == Target.AMQP) {
+            AmqpParsers.seeds().forEach(seed -> seeds.add(array(seed)));
         } else if (target == Target.OPENWIRE) {
             OpenWireParsers.seeds().forEach(seed -> seeds.add(array(seed)));
         }

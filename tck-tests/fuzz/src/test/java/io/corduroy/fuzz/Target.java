@@ -4,6 +4,7 @@ import com.sun.management.ThreadMXBean;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.replication.wire.PeerCodec;
 import java.lang.management.ManagementFactory;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
@@ -18,7 +19,9 @@ public enum Target {
     IMPORT_FILE,
     KAFKA_REQUEST,
     KAFKA_BATCH,
-    OPENWIRE;
+    OPENWIRE,
+    AMQP,
+    STOMP;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -57,6 +60,8 @@ public enum Target {
             case KAFKA_REQUEST -> KafkaParsers.request(input);
             case KAFKA_BATCH -> KafkaParsers.batch(input);
             case OPENWIRE -> OpenWireParsers.frame(input);
+            case AMQP -> AmqpParsers.input(input);
+            case STOMP -> StompParsers.frames(input);
         };
     }
 }

@@ -139,7 +139,6 @@ class Peer implements AutoCloseable {
 
     /** Waits until the server closes the connection. */
     final void skipToEnd() throws IOException {
-        channel.configureBlocking(true);
         in.transferTo(OutputStream.nullOutputStream());
     }
 

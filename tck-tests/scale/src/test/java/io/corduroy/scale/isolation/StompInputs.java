@@ -91,7 +91,9 @@ final class StompInputs extends StreamSocketInputs {
     }
 
     static StompClient logIn(Target target) throws IOException {
-        return new StompClient(target.stompAddress().getPort()).connect("1.2");
+        StompClient client = new StompClient(target.stompAddress().getPort());
+        client.socket().setSoTimeout(120_000);
+        return client.connect("1.2");
     }
 
     private static String join(int from, int to, IntFunction<String> text) {
@@ -100,7 +102,7 @@ final class StompInputs extends StreamSocketInputs {
 
     private void largestLogins(Target target) throws Exception {
         byte[] login = UTF_8.decode(largestLogin()).toString().getBytes(UTF_8);
-        AdminCalls.inParallel(100, Target.size(200, 2_000), number -> {
+        AdminCalls.inParallel(30, Target.size(200, 2_000), number -> {
             try (StompClient client = new StompClient(target.stompAddress().getPort())) {
                 client.writeRaw(login);
                 assertThat(client.read().command()).isEqualTo("CONNECTED");

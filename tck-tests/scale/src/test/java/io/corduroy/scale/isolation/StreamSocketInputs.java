@@ -10,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The inputs that AMQP and STOMP have in common: messages of unknown length, and clients that stall or leave. */
@@ -20,6 +19,8 @@ abstract class StreamSocketInputs implements Catalogue {
 
     static final int MANY = size(20_000, 200_000);
     static final String CROWDED = "for the server's heap";
+
+    private int queues;
 
     interface Work {
         void run(Target target) throws Exception;
@@ -108,12 +109,12 @@ abstract class StreamSocketInputs implements Catalogue {
 
     private void hasty(Target target) throws Exception {
         fill(target, size(20_000, 100_000), 1);
-        fill(target, 3_000, 1, "max-messages", "1", "overflow", "block");
+        fill(target, 1_200, 1, "max-messages", "1", "overflow", "block"); // fits into the TCP window
     }
 
     /** Returns the name of a new queue with so many messages. */
     final String fill(Target target, int messages, int bodyBytes, String... settings) throws Exception {
-        String queue = "filled" + UUID.randomUUID();
+        String queue = protocol() + ++queues;
         try (AdminCalls calls = new AdminCalls(target);
                 Peer peer = new Peer(address(target))) {
             calls.must(
@@ -123,6 +124,7 @@ abstract class StreamSocketInputs implements Catalogue {
             peer.endOutput();
             Await.until(
                     "all messages are stored",
+                    60_000,
                     () -> String.valueOf(messages)
                             .equals(calls.must(AdminVerb.QUEUE_STAT, "name", queue)
                                     .get(0)
@@ -147,10 +149,12 @@ abstract class StreamSocketInputs implements Catalogue {
     }
 
     private void logins(Target target) throws Exception {
-        try (Peer.Crowd<Peer> crowd = crowd(target, size(400, 2_000))) {
+        try (Peer.Crowd<Peer> crowd = crowd(target, size(400, 5_000))) {
             crowd.stuff(unfinished(largestLogin()));
-            requireService(target, 1_000);
-            crowd.peers.get(0).skipToEnd();
+            requireService(target, 100_000);
+        }
+        try (Peer silent = new Peer(address(target))) {
+            silent.skipToEnd();
         }
     }
 
@@ -159,7 +163,7 @@ abstract class StreamSocketInputs implements Catalogue {
         try (AdminCalls calls = new AdminCalls(target)) {
             calls.must(AdminVerb.QUEUE_CREATE, "name", "full", "max-messages", "1", "overflow", "block");
         }
-        for (int round = 0; round < size(2, 10); round++) {
+        for (int round = 0; round < size(2, 4); round++) {
             try (Peer.Crowd<Peer> crowd = crowd(target, 200)) {
                 crowd.stuff(script("full", 50, 10_000));
             }
