@@ -49,6 +49,7 @@ final class Destinations {
         if (!text.startsWith("/temp-queue/") && !text.startsWith("/temp-topic/")) {
             return Optional.empty();
         }
+        checkLength(text);
         return Optional.of(temporaries.computeIfAbsent(text, this::createTemporary));
     }
 
@@ -65,13 +66,17 @@ final class Destinations {
         String name = text.length() > DestinationName.MAX_NAME_LENGTH
                 ? text
                 : MEMBER.matcher(text).replaceAll(",$1://");
+        checkLength(name);
+        return kind.isTemporary()
+                ? new DestinationName(kind, name)
+                : kind.isQueue() ? NameText.queue(name) : NameText.topic(name);
+    }
+
+    private static void checkLength(String name) throws MalformedFrameException {
         if (name.isBlank() || name.length() > DestinationName.MAX_NAME_LENGTH) {
             throw new MalformedFrameException(
                     "the name of a destination must have 1 to " + DestinationName.MAX_NAME_LENGTH + " characters");
         }
-        return kind.isTemporary()
-                ? new DestinationName(kind, name)
-                : kind.isQueue() ? NameText.queue(name) : NameText.topic(name);
     }
 
     String text(DestinationName name) {

@@ -148,7 +148,10 @@ final class StompInputs extends StreamSocketInputs {
         assertThat(untilRefused(target, i -> "BEGIN\ntransaction:" + i)).contains(CROWDED);
         assertThat(untilRefused(target, i -> "BEGIN\ntransaction:" + text + i)).contains(CROWDED);
         assertThat(untilRefused(target, i -> "UNSUBSCRIBE\nid:" + text)).contains("characters");
-        for (String source : List.of("costly", "/temp-queue/" + text, "costly\nselector:a = '" + text + "'")) {
+        assertThat(untilRefused(target, i -> "SUBSCRIBE\ndestination:/temp-queue/" + text + "\nid:" + i))
+                .contains("characters");
+        for (String source :
+                List.of("costly", "/temp-queue/" + text.substring(0, 900), "costly\nselector:a = '" + text + "'")) {
             assertThat(untilRefused(target, i -> "SUBSCRIBE\ndestination:" + source + "\nid:" + i))
                     .containsAnyOf(CROWDED, "limit");
         }
