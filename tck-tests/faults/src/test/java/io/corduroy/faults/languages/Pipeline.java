@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** A producing and a consuming process, which pass numbers through one destination. client.py describes their output. */
 final class Pipeline implements AutoCloseable {
     private static final String SUBSCRIBED = "subscribed";
-    private static final int PROGRESS = 10;
+    private static final int PROGRESS = 5;
 
     /** A client library, and the ports of its protocol. */
     record Library(String name, List<String> command, String protocol, List<Integer> ports) {

@@ -1,7 +1,7 @@
 // Like client.py, on rhea and stompit.
 const [protocol, role, kind, name, portList] = process.argv.slice(2);
 const ports = portList.split(',').map(Number);
-const PAUSE_MS = 50;
+const PAUSE_MS = 200;
 let attempts = 0;
 let numbers = 0;
 

@@ -16,7 +16,7 @@ from proton.reactor import Backoff, Container, DurableSubscription
 protocol, role, kind, name, ports = sys.argv[1:]
 ports = [int(port) for port in ports.split(",")]
 numbers = itertools.count()
-PAUSE_S = 0.05
+PAUSE_S = 0.2
 sys.stdout.reconfigure(line_buffering=True)
 
 
