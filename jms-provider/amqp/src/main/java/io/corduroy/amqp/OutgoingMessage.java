@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import org.apache.qpid.protonj2.types.transport.Transfer;
 
-/** Cuts an encoded message into transfer frames, without copying it. */
+/** Cuts an encoded message into transfer frames. */
 final class OutgoingMessage {
     /** Room for the frame's header and performative. */
     private static final int OVERHEAD_BYTES = 64;
@@ -49,7 +49,13 @@ final class OutgoingMessage {
                 part = part.slice(part.position(), count);
             }
             count -= part.remaining();
-            socket.link.send(part);
+            // A slice would keep the whole message in memory, while only its unwritten frames are counted.
+            socket.link.send(
+                    sizeBytes > Frames.MAX_BYTES
+                            ? ByteBuffer.allocate(part.remaining())
+                                    .put(part.duplicate())
+                                    .flip()
+                            : part);
         }
         return leftBytes == 0;
     }

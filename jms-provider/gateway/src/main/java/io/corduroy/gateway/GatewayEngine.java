@@ -48,6 +48,9 @@ final class GatewayEngine extends EngineHost {
     /** With less, a client that reads is not closed for what others hold. */
     private static final int FREE_UNSENT_BYTES = 4 << 20;
 
+    private static final String UNSENT_EXHAUSTED =
+            "the memory for unsent messages is used up; lower the prefetch, or give the server more heap";
+
     final Gateway gateway;
     final Link<?> socket;
     final Backlog backlog;
@@ -140,9 +143,7 @@ final class GatewayEngine extends EngineHost {
         BufferBudget buffers = gateway.context.buffers();
         buffers.chargeOutput(2 * bytes);
         if (bytes > 0 && buffers.isOutputExhausted() && (!socket.isWritable() || unsentBytes > FREE_UNSENT_BYTES)) {
-            onConnectionFailed(Failure.refused(
-                    ErrorCode.RESOURCE_EXHAUSTED,
-                    "the memory for unsent messages is used up; lower the prefetch, or give the server more heap"));
+            onConnectionFailed(Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, UNSENT_EXHAUSTED));
         }
     }
 
@@ -161,7 +162,18 @@ final class GatewayEngine extends EngineHost {
     @Override
     public boolean deliver(Delivery delivery) {
         Receiver receiver = receivers.get(delivery.consumerId());
+        if (delivery.sizeBytes() > BufferBudget.FREE_BYTES && socket.isOpen() && isOutputOverdrawn()) {
+            gateway.refusals.refused(socket.peer(), ErrorCode.RESOURCE_EXHAUSTED, UNSENT_EXHAUSTED);
+            socket.close(UNSENT_EXHAUSTED);
+        }
         return receiver != null && receiver.offer(delivery);
+    }
+
+    /** Sockets that are still writable may exceed the budget, but one message for each of many could fill the heap. */
+    private boolean isOutputOverdrawn() {
+        BufferBudget buffers = gateway.context.buffers();
+        return buffers.isOutputExhausted()
+                && buffers.usedBytes() > Runtime.getRuntime().maxMemory() * 2 / 5;
     }
 
     /** What was written to the socket cannot be taken back. */

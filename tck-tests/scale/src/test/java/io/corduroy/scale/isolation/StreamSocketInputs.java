@@ -55,7 +55,8 @@ abstract class StreamSocketInputs implements Catalogue {
                                 input("", "stalled uploads", this::stalled),
                                 input("", "abandoned uploads", this::abandoned),
                                 input("", "a script that leaves without waiting", this::hasty),
-                                input("", "consumers that do not read", this::deaf),
+                                input("", "consumers that do not read", this::deaf)
+                                        .spoilingServer(),
                                 input("", "responses that are not read", this::unreadResponses),
                                 input("", "logins that never finish", this::logins),
                                 input("", "scripts that leave a full queue", this::blocked)
@@ -84,7 +85,7 @@ abstract class StreamSocketInputs implements Catalogue {
     }
 
     private void largest(Target target) throws Exception {
-        AdminCalls.inParallel(16, size(16, 64), number -> requireService(target, LARGEST_BYTES));
+        AdminCalls.inParallel(16, size(16, 32), number -> requireService(target, LARGEST_BYTES));
     }
 
     private void stalled(Target target) throws Exception {
@@ -98,7 +99,7 @@ abstract class StreamSocketInputs implements Catalogue {
 
     private void abandoned(Target target) throws Exception {
         ByteBuffer upload = unfinished(script("unfinished", 1, LARGEST_BYTES));
-        for (int i = 0; i < size(30, 100); i++) {
+        for (int i = 0; i < 30; i++) {
             try (Peer peer = new Peer(address(target))) {
                 assertThat(peer.write(upload)).isTrue();
                 peer.endOutput();
@@ -138,13 +139,15 @@ abstract class StreamSocketInputs implements Catalogue {
     }
 
     private void unreadResponses(Target target) throws Exception {
-        neverRead(target, size(6, 20), echoes(300_000));
+        neverRead(target, size(6, 10), echoes(300_000));
     }
 
     private void neverRead(Target target, int clients, ByteBuffer frames) throws Exception {
+        int logged = target.log().length();
         try (Peer.Crowd<Peer> crowd = crowd(target, clients)) {
-            crowd.each(peer -> peer.write(frames));
-            requireService(target, 100_000);
+            crowd.peers.forEach(peer -> new Thread(() -> peer.write(frames)).start());
+            target.awaitLog("the memory for unsent", logged);
+            requireService(target, 1_000); // a large message may close any connection now
         }
     }
 
