@@ -22,6 +22,7 @@ public final class BufferBudget {
 
     private final long maxOutputBytes;
     private final AtomicLong outputBytes = new AtomicLong();
+    private final AtomicLong handshakeBytes = new AtomicLong();
 
     /**
      * A budget of which nothing is used.
@@ -45,6 +46,11 @@ public final class BufferBudget {
         input.charge(bytes);
     }
 
+    /** Counts read buffers that wait in a handshake, and returns whether they fit. Like output, they are direct memory. */
+    boolean chargeHandshake(long bytes) {
+        return handshakeBytes.addAndGet(bytes) <= maxOutputBytes / 4;
+    }
+
     /** Whether over half of the memory for input is in use. */
     public boolean isInputScarce() {
         return input.isScarce();
@@ -62,7 +68,7 @@ public final class BufferBudget {
 
     /** The input and output that is counted now. */
     public long usedBytes() {
-        return input.usedBytes() + outputBytes.get();
+        return input.usedBytes() + outputBytes.get() + handshakeBytes.get();
     }
 
     /** Counts data that waits to be sent, or releases it if negative. */

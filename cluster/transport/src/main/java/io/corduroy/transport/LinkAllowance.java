@@ -37,6 +37,7 @@ final class LinkAllowance {
     private @Nullable Cancellable inputTimer;
     private @Nullable Cancellable outputTimer;
     private long readBytes;
+    private long handshakeBytes;
     private boolean peerGone;
 
     /** @param maxQueuedBytes with more unwritten output, the peer's requests are not read */
@@ -120,6 +121,21 @@ final class LinkAllowance {
         loop.schedule(0, owner::readHeld);
     }
 
+    /** A read buffer waits before the login. Anybody can open sockets, so such buffers are limited. */
+    void onHeldInHandshake(int bufferBytes) {
+        handshakeBytes += bufferBytes;
+        if (!budget.chargeHandshake(bufferBytes) && handshakeBytes > InputTurn.LITTLE_BYTES) {
+            owner.evict("too many connections have sent much data before their login");
+        }
+    }
+
+    void releaseHandshake() {
+        if (handshakeBytes > 0) {
+            budget.chargeHandshake(-handshakeBytes);
+            handshakeBytes = 0;
+        }
+    }
+
     // Output
 
     /** The socket has not taken all output. */
@@ -148,6 +164,7 @@ final class LinkAllowance {
     }
 
     void stop() {
+        releaseHandshake();
         releaseFrame();
         cancel(outputTimer);
     }

@@ -277,9 +277,13 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         if (reading == null || state != State.OPEN) {
             in.release();
         } else {
+            int bufferBytes = in.capacity();
             reading.onInput(in);
             if (ctx != null && reading.holdsInput()) {
                 ctx.channel().config().setAutoRead(false);
+                if (allowance != null && !handshakeDone) {
+                    allowance.onHeldInHandshake(bufferBytes);
+                }
             }
         }
     }
@@ -435,6 +439,9 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
             return;
         }
         receiver.readHeld();
+        if (allowance != null && (handshakeDone || !receiver.holdsInput())) {
+            allowance.releaseHandshake();
+        }
         if (peerGone && !holdsBackInput()) {
             onDisconnected();
         } else if (!paused && !receiver.holdsInput()) {

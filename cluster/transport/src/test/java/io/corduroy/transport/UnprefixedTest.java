@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class UnprefixedTest {
     private final Loops loops = Loops.start("unprefixed", 1);
-    private final BufferBudget budget = new BufferBudget(1, 16 << 20);
+    private BufferBudget budget = new BufferBudget(1, 16 << 20);
     private final CompletableFuture<CloseReason> closed = new CompletableFuture<>();
     private final List<Integer> sizes = new CopyOnWriteArrayList<>();
 
@@ -97,6 +98,22 @@ class UnprefixedTest {
         }
         assertThat(sizes).allMatch(size -> size > 0 && size <= InputTurn.LITTLE_BYTES);
         assertThat(closed.get().kind()).isEqualTo(CloseReason.Kind.PEER);
+    }
+
+    @Test
+    void inputThatWaitsBeforeTheLoginIsLimited() throws Exception {
+        budget = new BufferBudget(1, 4 * InputTurn.LITTLE_BYTES);
+        try (TcpListener listener = listen((link, bytes) -> {
+                    if (sizes.size() > 1) { // the first read is small
+                        link.pauseReading();
+                    }
+                });
+                Socket peer = new Socket(InetAddress.getLoopbackAddress(), listener.port())) {
+            peer.getOutputStream().write(random(30_000));
+
+            assertThat(closed.get(10, TimeUnit.SECONDS).text()).contains("before their login");
+        }
+        assertThat(budget.usedBytes()).isZero();
     }
 
     @ParameterizedTest
