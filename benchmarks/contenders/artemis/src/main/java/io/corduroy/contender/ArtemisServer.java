@@ -48,6 +48,7 @@ public final class ArtemisServer {
                 .setName("contender")
                 .setSecurityEnabled(false)
                 .setJMXManagementEnabled(false)
+                .setMaxDiskUsage(-1) // otherwise it blocks producers on a disk that is 90% full
                 .setJournalType(journal)
                 .setJournalDatasync(synced)
                 .setJournalSyncTransactional(true)
