@@ -69,6 +69,7 @@ final class SaslExchange {
     private void checkPlain(String response) {
         String[] parts = response.split("\0", 3);
         if (parts.length == 3 && (parts[0].isEmpty() || parts[0].equals(parts[1]))) {
+            socket.link.raiseFrameLimit(); // the time of the check is not the client's
             check(parts[1], parts[2], this::accept, this::reject);
         } else {
             reject(Failure.refused(

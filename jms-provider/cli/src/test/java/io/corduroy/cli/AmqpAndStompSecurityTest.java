@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.messaging.AmqpValue;
@@ -131,6 +132,20 @@ class AmqpAndStompSecurityTest {
 
             awaitAudit("DENIED", "eve");
             assertThat(hosts).hasSize(4).containsOnly("127.0.0.1");
+        }
+    }
+
+    @Test
+    void aSlowPasswordCheckOutlastsTheHandshakeTimeout() throws Exception {
+        Authenticator slow = login -> new CompletableFuture<Authenticator.Verdict>()
+                .completeOnTimeout(Authenticator.Verdict.REJECTED, 4, TimeUnit.SECONDS);
+        NodeConfig config = NodeConfig.defaults()
+                .withAssignment("listen.address=127.0.0.1:0")
+                .withAssignment("listen.handshake-timeout=3s");
+        try (Node node = Node.start(config.withAssignment(AMQP), slow)) {
+            node.listen();
+
+            assertThat(amqp(node).authenticate("PLAIN", "\0ann\0x")).isEqualTo(SaslCode.AUTH);
         }
     }
 

@@ -118,7 +118,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         gateway.awaitedLogins.add(link, reason -> onFailed(Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, reason)));
     }
 
-    /** Frees them. Timers and the closing connection keep the socket reachable for a while. */
+    /** Frees the unfinished frames and messages. Timers and the closing connection keep the socket reachable for a while. */
     protected abstract void dropUnfinished();
 
     /** Opens the socket's connection. Further input waits for the outcome. */
