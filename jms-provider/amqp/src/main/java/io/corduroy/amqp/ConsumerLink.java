@@ -44,6 +44,9 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
     /** A message that waits for the session's window. */
     private @Nullable OutgoingMessage unsent;
 
+    /** From a rollback to its next flow, a JMS client releases its prefetch, and expects it again in order. */
+    boolean returnsPrefetch;
+
     private boolean browses;
     private int deliveryCount;
     private long credit;
@@ -118,6 +121,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
                     "transactional acquisition is not supported; give the outcome in the transaction"));
             return;
         }
+        returnsPrefetch = false;
         long before = credit;
         if (flow.hasLinkCredit()) {
             credit = Math.max(0, flow.getLinkCredit() - (deliveryCount - (int) flow.getDeliveryCount()));
@@ -241,6 +245,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         for (SentDelivery each : retired) {
             if (each.settledByClient) {
                 each.link.forget(each);
+                each.link.returnsPrefetch = true;
                 failed.computeIfAbsent(each.link, link -> new ArrayList<>()).add(each.handle);
             } else if (each.link.isOpen()) {
                 each.link.session.sent.await(each);

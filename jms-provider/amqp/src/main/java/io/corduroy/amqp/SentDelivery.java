@@ -82,14 +82,15 @@ final class SentDelivery {
         if (outcome == Outcome.ACCEPTED || outcome == Outcome.DEAD) {
             link.receiver().settle(List.of(handle), outcome, done);
         } else {
-            link.receiver().release(List.of(handle), outcome, done);
+            boolean declines = outcome == Outcome.UNSEEN && !link.returnsPrefetch;
+            link.receiver().release(List.of(handle), declines ? Outcome.DECLINED : outcome, done);
         }
     }
 
     private DeliveryState state() {
         return switch (outcome) {
             case ACCEPTED -> Accepted.getInstance();
-            case UNSEEN -> Released.getInstance();
+            case UNSEEN, DECLINED -> Released.getInstance();
             case RETURNED, FAILED -> new Modified(true, false);
             case DEAD -> new Rejected();
         };

@@ -4,10 +4,12 @@ import static io.corduroy.harness.AmqpClient.receiver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.AmqpClient;
+import io.corduroy.harness.AmqpClient.Delivery;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import org.apache.qpid.protonj2.types.messaging.Released;
 import org.apache.qpid.protonj2.types.transport.Flow;
 import org.junit.jupiter.api.Test;
 
@@ -49,5 +51,20 @@ class ReleasesTest extends ListenerFixture {
         send(queue, "a", "b", "c", "d", "e", "f");
 
         assertThat(rest(queue)).containsExactly("a", "b", "c", "d", "e", "f");
+    }
+
+    @Test
+    void aReleasedMessageReachesACompetitorThatHasPassedIt() throws Exception {
+        send(queue, "a", "b");
+        AmqpClient first = attached(receiver(0, queue));
+        first.send(first.flow(0, 1));
+        Delivery unwanted = first.receive();
+        AmqpClient second = attached(receiver(0, queue));
+        second.send(second.flow(0, 2));
+        assertThat(second.receive().show()).isEqualTo("b");
+
+        first.send(AmqpClient.settled(unwanted, Released.getInstance()));
+
+        assertThat(second.receive().show()).isEqualTo("a");
     }
 }

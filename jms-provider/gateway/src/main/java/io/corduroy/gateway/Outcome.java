@@ -12,6 +12,8 @@ public enum Outcome {
     ACCEPTED,
     /** The application has not seen it; its delivery count stays. */
     UNSEEN,
+    /** Like that, but a competitor may get it after later messages. */
+    DECLINED,
     /** It counts as delivered, but is neither delayed nor dead-lettered. */
     RETURNED,
     /** The destination's redelivery settings apply. */
@@ -23,6 +25,7 @@ public enum Outcome {
         switch (this) {
             case ACCEPTED -> engine.acknowledge(consumerId, false, ranges, done);
             case UNSEEN -> engine.release(consumerId, false, ranges, done);
+            case DECLINED -> engine.decline(consumerId, ranges, done);
             case RETURNED -> engine.releaseClosed(consumerId, ranges, done);
             case FAILED -> engine.release(consumerId, true, ranges, done);
             case DEAD -> engine.deadLetter(consumerId, ranges, done);

@@ -322,7 +322,7 @@ public final class Deliveries {
                 } else if (command.seen()) {
                     releaseSeen(consumer, slice, command.unsolicited());
                 } else {
-                    releaseUnseen(consumer, slice, endsRecall[0]);
+                    releaseUnseen(consumer, slice, endsRecall[0], command.dead());
                 }
                 endsRecall[0] = false;
                 consumer.settleFormer(slice);
@@ -373,13 +373,13 @@ public final class Deliveries {
         }
     }
 
-    private void releaseUnseen(Consumer consumer, List<LaneRange> ranges, boolean respondsToRecall) {
+    private void releaseUnseen(Consumer consumer, List<LaneRange> ranges, boolean respondsToRecall, boolean declined) {
         List<LaneRange> held = heldOf(consumer, ranges);
         SubscriptionDelivery delivery = consumer.delivery();
         boolean endsRecall = respondsToRecall;
         if (delivery != null) {
             endsRecall &= !(respondsToRecall && delivery.repeatRecallIfAmbiguous(consumer, held));
-            delivery.onGivenBack(consumer, held);
+            delivery.onGivenBack(consumer, declined ? List.of() : held);
         }
         returnUnseen(consumer, held);
         if (endsRecall) {

@@ -354,6 +354,13 @@ public final class ClientEngine extends ConnectionEngine {
         }
     }
 
+    /** Releases deliveries without counting them. Competitors get them even if they have received later ones. */
+    public void decline(int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
+        if (!life.failsAtOnce(completion) && !streams.releases(consumerId, false, ranges, completion)) {
+            releases.release(consumerId, Releases.Reason.DECLINED, ranges, completion);
+        }
+    }
+
     /** Releases a closed consumer's seen messages. They count as delivered, but are not delayed or dead-lettered. */
     public void releaseClosed(int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.releases(consumerId, true, ranges, completion)) {

@@ -22,6 +22,8 @@ record Releases(
         CLOSED,
         /** Seen, and not to be delivered again. */
         DEAD,
+        /** Not counted, and free for any consumer, also out of order. */
+        DECLINED,
         RECALLED,
         UNWANTED;
 
@@ -100,7 +102,7 @@ record Releases(
                             seen,
                             release.toList(),
                             unsolicited,
-                            reason == Reason.DEAD);
+                            reason == Reason.DEAD || reason == Reason.DECLINED);
                 },
                 completion.precededBy(responded));
     }

@@ -879,7 +879,7 @@ public sealed interface ClientFrame extends Frame {
      *     protocol version 2. Seen ones return only because their consumer closed: from version 3 they count without a
      *     delay or limit
      * @param dead seen deliveries are treated as if they had reached the delivery limit; since version 4. An older
-     *     server gets a plain seen release
+     *     server gets a plain release. Unseen deliveries are declined: they are not reserved for this consumer
      */
     record Release(
             int partition,
