@@ -67,6 +67,7 @@ final class ProducerLink extends IncomingLink {
         sender.send(
                 message, transaction, connection.completion(done -> settle(delivery, Accepted.getInstance()), error -> {
                     if (mayDrop && error.getCondition().equals(AmqpError.NOT_FOUND)) {
+                        connection.socket.warn("a reply was dropped", error.getDescription());
                         settle(delivery, Released.getInstance());
                     } else {
                         reject(delivery, error);

@@ -23,6 +23,9 @@ final class SentDelivery {
     final long number;
     boolean settledByClient;
 
+    /** Whether it was accepted in a transaction. Proton releases it after a rollback, which has to count as a failure. */
+    private boolean processed;
+
     private final long expirationMs;
     private Outcome outcome = Outcome.FAILED;
 
@@ -49,6 +52,9 @@ final class SentDelivery {
 
     void onOutcome(@Nullable Object state, @Nullable Binary transactionId) throws AmqpException {
         outcome = outcomeOf(state).or(link::defaultOutcome).orElse(Outcome.FAILED);
+        if (processed && outcome == Outcome.UNSEEN) {
+            outcome = Outcome.FAILED;
+        }
         if (state instanceof Modified && expirationMs > 0 && expirationMs <= link.connection.socket.gateway.nowMs()) {
             outcome = Outcome.UNSEEN; // JMS clients report an expired message as undeliverable; the broker expires it
         }
@@ -59,6 +65,7 @@ final class SentDelivery {
         Transactions.Work work = link.connection.transactions.find(transactionId);
         work.retired().add(this);
         if (outcome == Outcome.ACCEPTED) {
+            processed = true;
             work.transaction().accept(handle);
         }
     }

@@ -100,7 +100,7 @@ class CoordinatorTest extends ListenerFixture {
 
         assertThat(rest(queue)).isEmpty();
         client.send(outcome.setState(Released.getInstance()).setSettled(true));
-        assertThat(drain(client, 0)).containsExactly("a");
+        assertThat(drain(client, 0)).as("the rollback counts").containsExactly("a*");
     }
 
     @Test

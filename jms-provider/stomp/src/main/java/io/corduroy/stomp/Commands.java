@@ -66,6 +66,7 @@ final class Commands {
         Completion<Nothing> receipt = receipts.of(frame);
         sender.send(message, work == null ? null : work.transaction(), Completion.of(receipt::onDone, failure -> {
             if (isReply && failure.cause() == ErrorCode.DESTINATION_UNKNOWN) {
+                socket.warn("a reply was dropped", failure.text());
                 receipt.onDone(Nothing.NOTHING);
             } else {
                 receipt.onFailed(failure);
