@@ -219,7 +219,7 @@ final class OpenWireInputs implements Catalogue {
         for (int i = 0; i < size(60, 300); i++) {
             browse(clients.logIn(), queue);
         }
-        clients.target().awaitLog("it has stopped reading", logged);
+        clients.target().awaitLog("the memory for unsent", logged);
     }
 
     private static void browse(OpenWireClient client, ActiveMQQueue queue) throws IOException {
@@ -244,8 +244,10 @@ final class OpenWireInputs implements Catalogue {
                         return consumer;
                     }))
                     .contains("memory limit");
-            client.must(client.login().createRemoveCommand());
         });
+        for (OpenWireClient client : clients.all()) { // not sooner, because that makes room for the others
+            client.must(client.login().createRemoveCommand());
+        }
     }
 
     private static void ranges(Clients clients) throws Exception {
