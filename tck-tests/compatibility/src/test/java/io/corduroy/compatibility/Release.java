@@ -40,6 +40,7 @@ enum Release {
         Path built = root.resolve("built");
         if (!Files.exists(built)) {
             extractTo(root);
+            keepTestJar(root.resolve("jms-provider/client-engine/pom.xml"));
             Files.writeString(root.resolve(".mvn/jvm.config"), " -XX:TieredStopAtLevel=1", StandardOpenOption.APPEND);
             Command.run(
                             root,
@@ -59,6 +60,12 @@ enum Release {
             Files.createFile(built);
         }
         return new Build(root);
+    }
+
+    /** Maven resolves the client's test dependencies even if it compiles no tests, so this jar must exist, if empty. */
+    private static void keepTestJar(Path pom) throws IOException {
+        String unskipped = "$0<configuration><skip>false</skip></configuration>";
+        Files.writeString(pom, Files.readString(pom).replaceFirst("<goal>test-jar</goal>\\s*</goals>", unskipped));
     }
 
     private void extractTo(Path root) throws IOException, InterruptedException {
