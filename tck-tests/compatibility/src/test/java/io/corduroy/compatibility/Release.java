@@ -40,7 +40,9 @@ enum Release {
         Path built = root.resolve("built");
         if (!Files.exists(built)) {
             extractTo(root);
-            keepTestJar(root.resolve("jms-provider/client-engine/pom.xml"));
+            if (this != FIRST) {
+                keepTestJar(root.resolve("jms-provider/client-engine/pom.xml"));
+            }
             Files.writeString(root.resolve(".mvn/jvm.config"), " -XX:TieredStopAtLevel=1", StandardOpenOption.APPEND);
             Command.run(
                             root,
