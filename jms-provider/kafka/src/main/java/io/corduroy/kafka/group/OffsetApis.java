@@ -244,13 +244,18 @@ public final class OffsetApis {
                         outcome.maybeThrow();
                     }
                     OffsetDeleteResponseTopic result = new OffsetDeleteResponseTopic().setName(topic.name);
+                    List<OffsetDeleteResponsePartition> entries = new ArrayList<>();
                     for (int index : partitions) {
                         Errors error = topic.errorOf(index) == Errors.NONE ? outcome : topic.errorOf(index);
-                        result.partitions()
-                                .add(new OffsetDeleteResponsePartition()
-                                        .setPartitionIndex(index)
-                                        .setErrorCode(error.code()));
+                        entries.add(new OffsetDeleteResponsePartition()
+                                .setPartitionIndex(index)
+                                .setErrorCode(error.code()));
                     }
+                    KeyedLists.fillByNumber(
+                            result.partitions(),
+                            entries,
+                            OffsetDeleteResponsePartition::partitionIndex,
+                            OffsetDeleteResponsePartition::setPartitionIndex);
                     return result;
                 });
     }

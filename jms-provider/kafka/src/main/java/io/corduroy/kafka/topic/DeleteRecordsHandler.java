@@ -50,18 +50,13 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData>
                 });
     }
 
-    /** The list is keyed by numbers that the client chooses, so it is filled as {@link KeyedLists} describes. */
     private static DeleteRecordsTopicResult resultOf(String name, List<DeleteRecordsPartitionResult> partitions) {
         DeleteRecordsTopicResult topic = new DeleteRecordsTopicResult().setName(name);
-        int[] indexes = partitions.stream()
-                .mapToInt(DeleteRecordsPartitionResult::partitionIndex)
-                .toArray();
-        for (int i = 0; i < indexes.length; i++) {
-            topic.partitions().add(partitions.get(i).setPartitionIndex(i));
-        }
-        for (int i = 0; i < indexes.length; i++) {
-            partitions.get(i).setPartitionIndex(indexes[i]);
-        }
+        KeyedLists.fillByNumber(
+                topic.partitions(),
+                partitions,
+                DeleteRecordsPartitionResult::partitionIndex,
+                DeleteRecordsPartitionResult::setPartitionIndex);
         return topic;
     }
 

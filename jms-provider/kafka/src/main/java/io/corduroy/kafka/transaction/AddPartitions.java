@@ -101,13 +101,18 @@ final class AddPartitions {
         for (Wanted each : wanted) {
             Errors ofTopic = someDenied && maySend(call, each) ? Errors.OPERATION_NOT_ATTEMPTED : outcome;
             AddPartitionsToTxnTopicResult result = new AddPartitionsToTxnTopicResult().setName(each.requested.topic());
+            List<AddPartitionsToTxnPartitionResult> entries = new ArrayList<>();
             for (int partition : each.requested.partitions()) {
                 Errors own = each.errorOf(partition);
-                result.resultsByPartition()
-                        .add(new AddPartitionsToTxnPartitionResult()
-                                .setPartitionIndex(partition)
-                                .setPartitionErrorCode((own == Errors.NONE ? ofTopic : own).code()));
+                entries.add(new AddPartitionsToTxnPartitionResult()
+                        .setPartitionIndex(partition)
+                        .setPartitionErrorCode((own == Errors.NONE ? ofTopic : own).code()));
             }
+            KeyedLists.fillByNumber(
+                    result.resultsByPartition(),
+                    entries,
+                    AddPartitionsToTxnPartitionResult::partitionIndex,
+                    AddPartitionsToTxnPartitionResult::setPartitionIndex);
             topics.add(result);
         }
         AddPartitionsToTxnResponseData data = new AddPartitionsToTxnResponseData();
