@@ -20,9 +20,6 @@ import java.util.function.Predicate;
 
 /** A client engine that the node runs for itself, with every right. On one loop. */
 final class InternalClient extends EngineHost {
-    /** How long a partition may be without a reachable leader before requests fail. */
-    private static final int RECONNECT_TIMEOUT_MS = 15_000;
-
     private final Loop loop;
     private final List<Completion<Nothing>> waiting = new ArrayList<>();
     private Consumer<Delivery> deliveries = delivery -> {};
@@ -43,7 +40,7 @@ final class InternalClient extends EngineHost {
                         false,
                         "node " + node,
                         1,
-                        RECONNECT_TIMEOUT_MS,
+                        InternalClients.LEADER_WAIT_MS,
                         50,
                         1_000),
                 loop,

@@ -34,6 +34,9 @@ import java.util.function.LongSupplier;
 
 /** Runs the node's own clients: one per transfer, and shared ones for everything else. Any thread. */
 public final class InternalClients implements Forwarder {
+    /** How long a partition may be without a reachable leader before requests fail. */
+    public static final int LEADER_WAIT_MS = 15_000;
+
     /** The shared client is replaced after this time, which bounds what it caches. */
     private static final int SHARED_LIFE_MS = 60_000;
 

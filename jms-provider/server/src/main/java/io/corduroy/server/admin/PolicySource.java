@@ -25,6 +25,7 @@ public record PolicySource(
         Supplier<MetadataImage> image,
         InternalClients clients,
         boolean authenticates) {
+    private static final int READ_REPEATS = 3;
     private static final int RETRY_MS = 50;
     private static final int START_TIMEOUT_MS = 15_000;
 
@@ -60,7 +61,7 @@ public record PolicySource(
     private void askCluster(int waitedMs, Completion<AccessPolicy> completion) {
         boolean caughtUp = clients.hasCaughtUp(); // before the level is read
         if (clients.isAvailable()) {
-            askLeader(completion);
+            askLeader(READ_REPEATS, completion);
         } else if (caughtUp) {
             completion.onDone(node.policy()); // cluster level 1 cannot store a policy
         } else if (waitedMs < START_TIMEOUT_MS) {
@@ -71,7 +72,7 @@ public record PolicySource(
         }
     }
 
-    private void askLeader(Completion<AccessPolicy> completion) {
+    private void askLeader(int repeats, Completion<AccessPolicy> completion) {
         clients.readPolicy(
                 partitionWithLeader().orElse(1),
                 Completion.of(
@@ -79,10 +80,16 @@ public record PolicySource(
                             node.offer(AccessPolicy.ofRow(rows.get(0)));
                             completion.onDone(node.policy());
                         },
-                        failure -> completion.onFailed(Failure.refused(
-                                ErrorCode.RESOURCE_EXHAUSTED,
-                                "no partition leader is available to authorize the request; only a user in login.superusers can change the cluster now: "
-                                        + failure.text()))));
+                        failure -> {
+                            if (failure.kind() == Failure.Kind.OUTCOME_UNKNOWN && repeats > 0) { // the leader was lost
+                                askLeader(repeats - 1, completion);
+                                return;
+                            }
+                            completion.onFailed(Failure.refused(
+                                    ErrorCode.RESOURCE_EXHAUSTED,
+                                    "no partition leader is available to authorize the request; only a user in login.superusers can change the cluster now: "
+                                            + failure.text()));
+                        }));
     }
 
     private Optional<Integer> partitionWithLeader() {

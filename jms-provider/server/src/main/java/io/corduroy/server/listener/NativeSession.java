@@ -9,6 +9,7 @@ import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.transport.CloseReason;
@@ -41,8 +42,8 @@ public final class NativeSession {
 
     private static final int READ_REPEATS = 3;
 
-    /** A read that fails later has waited for a leader, and would only wait again. */
-    private static final long READ_REPEAT_WINDOW_NS = TimeUnit.SECONDS.toNanos(5);
+    /** Noticing a dead node takes up to 6 s. A read that fails after this time has waited for a leader, and would only wait again. */
+    private static final long READ_REPEAT_WINDOW_NS = TimeUnit.MILLISECONDS.toNanos(InternalClients.LEADER_WAIT_MS);
 
     private record Pending(int partition, CompletableFuture<ServerFrame> response) {}
 

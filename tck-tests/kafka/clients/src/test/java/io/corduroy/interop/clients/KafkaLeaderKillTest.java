@@ -2,6 +2,7 @@ package io.corduroy.interop.clients;
 
 import static io.corduroy.interop.clients.FailoverLoad.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
@@ -14,11 +15,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,6 +72,39 @@ class KafkaLeaderKillTest {
                 System.out.printf(
                         "%d kills, %d records, %d deliveries%n", KILLS, load.sent.get(), load.deliveries.get());
             }
+        }
+    }
+
+    /** Kafka's admin client does not repeat this request, and a node takes seconds to notice that another is dead. */
+    @Test
+    void describesConfigsWhoseLeaderHasJustDied(@TempDir Path directory) throws Exception {
+        List<ConfigResource> topic = List.of(new ConfigResource(ConfigResource.Type.TOPIC, NAME));
+        try (Cluster cluster = new Cluster(directory, 3, "node.partitions=1");
+                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            admin.createTopics(List.of(new NewTopic(NAME, 1, (short) 3))).all().get();
+            int leader = admin.describeTopics(List.of(NAME))
+                    .allTopicNames()
+                    .get()
+                    .values()
+                    .iterator()
+                    .next()
+                    .partitions()
+                    .get(0)
+                    .leader()
+                    .id();
+            CompletableFuture<?> killed = CompletableFuture.runAsync(() -> {
+                Delay.forMs(2_000); // the moment of the kill
+                assertThatCode(cluster.node(leader)::kill).doesNotThrowAnyException();
+            });
+            do {
+                // Concurrent calls go to different nodes.
+                for (var call : IntStream.range(0, 30)
+                        .mapToObj(any -> admin.describeConfigs(topic).all())
+                        .toList()) {
+                    assertThat(call.get()).hasSize(1);
+                }
+            } while (!killed.isDone());
+            killed.get();
         }
     }
 
