@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -82,6 +83,21 @@ class IdleTimeoutTest {
             client.expectEndWithoutRefusal();
 
             assertThat(client.closeReason()).contains("PEER");
+        }
+    }
+
+    @Test
+    void aSlowLoginIsExplainedAndMayBeRepeated() throws Exception {
+        try (Node node = Node.start(
+                CONFIG.with(Settings.LISTEN_HANDSHAKE_TIMEOUT, 3_000L).with(Settings.LISTEN_IDLE_TIMEOUT, 30_000L),
+                login -> new CompletableFuture<>())) {
+            RawClient client = connect(node);
+
+            client.say(RawClient.hello(1, ""));
+
+            ServerFrame.Refused refusal = client.expect(ServerFrame.Refused.class);
+            assertThat(refusal.code().passes()).isTrue();
+            assertThat(refusal.text()).contains("login", "listen.handshake-timeout");
         }
     }
 }

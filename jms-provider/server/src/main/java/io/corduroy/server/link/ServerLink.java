@@ -179,6 +179,11 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         // A refusal is final. A peer that was only slow or cut off sees its link close, and reconnects.
         if (reason.kind() != CloseReason.Kind.READ_IDLE && reason.kind() != CloseReason.Kind.HANDSHAKE_TIMEOUT) {
             refuseNow(ErrorCode.PROTOCOL, reason.text());
+        } else if (reason.kind() == CloseReason.Kind.HANDSHAKE_TIMEOUT && isAdmitting()) {
+            String why =
+                    "the server could not check the login within listen.handshake-timeout; it or the user directory is overloaded";
+            counters.refusals.refused(peer(), reason.kind(), why);
+            refuseNow(ErrorCode.NOT_LEADER, why); // transient for clients of every release
         } else if (reason.kind() == CloseReason.Kind.HANDSHAKE_TIMEOUT) {
             counters.refusals.refused(peer(), reason.kind(), reason.text());
         }
