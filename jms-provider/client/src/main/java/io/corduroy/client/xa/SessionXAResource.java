@@ -9,6 +9,7 @@ import io.corduroy.protocol.BranchId;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ final class SessionXAResource implements BrokerResource {
     private final XACalls calls;
     private final BranchRequests broker;
     private volatile int timeoutSeconds;
+    private volatile Set<BranchId> recovered = Set.of();
     /** The branch that the session is associated with. Guarded by this. */
     private @Nullable XABranch current;
 
@@ -181,7 +183,7 @@ final class SessionXAResource implements BrokerResource {
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
         XABranch.Key key = key(xid);
-        XABranch branch = XABranch.find(key);
+        XABranch branch = findToDecide(key);
         if (branch == null) {
             XAErrors.check(done -> broker.decide(key.id(), true, done));
         } else {
@@ -192,13 +194,19 @@ final class SessionXAResource implements BrokerResource {
     @Override
     public void rollback(Xid xid) throws XAException {
         XABranch.Key key = key(xid);
-        XABranch branch = XABranch.find(key);
+        XABranch branch = findToDecide(key);
         if (branch == null) {
             XAErrors.check(done -> broker.decide(key.id(), false, done));
             return;
         }
         branch.associated().stream().filter(each -> each != this).forEach(each -> each.leaveRolledBack(branch));
         branch.rollBack(broker);
+    }
+
+    /** Null if only the broker is to be asked. Recovery does not wait for a call that another connection holds up. */
+    private @Nullable XABranch findToDecide(XABranch.Key key) {
+        XABranch branch = XABranch.find(key);
+        return branch != null && branch.awaitsBroker() && recovered.contains(key.id()) ? null : branch;
     }
 
     private void onTimeout(XABranch branch) {
@@ -221,11 +229,12 @@ final class SessionXAResource implements BrokerResource {
         if ((flags & ~(TMSTARTRSCAN | TMENDRSCAN)) != 0) {
             throw XAErrors.of(XAException.XAER_INVAL, "recover with flags 0x" + Integer.toHexString(flags));
         }
-        List<Xid> found = new ArrayList<>();
+        List<BranchId> found = new ArrayList<>();
         if ((flags & TMSTARTRSCAN) != 0) { // the first call returns all branches
-            XAErrors.check(done -> broker.recover(id -> found.add(new BranchXid(id)), done));
+            XAErrors.check(done -> broker.recover(found::add, done));
+            recovered = Set.copyOf(found);
         }
-        return found.toArray(new Xid[0]);
+        return found.stream().map(BranchXid::new).toArray(Xid[]::new);
     }
 
     @Override

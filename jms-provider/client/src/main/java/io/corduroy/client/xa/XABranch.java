@@ -33,6 +33,7 @@ final class XABranch {
     private final BranchCompletion completion;
     private boolean rollbackOnly;
     private boolean timedOut;
+    private volatile boolean awaitsBroker;
     private @Nullable Future<?> timeout;
 
     XABranch(Key key) {
@@ -150,13 +151,20 @@ final class XABranch {
     }
 
     private int run(Consumer<Consumer<XAOutcome>> step) throws XAException {
+        awaitsBroker = true;
         try {
             return XAErrors.check(step);
         } finally {
+            awaitsBroker = false;
             if (state() == State.ENDED) {
                 end();
             }
         }
+    }
+
+    /** Whether a prepare or decision is under way. Needs no lock. */
+    boolean awaitsBroker() {
+        return awaitsBroker;
     }
 
     State state() {

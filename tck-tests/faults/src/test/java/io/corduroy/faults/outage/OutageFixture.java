@@ -29,7 +29,7 @@ abstract class OutageFixture {
     static final long WAIT_MS = 15_000;
 
     private static Node node;
-    private static String directUrl;
+    static String directUrl;
 
     final OutageProxy proxy = new OutageProxy(directUrl);
     final String name = "q" + UUID.randomUUID();
