@@ -73,7 +73,12 @@ class ManagedSession implements ManagedConnection {
 
     /** False once the client has given up on the connection. */
     boolean isUsable() {
-        return !lost;
+        try {
+            connection.getExceptionListener(); // throws as soon as calls fail, which is before onLost
+            return !lost;
+        } catch (JMSException e) {
+            return false;
+        }
     }
 
     boolean isInUse() {
@@ -93,7 +98,7 @@ class ManagedSession implements ManagedConnection {
     @Override
     public Object getConnection(@Nullable Subject subject, @Nullable ConnectionRequestInfo request)
             throws ResourceException {
-        if (lost) {
+        if (!isUsable()) {
             throw new IllegalStateException("this pooled connection has lost the broker; the pool must replace it");
         }
         SessionLease use = new SessionLease(this, metrics.leaks());

@@ -11,6 +11,7 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,6 +48,30 @@ class ManagedSessionTest {
             } finally {
                 pooled.destroy();
             }
+        }
+    }
+
+    @Test
+    void aFailedConnectionIsUnusableBeforeThePoolIsTold() throws Exception {
+        CompletableFuture<ManagedSession> pooled = new CompletableFuture<>();
+        CompletableFuture<Boolean> usable = new CompletableFuture<>();
+        try (Node node = Node.start(NodeConfig.defaults().withAssignment("listen.address=127.0.0.1:0"))) {
+            BrokerAccess access = new BrokerAccess(node.listen() + "?reconnectTimeoutMs=0", null, null, null);
+            CorduroyXAConnectionFactory factory = access.factory();
+            factory.setConnectionListener(new CorduroyConnectionListener() {
+                @Override
+                public void onFailed(Connection connection, JMSException cause) {
+                    usable.complete(pooled.join().isUsable()); // before the ExceptionListener
+                }
+            });
+            pooled.complete(
+                    new ManagedSession(access, factory, new PoolMetrics("broker", new LeakDetector(System::nanoTime))));
+        }
+
+        try {
+            assertThat(usable.get()).isFalse();
+        } finally {
+            pooled.get().destroy();
         }
     }
 }
