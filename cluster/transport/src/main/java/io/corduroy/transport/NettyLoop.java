@@ -183,7 +183,7 @@ public final class NettyLoop implements Loop {
     }
 
     private void askForEndOfTurn() {
-        if (!endOfTurnAsked) {
+        if (!endOfTurnAsked && !netty.isShutdown()) { // a stopped loop still runs the tasks that were queued
             endOfTurnAsked = true;
             InliningBarrier.run(
                     SingleThreadEventLoop::executeAfterEventLoopIteration, (SingleThreadEventLoop) netty, endTurn);

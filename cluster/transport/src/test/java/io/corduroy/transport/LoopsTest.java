@@ -2,6 +2,7 @@ package io.corduroy.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +63,18 @@ final class LoopsTest {
 
         assertThat(get(result))
                 .containsExactly("task", "queued within", "end of turn", "asked at the end of the turn", "flush");
+    }
+
+    @Test
+    @SuppressWarnings("deprecation") // the only way to reach the last phase of a shutdown at once
+    void aTaskThatRunsWhileTheLoopStopsMayAskForTheEndOfItsTurn() throws Exception {
+        CompletableFuture<Throwable> thrown = new CompletableFuture<>();
+        loop.execute(() -> {
+            ((NettyLoop) loop).netty().shutdown();
+            thrown.complete(catchThrowable(() -> loop.atEndOfTurn(() -> {})));
+        });
+
+        assertThat(get(thrown)).isNull();
     }
 
     @Test
