@@ -9,7 +9,7 @@ const kafka = new Kafka({ brokers: bootstrap.split(','), logCreator });
 async function produce() {
   const lines = readFileSync(0, 'utf8').trim().split('\n');
   const messages = lines.map((line) => line.split(' ')).map(([key, value]) => ({ key, value }));
-  const producer = kafka.producer();
+  const producer = kafka.producer({ idempotent: true }); // if one partition fails, it resends those of the same node too
   await producer.connect();
   await producer.send({ topic, messages });
   await producer.disconnect();

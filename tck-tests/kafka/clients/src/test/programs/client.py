@@ -11,7 +11,7 @@ def produce(bootstrap, topic):
         if error:
             raise KafkaException(error)
 
-    producer = Producer({"bootstrap.servers": bootstrap})
+    producer = Producer({"bootstrap.servers": bootstrap, "enable.idempotence": True})
     for line in sys.stdin:
         key, value = line.split()
         producer.produce(topic, value, key, on_delivery=check)

@@ -6,7 +6,10 @@ import io.corduroy.replication.wire.PeerCodec;
 import java.lang.management.ManagementFactory;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The fuzz targets. An input fails if it causes an undocumented exception or allocates out of proportion to its size. */
 public enum Target {
@@ -24,6 +27,16 @@ public enum Target {
     STOMP;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+    /** Jazzer calls this before it times inputs. Loading and instrumenting a parser takes seconds. */
+    public static void fuzzerInitialize() throws Exception {
+        try (Stream<Path> corpus = Files.list(Path.of("corpus"))) {
+            for (Path seed : corpus.filter(file -> file.getFileName().toString().startsWith("seed-"))
+                    .toList()) {
+                fuzzerTestOneInput(Files.readAllBytes(seed));
+            }
+        }
+    }
 
     /** Jazzer's entry point. */
     public static void fuzzerTestOneInput(byte[] input) throws Exception {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import org.apache.activemq.command.ActiveMQBytesMessage;
 import org.apache.activemq.command.ActiveMQDestination;
@@ -40,7 +41,7 @@ import org.apache.activemq.openwire.OpenWireFormat;
 import org.apache.activemq.openwire.OpenWireFormatFactory;
 import org.apache.activemq.util.ByteSequence;
 
-/** Sends OpenWire commands in any order, through Classic's codec and without threads. Needs {@code activemq-client}. */
+/** Sends OpenWire commands in any order, through Classic's codec. Needs {@code activemq-client}. */
 public final class OpenWireClient implements AutoCloseable {
     private static final int TIMEOUT_MS = 60_000;
 
@@ -132,12 +133,16 @@ public final class OpenWireClient implements AutoCloseable {
 
     /** Writes commands at once. Returns false if the connection is closed. */
     public boolean send(Command... commands) throws IOException {
+        return write(encode(List.of(commands)));
+    }
+
+    private byte[] encode(List<Command> commands) throws IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (Command command : commands) {
             ByteSequence frame = format.marshal(command);
             all.write(frame.data, frame.offset, frame.length);
         }
-        return write(all.toByteArray());
+        return all.toByteArray();
     }
 
     /** The same for any bytes. */
@@ -152,9 +157,26 @@ public final class OpenWireClient implements AutoCloseable {
 
     /** Waits for a command's response. Returns its error, that of a closed connection, or an empty string. */
     public String ask(Command command) throws IOException {
+        send(requesting(command));
+        return responseTo(command);
+    }
+
+    /** The same for the last of many commands. It reads while it writes, because their errors can fill the socket. */
+    public String askLast(List<Command> commands) throws IOException {
+        Command last = commands.get(commands.size() - 1);
+        byte[] earlier = encode(commands.subList(0, commands.size() - 1));
+        byte[] request = encode(List.of(requesting(last)));
+        new Thread(new FutureTask<>(() -> write(earlier) && write(request))).start();
+        return responseTo(last);
+    }
+
+    private Command requesting(Command command) {
         command.setCommandId(++lastNumber);
         command.setResponseRequired(true);
-        send(command);
+        return command;
+    }
+
+    private String responseTo(Command command) throws IOException {
         return find(each -> each instanceof Response response && response.getCorrelationId() == command.getCommandId())
                 .map(each -> each instanceof ExceptionResponse failed
                         ? failed.getException().toString()

@@ -2,6 +2,7 @@ package io.corduroy.conformance.section;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.harness.Await;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.MessageConsumer;
 import java.util.concurrent.Callable;
@@ -15,9 +16,10 @@ final class CallByAnother<T> {
     private static final long LONGER_THAN_A_CALL_MS = 30;
 
     private final CompletableFuture<T> result = new CompletableFuture<>();
+    private final Thread thread;
 
     private CallByAnother(Callable<T> call) {
-        Thread thread = new Thread(() -> {
+        thread = new Thread(() -> {
             try {
                 result.complete(call.call());
             } catch (Throwable e) {
@@ -46,6 +48,7 @@ final class CallByAnother<T> {
 
     /** It has not returned, and does not soon. */
     void assertWaits() {
+        Await.until("the call waits or returns", SectionTest.WAIT_MS, () -> thread.getState() != Thread.State.RUNNABLE);
         assertThatThrownBy(() -> result.get(LONGER_THAN_A_CALL_MS, TimeUnit.MILLISECONDS))
                 .isInstanceOf(TimeoutException.class);
     }

@@ -1,11 +1,14 @@
 package io.corduroy.conformance.section;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.corduroy.harness.Await;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -67,7 +70,11 @@ class Section11_2_5UseOfAServerSessionTest extends ConnectionConsumerSectionTest
     void closingTheConnectionWaitsForTheListenerAndShowsNoOtherMessage() throws Exception {
         HeldListener listener = new HeldListener(this::remember);
         connection.stop();
-        serve(1, Session.AUTO_ACKNOWLEDGE, 5, (session, message) -> listener.onMessage(message));
+        CompletableFuture<Session> serving = new CompletableFuture<>();
+        serve(1, Session.AUTO_ACKNOWLEDGE, 5, (session, message) -> {
+            serving.complete(session);
+            listener.onMessage(message);
+        });
         send(sender, queue, "a", "b");
         connection.start();
         listener.awaitCall();
@@ -76,6 +83,9 @@ class Section11_2_5UseOfAServerSessionTest extends ConnectionConsumerSectionTest
             connection.close();
             return listener.hasReturned();
         });
+        // The connection consumer is closed first, which takes a round trip.
+        Await.until(
+                "the close reaches the session", WAIT_MS, () -> catchThrowable(serving.join()::getTransacted) != null);
         closing.assertWaits();
         listener.goOn();
 

@@ -141,9 +141,9 @@ final class OpenWireInputs implements Catalogue {
     private static String flood(OpenWireClient client, int count, IntFunction<Command> command) throws IOException {
         String error = "";
         for (int from = 0; from < count && error.isEmpty(); from += 1_000) {
-            int last = Math.min(count, from + 1_000) - 1;
-            client.send(IntStream.range(from, last).mapToObj(command).toArray(Command[]::new));
-            error = client.ask(command.apply(last));
+            error = client.askLast(IntStream.range(from, Math.min(count, from + 1_000))
+                    .mapToObj(command)
+                    .toList());
         }
         return error;
     }

@@ -43,7 +43,7 @@ enum Client {
 
     List<String> producerArguments(String bootstrap, String topic) {
         return this == KCAT
-                ? List.of("-b", bootstrap, "-P", "-t", topic, "-K", " ")
+                ? List.of("-b", bootstrap, "-X", "enable.idempotence=true", "-P", "-t", topic, "-K", " ")
                 : List.of("produce", bootstrap, topic);
     }
 
