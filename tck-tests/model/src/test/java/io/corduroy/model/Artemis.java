@@ -32,12 +32,12 @@ final class Artemis implements Provider {
         server = new EmbeddedActiveMQ().setConfiguration(configuration).start();
     }
 
-    /** Starts an AMQP acceptor, and returns its address. */
+    /** Starts an AMQP acceptor, and returns its address. Streaming is off: it leaves a drain unanswered (seed 65). */
     String acceptAmqp() throws Exception {
         String address = "127.0.0.1:" + LocalPorts.reserve();
         server.getActiveMQServer()
                 .getRemotingService()
-                .createAcceptor("amqp", "tcp://" + address + "?protocols=AMQP")
+                .createAcceptor("amqp", "tcp://" + address + "?protocols=AMQP&amqpMinLargeMessageSize=-1")
                 .start();
         return address;
     }
