@@ -1,5 +1,6 @@
 package io.corduroy.servers;
 
+import io.corduroy.harness.Await;
 import io.corduroy.harness.ProcessWatch;
 import java.io.File;
 import java.io.IOException;
@@ -183,6 +184,9 @@ final class ServerProcess implements AutoCloseable {
     public void close() throws IOException {
         Files.deleteIfExists(deployed);
         awaitServed(NONE, AWAY_MS);
+        // GlassFish stops serving it first, and removes this marker when its configuration no longer has it.
+        Path marker = deployed.resolveSibling("orders.war_deployed");
+        Await.atMost(READY_MS, () -> process == null || !process.isAlive() || !Files.exists(marker));
         kill();
     }
 }
