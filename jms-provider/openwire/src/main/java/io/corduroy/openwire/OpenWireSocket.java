@@ -11,7 +11,6 @@ import io.corduroy.gateway.Login;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.Negotiation;
-import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.CloseReason;
@@ -20,7 +19,6 @@ import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.MalformedFrameException;
 import io.corduroy.transport.RefusalLog;
 import jakarta.jms.JMSException;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -210,9 +208,9 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
 
     /** A failover client has chosen to continue through interruptions, and Classic does not tell it either. */
     @Override
-    public void onGap(List<DestinationName> destinations, String cause) {
+    public void onGap(JMSException description) {
         if (replies != null && !faultTolerant) {
-            link.send(replies.errorOf(JmsExceptions.ofGap(destinations, cause)));
+            link.send(replies.errorOf(description));
         }
     }
 
