@@ -23,9 +23,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A socket that carries length-prefixed frames, as both the client and the Kafka protocol do. */
 class Peer implements AutoCloseable {
-    /** The longest request makes 4,096 durable changes to one topic, one after the other. */
-    private static final int TIMEOUT_MS = 300_000;
-
+    private static final int TIMEOUT_MS = 120_000;
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final SocketChannel channel;
