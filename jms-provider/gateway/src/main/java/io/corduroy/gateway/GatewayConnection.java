@@ -9,7 +9,6 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.Link;
-import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +34,7 @@ public final class GatewayConnection {
         void onFailed(Failure failure);
 
         /** Non-durable subscriptions or temporary queues may have missed messages in a leader change. */
-        void onGap(JMSException description);
+        void onGap(List<DestinationName> destinations, String cause);
 
         /** The connection has paused the socket's reading, and takes calls again. */
         default void onBacklogCleared(Link<?> socket) {

@@ -6,7 +6,6 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Gap;
 import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.client.engine.routing.Names;
-import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
@@ -229,7 +228,7 @@ final class GatewayEngine extends EngineHost {
     public void onGap(Gap gap) {
         List<DestinationName> affected = new ArrayList<>(gap.temporaryQueues());
         gap.subscribers().forEach(subscriber -> affected.add(subscriber.destination()));
-        run(() -> listener.onGap(JmsExceptions.ofGap(affected, gap.cause())));
+        run(() -> listener.onGap(affected, gap.cause()));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.corduroy.gateway;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.partition.LoopTasks;
@@ -15,11 +16,11 @@ import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.TcpTransport;
-import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -314,10 +315,16 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         close(reason);
     }
 
-    /** These protocols cannot tell a client without ending its connection. */
+    /**
+     * These protocols have no warnings, so the connection ends, as it does when Artemis or Classic fails over. The error comes last, so
+     * a client that reconnects at once finds its client ID free and its messages back in order.
+     */
     @Override
-    public void onGap(JMSException description) {
-        warn("a client may have missed messages", String.valueOf(description.getMessage()));
+    public void onGap(List<DestinationName> destinations, String cause) {
+        Failure gap = Failure.refused(
+                ErrorCode.NOT_LEADER,
+                "messages of " + destinations.get(0) + " may have been missed, because " + cause + "; reconnect");
+        end(Completion.of(done -> onFailed(gap), failure -> onFailed(gap)));
     }
 
     /** Logs what the client may not learn, a few lines a minute for the listener. */

@@ -11,6 +11,7 @@ import io.corduroy.gateway.Login;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.Negotiation;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.CloseReason;
@@ -19,6 +20,7 @@ import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.MalformedFrameException;
 import io.corduroy.transport.RefusalLog;
 import jakarta.jms.JMSException;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -208,9 +210,9 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
 
     /** A failover client has chosen to continue through interruptions, and Classic does not tell it either. */
     @Override
-    public void onGap(JMSException description) {
+    public void onGap(List<DestinationName> destinations, String cause) {
         if (replies != null && !faultTolerant) {
-            link.send(replies.errorOf(description));
+            link.send(replies.errorOf(JmsExceptions.ofGap(destinations, cause)));
         }
     }
 

@@ -28,9 +28,10 @@ final class Backlog {
         final Sent sent;
         final String address;
         final int priority;
-        final boolean owed;
         final long sentAt;
         final @Nullable Group group;
+        boolean owed;
+        long acknowledgedAt;
         long waitingSince;
         long notBeforeMs;
         boolean delayed;
@@ -108,6 +109,7 @@ final class Backlog {
     private boolean groupsPass;
     private final List<Consumer> consumers = new ArrayList<>();
     private final Map<Integer, Copy> copies = new HashMap<>();
+    private final Map<Integer, Copy> acknowledged = new HashMap<>();
     private final Map<Session, List<Copy>> held = new HashMap<>();
     private final Map<String, Group> groups = new HashMap<>();
     private final NavigableSet<Copy> waiting = new TreeSet<>(
@@ -174,6 +176,38 @@ final class Backlog {
             group.unjudged |= (held || !consumers.isEmpty()) && deviates(Deviation.GROUP_MOVES_EARLY);
         }
         return consumers.isEmpty();
+    }
+
+    /** What the session has settled without confirmation is in doubt (6.2.12). Returns its consumers. */
+    List<Consumer> disconnect(Session session) {
+        for (Copy copy : List.copyOf(acknowledged.values())) {
+            if (copy.holder == session && copy.acknowledgedAt >= session.confirmedAt) {
+                restore(copy, session);
+            }
+        }
+        waiting.stream().filter(copy -> copy.returnedBy == session).forEach(copy -> copy.notBeforeMs = 0);
+        return consumers.stream().filter(own -> own.session == session).toList();
+    }
+
+    private void restore(Copy copy, Session holder) {
+        copies.put(copy.sent.id(), copy);
+        acknowledged.remove(copy.sent.id());
+        held.computeIfAbsent(holder, absent -> new ArrayList<>()).add(copy);
+        copy.owed = false;
+        if (copy.group != null) {
+            copy.group.held++;
+            copy.group.unjudged |= copy.sent.closesGroup();
+        }
+    }
+
+    /** A disconnected client may have acknowledged the message just in time. */
+    Sent deliverLate(Consumer consumer, int id) {
+        Copy copy = copies.containsKey(id) ? copies.get(id) : acknowledged.get(id);
+        if (copy == null) {
+            throw new Violation("unexpected", consumer + " got #" + id + ", which was not sent to it");
+        }
+        copy.owed &= !consumer.session.acknowledgesAtOnce;
+        return copy.sent;
     }
 
     private void releasePrefetch(Consumer consumer) {
@@ -357,27 +391,36 @@ final class Backlog {
         return true;
     }
 
-    /** 7.7, 8.3: a restart may lose non-persistent messages and those of a non-durable subscription. */
+    /** 7.7, 8.3: a restart may lose non-persistent messages and those of a non-durable subscription; some providers must say so. */
     private boolean isOwed(Copy copy) {
         boolean stored = copy.sent.persistent() || layout == Layout.STREAM;
         boolean durable = source.kind().outlivesConsumers() || source.kind() == Kind.READER;
-        return copy.owed && (!model.restarted || (stored && durable));
+        boolean untold =
+                source.kind() == Kind.NON_DURABLE && consumers.stream().anyMatch(only -> only.session.learnsOfGaps);
+        return copy.owed && (!model.restarted || (stored && (durable || untold)));
     }
 
     void acknowledge(Session session) {
-        settle(session, any -> true).forEach(this::remove);
+        if (!session.disconnected) {
+            settle(session, any -> true).forEach(copy -> remove(copy, session));
+        }
     }
 
     void acknowledge(Session session, int id) {
         Copy copy = copies.get(id);
-        if (copy != null && held.containsKey(session) && held.get(session).remove(copy)) {
+        if (copy != null
+                && !session.disconnected
+                && held.containsKey(session)
+                && held.get(session).remove(copy)) {
             onSettled(copy);
-            remove(copy);
+            remove(copy, session);
         }
     }
 
     /** A group ends only when none of its messages is held any more. */
-    private void remove(Copy copy) {
+    private void remove(Copy copy, Session session) {
+        copy.acknowledgedAt = session.acknowledgedAt;
+        acknowledged.put(copy.sent.id(), copy);
         copies.remove(copy.sent.id());
         Group group = copy.group;
         if (group != null) {
@@ -419,7 +462,9 @@ final class Backlog {
             copy.unreported += local ? 1 : 0;
             copy.returnedBy = session;
             copy.waitingSince = model.tick();
-            copy.notBeforeMs = redelivery == Redelivery.IMMEDIATE || local ? 0 : nowMs + History.REDELIVERY_DELAY_MS;
+            copy.notBeforeMs = redelivery == Redelivery.IMMEDIATE || local || session.disconnected
+                    ? 0
+                    : nowMs + History.REDELIVERY_DELAY_MS;
             copy.passedBy = 0;
             copy.mayPass |= ~session.bit;
             copy.delayed |= redelivery == Redelivery.DELAYED;

@@ -12,7 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.transaction.xa.XAException;
@@ -36,9 +36,10 @@ final class Driver {
     final Trace trace = new Trace();
     private final List<Connection> connections = new ArrayList<>();
     private final List<Sender> senders = new ArrayList<>();
-    private final Map<Integer, Receiver> receivers = new TreeMap<>();
+    private final Map<Integer, Receiver> receivers = new ConcurrentSkipListMap<>();
     private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
     private volatile boolean disrupted;
+    private volatile boolean reconnected;
     private int nextId;
 
     Driver(History history, Provider provider) {
@@ -80,6 +81,8 @@ final class Driver {
         if (hasFailed()) {
             return;
         }
+        findDisconnections();
+        reconnect();
         Action action = portable(step.action());
         Receiver receiver = receivers.get(step.actor());
         if (action == Action.SEND || action == Action.SEND_AND_ROLL_BACK) {
@@ -95,10 +98,17 @@ final class Driver {
             receive(receivers.values(), null, Integer.MAX_VALUE);
         } else if (receiver != null && action != Action.FAULT) {
             trace.add(step.toString());
+            call(receiver, action, step);
+        }
+    }
+
+    private void call(Receiver receiver, Action action, Step step)
+            throws JMSException, XAException, InterruptedException {
+        try {
             switch (action) {
                 case CLOSE -> {
-                    receivers.remove(step.actor());
                     receiver.close(true);
+                    receivers.remove(step.actor());
                 }
                 case CLOSE_CONSUMERS -> receiver.close(false);
                 case STOP -> receiver.stop();
@@ -106,6 +116,42 @@ final class Driver {
                 case RECEIVE -> receive(List.of(receiver), receiver.session, step.count());
                 case PREPARE -> receiver.prepare();
                 default -> receiver.settleFromOutside(action == Action.COMMIT);
+            }
+        } catch (JMSException e) {
+            onCallFailed(receiver, e);
+            perform(step);
+        }
+    }
+
+    /** Only a call on a connection that the provider has ended may fail. */
+    void onCallFailed(Receiver receiver, JMSException cause) {
+        try {
+            if (!receiver.disconnection.hasHappened()) {
+                fail(cause);
+            }
+        } catch (Violation violation) {
+            fail(violation);
+        }
+    }
+
+    /** Asks every connection, and returns whether the provider has ended any of this history. */
+    boolean findDisconnections() {
+        boolean found = false;
+        for (Receiver each : receivers.values()) {
+            found |= each.disconnection.hasHappened();
+        }
+        return found || reconnected;
+    }
+
+    /** Replaces the connections that are known to have ended. */
+    private void reconnect() throws JMSException, InterruptedException {
+        for (Map.Entry<Integer, Receiver> each : List.copyOf(receivers.entrySet())) {
+            Receiver old = each.getValue();
+            if (old.disconnection.isReported() && old.disconnection.hasHappened()) {
+                reconnected = true;
+                old.discard();
+                receivers.remove(each.getKey());
+                open(each.getKey(), history.clients().get(each.getKey()), history.seed(), old.isStarted());
             }
         }
     }
@@ -122,32 +168,37 @@ final class Driver {
     }
 
     private void open(int number, Client client, long seed, boolean start) throws JMSException, InterruptedException {
-        Receiver receiver = receivers.get(number);
-        if (receiver != null) {
-            receiver.open();
-            return;
-        }
-        receiver = new Receiver(this, "c" + number, client, seed);
+        Receiver known = receivers.get(number);
+        Receiver receiver = known != null ? known : new Receiver(this, "c" + number, client, seed);
         receivers.put(number, receiver);
-        receiver.open();
-        if (start) {
-            receiver.start();
+        try {
+            receiver.open();
+            if (start && known == null) {
+                receiver.start();
+            }
+        } catch (JMSException e) {
+            onCallFailed(receiver, e);
         }
     }
 
     /** Receives until the limit, or until nothing is due at the session, or at any session for null. */
     private void receive(Collection<Receiver> all, Model.@Nullable Session at, int limit)
             throws JMSException, XAException, InterruptedException {
-        List<Receiver> asked = all.stream().filter(Receiver::receives).toList();
         int before = trace.deliveries();
         int idleRounds = 0;
         while (trace.deliveries() - before < limit && !hasFailed()) {
+            reconnect();
+            List<Receiver> asked = all.stream().filter(Receiver::receives).toList();
             boolean received = false;
             long timeoutMs = Math.min(idleRounds, 50);
             for (Receiver receiver : asked) {
                 // A stopped consumer is asked once, and must have nothing.
                 if (receiver.isStarted() || idleRounds == 0) {
-                    received |= receiver.receive(received ? 0 : timeoutMs);
+                    try {
+                        received |= receiver.receive(received ? 0 : timeoutMs);
+                    } catch (JMSException e) {
+                        onCallFailed(receiver, e);
+                    }
                 }
             }
             idleRounds = received ? 0 : idleRounds + 1;

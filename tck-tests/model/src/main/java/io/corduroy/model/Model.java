@@ -30,6 +30,18 @@ final class Model {
         /** Set where {@link Deviation#RECOVERS_LOCALLY} applies. */
         boolean recoversLocally;
 
+        /** Whether it has a non-durable subscription, and is disconnected if that may have missed messages. */
+        boolean learnsOfGaps;
+
+        /** Whether the client acknowledges a message before the application gets it. */
+        boolean acknowledgesAtOnce;
+
+        boolean disconnected;
+        long acknowledgedAt;
+
+        /** Earlier acknowledgments have reached the provider. */
+        long confirmedAt;
+
         boolean running;
         boolean closing;
         long stoppedAt;
@@ -167,7 +179,7 @@ final class Model {
 
     /** Called before consumers are closed, individually or with their session. */
     synchronized void closing(Session session, List<Consumer> consumers, boolean withSession) {
-        session.closing = withSession;
+        session.closing |= withSession;
         for (Consumer consumer : consumers) {
             consumer.closing = true;
             consumer.closesWithOthers = consumers.size() > 1;
@@ -188,20 +200,51 @@ final class Model {
         }
     }
 
+    /** The provider has ended the connection. A leader change is the only excuse. */
+    synchronized void disconnected(Session session) {
+        noticeElections();
+        if (!restarted || !session.learnsOfGaps) {
+            throw new Violation("disconnected", session.name + " cannot have missed messages");
+        }
+        List<Consumer> consumers = new ArrayList<>();
+        backlogs.values().forEach(backlog -> consumers.addAll(backlog.disconnect(session)));
+        closing(session, consumers, true);
+        session.disconnected = true;
+    }
+
+    synchronized long lastAcknowledgment(Session session) {
+        return session.acknowledgedAt;
+    }
+
+    /** After a round trip. A listener's latest acknowledgment is reported before it is sent, so it stays in doubt. */
+    synchronized void confirmBefore(Session session, long time) {
+        session.confirmedAt = Math.max(session.confirmedAt, time);
+    }
+
+    /** After a commit has returned. */
+    synchronized void committed(Session session) {
+        confirmBefore(session, tick());
+    }
+
     /** Judges a delivery, and returns the message as it was sent. */
     synchronized Sent deliver(Consumer consumer, int id, boolean redelivered, int count, long nowMs) {
         noticeElections();
         delivered.set(id);
+        if (consumer.session.disconnected) { // from the client's buffer, while others may have it already
+            return consumer.backlog.deliverLate(consumer, id);
+        }
         return consumer.backlog.deliver(consumer, id, redelivered, count, nowMs);
     }
 
     /** Before a commit or an acknowledgment, also an automatic one. */
     synchronized void acknowledge(Session session) {
+        session.acknowledgedAt = tick();
         backlogs.values().forEach(backlog -> backlog.acknowledge(session));
     }
 
     /** Before the individual acknowledgment of a message. */
     synchronized void acknowledge(Consumer consumer, int id) {
+        consumer.session.acknowledgedAt = tick();
         consumer.backlog.acknowledge(consumer.session, id);
     }
 

@@ -2,6 +2,7 @@ package io.corduroy.model;
 
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
+import java.util.Optional;
 import java.util.Set;
 
 /** A running JMS provider, which many histories use at once. */
@@ -32,6 +33,11 @@ interface Provider extends AutoCloseable {
     /** Whether a connection logs in only when it is first used. */
     default boolean logsInLazily() {
         return false;
+    }
+
+    /** Part of the error with which the provider disconnects a subscriber that may have missed messages, if it does so. */
+    default Optional<String> gapNotice() {
+        return Optional.empty();
     }
 
     default boolean sendsAsynchronously() {

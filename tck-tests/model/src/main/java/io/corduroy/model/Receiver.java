@@ -36,6 +36,7 @@ final class Receiver {
     private static final int CLASSIC_INDIVIDUAL = 4;
 
     final Model.Session session;
+    final Disconnection disconnection;
     private final Driver driver;
     private final Model model;
     private final Client client;
@@ -65,6 +66,12 @@ final class Receiver {
         String clientId = named ? driver.names.prefix() + "-" + name : null;
         work = new Work(
                 driver.connect(client.mode(), clientId), client.mode(), driver.provider.individualMode(driver.history));
+        session.acknowledgesAtOnce = client.mode().isAutomatic() && !client.listens();
+        session.learnsOfGaps = driver.isDisrupted()
+                && driver.provider.gapNotice().isPresent()
+                && client.sources().stream()
+                        .anyMatch(source -> source.kind() == Kind.NON_DURABLE || source.kind() == Kind.SHARED);
+        disconnection = new Disconnection(driver, session, work.connection);
     }
 
     void open() throws JMSException, InterruptedException {
@@ -77,9 +84,9 @@ final class Receiver {
         }
         for (Source source : client.sources()) {
             Model.Consumer judged = model.open(session, source, client.selector());
+            modelled.add(judged);
             long generation = driver.deviates(Deviation.SHARED_ENDS_LATE) ? judged.backlog.createdAt : 0;
             MessageConsumer consumer = driver.names.consumer(work.session, source, client.selector(), generation);
-            modelled.add(judged);
             consumers.add(consumer);
             if (client.listens()) {
                 consumer.setMessageListener(message -> onMessage(judged, message));
@@ -107,13 +114,17 @@ final class Receiver {
     }
 
     void close(boolean withConnection) throws JMSException, XAException, InterruptedException {
+        if (withConnection && session.learnsOfGaps) {
+            stop();
+            disconnection.beforeClose();
+        }
         boolean excluded = excludeFailures();
         if (withConnection && client.mode() == Mode.XA) { // a branch outlives its connection
             settle(work.isPrepared());
         }
         model.closing(session, modelled, withConnection);
         if (withConnection) {
-            work.connection.close();
+            disconnection.closeConnection();
         } else if (driver.deviates(Deviation.CLOSE_DEFERRED)) {
             closeAndSettle();
         } else if (client.mode() == Mode.INDIVIDUAL) {
@@ -127,6 +138,13 @@ final class Receiver {
         consumers.clear();
         modelled.clear();
         failing.release(excluded ? 1 : 0);
+    }
+
+    /** Closes a connection that the provider has ended. */
+    void discard() throws JMSException {
+        disconnection.closeConnection();
+        model.closed(session, modelled);
+        consumers.clear();
     }
 
     /** The client does not wait for the broker to end the consumers, so a round trip follows. */
@@ -227,6 +245,9 @@ final class Receiver {
         } else if (commit) {
             model.acknowledge(session);
             work.commit();
+            if (client.mode() == Mode.TRANSACTED) {
+                model.committed(session);
+            }
         } else {
             announceRollback();
             work.rollBack();
@@ -281,7 +302,9 @@ final class Receiver {
                 driver.trace.add(session.name + (fails ? " rolls back" : " commits"));
                 settle(!fails);
             }
-        } catch (JMSException | XAException | RuntimeException | Violation e) {
+        } catch (JMSException e) {
+            driver.onCallFailed(this, e);
+        } catch (XAException | RuntimeException | Violation e) {
             driver.fail(e);
         }
         thrown = recoversOnReturn;
@@ -295,7 +318,16 @@ final class Receiver {
         int id = message.getIntProperty("id");
         int count = message.getIntProperty("JMSXDeliveryCount");
         driver.trace.delivered(consumer, id, count);
-        Sent sent = model.deliver(consumer, id, message.getJMSRedelivered(), count, System.currentTimeMillis());
+        long nowMs = System.currentTimeMillis();
+        Sent sent;
+        try {
+            sent = model.deliver(consumer, id, message.getJMSRedelivered(), count, nowMs);
+        } catch (Violation violation) { // a connection's messages can reach others before its client learns of its end
+            if (!driver.findDisconnections()) {
+                throw violation;
+            }
+            sent = model.deliver(consumer, id, message.getJMSRedelivered(), count, nowMs);
+        }
         work.received(message);
         if (client.mode() == Mode.INDIVIDUAL) {
             held.add(new Held(consumer, id, message));

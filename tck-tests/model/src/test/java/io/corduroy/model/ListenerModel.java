@@ -41,7 +41,7 @@ abstract class ListenerModel {
         steady(findings("fourPartitions", ""), share(1_000_000), 4);
     }
 
-    /** The clients' own node stays up, and has to hide that another is killed or stopped. */
+    /** The clients' own node stays up, and has to hide that another is killed or stopped, unless messages may be missed. */
     @Test
     @Tag("full")
     void leaderChanges() throws Exception {

@@ -247,6 +247,47 @@ class ModelTest {
         assertThat(model.due(null)).isEmpty();
     }
 
+    @Test
+    void aSubscriberThatWouldBeToldIsOwedItsBacklogUntilItIsDisconnected() {
+        Model.Session session = model.connect("c");
+        session.learnsOfGaps = true;
+        model.start(session);
+        Consumer subscriber =
+                model.open(session, new Source(1, Kind.NON_DURABLE, "q", List.of("q"), Selector.NONE), Selector.NONE);
+        send(0, 1);
+        assertThatThrownBy(() -> model.disconnected(session)).hasMessageStartingWith("disconnected:");
+        elections++;
+
+        assertRejected("order", subscriber, 1, 1);
+        assertThat(model.due(null)).isPresent();
+        model.disconnected(session);
+        close(subscriber);
+        assertThat(model.due(null)).isEmpty();
+    }
+
+    @Test
+    void aDisconnectionRepeatsOnlyWhatWasUnconfirmedAndLosesNothing() {
+        Consumer first = open();
+        first.session.learnsOfGaps = true;
+        send(0, 1, 2);
+        deliver(first, 0, 1);
+        model.acknowledge(first.session);
+        model.committed(first.session);
+        deliver(first, 1, 1);
+        model.acknowledge(first.session);
+        deliver(first, 2, 1);
+        elections++;
+        model.disconnected(first.session);
+        close(first);
+        Consumer second = open();
+
+        assertRejected("unexpected", second, 0, 2);
+        assertRejected("count", second, 1, 1);
+        assertThat(model.due(null)).get().asString().startsWith("#2");
+        deliver(second, 1, 2);
+        deliver(second, 2, 2);
+    }
+
     private void restart() {
         model.fault(true);
         model.faultEnded();

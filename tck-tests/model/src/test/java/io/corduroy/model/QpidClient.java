@@ -7,6 +7,7 @@ import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.qpid.jms.JmsConnectionFactory;
@@ -81,6 +82,11 @@ record QpidClient(Provider broker, String address) implements Provider {
     @Override
     public long elections() {
         return broker.elections();
+    }
+
+    @Override
+    public Optional<String> gapNotice() {
+        return Optional.of("may have been missed");
     }
 
     @Override
