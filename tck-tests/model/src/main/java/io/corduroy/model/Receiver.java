@@ -62,6 +62,8 @@ final class Receiver {
         session = model.connect(name);
         session.uncounted = client.mode() == Mode.INDIVIDUAL && driver.deviates(Deviation.INDIVIDUAL_UNCOUNTED);
         session.recoversLocally = client.mode() != Mode.TRANSACTED && driver.deviates(Deviation.RECOVERS_LOCALLY);
+        session.returnsPrefetch =
+                client.mode() == Mode.TRANSACTED && driver.deviates(Deviation.ROLLBACK_RETURNS_PREFETCH);
         boolean named = client.sources().stream().anyMatch(source -> source.kind() == Kind.DURABLE);
         String clientId = named ? driver.names.prefix() + "-" + name : null;
         work = new Work(
@@ -323,7 +325,7 @@ final class Receiver {
         try {
             sent = model.deliver(consumer, id, message.getJMSRedelivered(), count, nowMs);
         } catch (Violation violation) { // a connection's messages can reach others before its client learns of its end
-            if (!driver.findDisconnections()) {
+            if (consumer.backlog.source.kind() == Kind.NON_DURABLE || !driver.findDisconnections()) {
                 throw violation;
             }
             sent = model.deliver(consumer, id, message.getJMSRedelivered(), count, nowMs);
