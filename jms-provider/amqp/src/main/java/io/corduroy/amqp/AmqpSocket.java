@@ -50,6 +50,7 @@ final class AmqpSocket extends StreamSocket {
     final boolean forceDurable;
 
     private final SaslExchange sasl = new SaslExchange(this, this::onAuthenticated);
+    private boolean namesProduct;
     private State state = State.HEADER;
     private @Nullable Credentials credentials;
     private @Nullable AmqpConnection connection;
@@ -148,6 +149,7 @@ final class AmqpSocket extends StreamSocket {
         String container = open.getContainerId();
         String clientId = Addresses.has(open.getDesiredCapabilities(), SOLE_CONNECTION) ? container : "";
         Map<Symbol, Object> about = Objects.requireNonNullElse(open.getProperties(), Map.of());
+        namesProduct = about.containsKey(Symbol.valueOf("product"));
         String product = Login.productOf(
                 about.getOrDefault(Symbol.valueOf("product"), "AMQP"), about.get(Symbol.valueOf("version")));
         logIn(
@@ -187,11 +189,16 @@ final class AmqpSocket extends StreamSocket {
         frames.write(0, performative, 0);
     }
 
+    /**
+     * Python's Proton, which names no product, stops reading after a forced close and reconnects a minute later. If only the socket
+     * closes, it does so at once.
+     */
     private void fail(ErrorCode cause, ErrorCondition error) {
-        if (state == State.OPENING) {
+        boolean explains = namesProduct || !ConnectionError.CONNECTION_FORCED.equals(error.getCondition());
+        if (explains && state == State.OPENING) {
             writeOpen("amqp:connection-establishment-failed", true);
         }
-        if (state == State.OPEN) {
+        if (explains && state == State.OPEN) {
             write(new Close().setError(error));
         }
         refuse(cause, error.getDescription());

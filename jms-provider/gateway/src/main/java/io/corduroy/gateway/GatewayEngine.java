@@ -225,10 +225,16 @@ final class GatewayEngine extends EngineHost {
     }
 
     @Override
+    public void onGapAhead(int consumerId) {
+        tell(consumerId, receiver -> receiver.awaitGapReport(true));
+    }
+
+    @Override
     public void onGap(Gap gap) {
         List<DestinationName> affected = new ArrayList<>(gap.temporaryQueues());
         gap.subscribers().forEach(subscriber -> affected.add(subscriber.destination()));
         run(() -> listener.onGap(affected, gap.cause()));
+        gap.subscribers().forEach(each -> tell(each.consumerId(), receiver -> receiver.awaitGapReport(false)));
     }
 
     @Override

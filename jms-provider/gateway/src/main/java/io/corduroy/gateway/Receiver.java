@@ -79,6 +79,7 @@ public final class Receiver {
     private long changes;
     private boolean returnsSurplus;
     private boolean competes;
+    private boolean awaitsGapReport;
     private boolean awake;
     private boolean closed;
     private boolean browsed;
@@ -214,6 +215,12 @@ public final class Receiver {
         return prefetch.remove(which);
     }
 
+    /** The client learns of a gap before it gets the messages behind it. */
+    void awaitGapReport(boolean awaits) {
+        awaitsGapReport = awaits;
+        wake();
+    }
+
     void wake() {
         if (!awake) {
             awake = true;
@@ -227,7 +234,7 @@ public final class Receiver {
         if (from == null || closed || host.closing) {
             return;
         }
-        boolean ready = true;
+        boolean ready = !awaitsGapReport;
         while (ready && !closed && credit > 0 && prefetch.size() > 0 && host.socket.isWritable()) {
             ready = !returns.arePending() && passFirst(from);
         }

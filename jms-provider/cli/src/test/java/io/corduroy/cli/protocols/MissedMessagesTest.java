@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.AmqpClient;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.Program;
 import io.corduroy.harness.StompClient;
+import io.corduroy.harness.Tools;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.transport.LocalPorts;
@@ -14,26 +16,36 @@ import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
 import org.apache.qpid.jms.JmsConnection;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionListener;
+import org.apache.qpid.protonj2.types.Symbol;
+import org.apache.qpid.protonj2.types.transport.Open;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What AMQP and STOMP clients learn when another node stops leading. */
 @Tag("full")
 @Timeout(180)
 class MissedMessagesTest {
     private final List<Node> nodes = new ArrayList<>();
+    private NodeConfig config = NodeConfig.defaults();
 
     @AfterEach
     void stop() {
@@ -48,7 +60,8 @@ class MissedMessagesTest {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), portOf(other.amqpAddress())));
                 StompClient stomp = new StompClient(portOf(other.stompAddress()));
                 StompClient worker = new StompClient(portOf(other.stompAddress()))) {
-            amqp.logIn().attach(AmqpClient.receiver(0, "topic://prices"));
+            Open named = new Open().setContainerId("ticker").setProperties(Map.of(Symbol.valueOf("product"), "Ticker"));
+            amqp.logIn(named, AmqpClient.begin(100)).attach(AmqpClient.receiver(0, "topic://prices"));
             stomp.connect("1.2").subscribe("/topic/prices");
             worker.connect("1.2").subscribe("/queue/orders");
 
@@ -86,25 +99,108 @@ class MissedMessagesTest {
         }
     }
 
+    /** The two remaining nodes resume at different times, and either may be first. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void noMessageFromBehindTheGapPrecedesTheError(int side, @TempDir Path directory) throws Exception {
+        startCluster(directory);
+        List<FutureTask<List<String>>> subscribers = new ArrayList<>();
+        while (subscribers.size() < 50) {
+            subscribers.add(subscribe(portOf(nodes.get((leader() + side) % 3).stompAddress())));
+        }
+        try (StompClient producer =
+                new StompClient(portOf(nodes.get((leader() + 1 - side) % 3).stompAddress()))) {
+            producer.connect("1.2").send("/topic/prices", "0", "persistent:true");
+            CompletableFuture<Void> stopped = CompletableFuture.runAsync(nodes.get(leader() - 1)::close);
+            for (int number = 1; !subscribers.stream().allMatch(FutureTask::isDone); number++) {
+                producer.write("SEND\ndestination:/topic/prices\npersistent:true\n\n" + number + "\0");
+                Thread.sleep(2); // the producer's rate
+            }
+            stopped.join();
+        }
+
+        for (FutureTask<List<String>> subscriber : subscribers) {
+            List<String> texts = subscriber.get();
+            assertThat(texts).last().asString().contains("may have been missed");
+            assertThat(texts.subList(0, texts.size() - 1))
+                    .isEqualTo(IntStream.range(0, texts.size() - 1)
+                            .mapToObj(Integer::toString)
+                            .toList());
+        }
+    }
+
+    private static FutureTask<List<String>> subscribe(int port) throws Exception {
+        StompClient client = new StompClient(port);
+        client.connect("1.2").subscribe("/topic/prices");
+        FutureTask<List<String>> texts = new FutureTask<>(() -> {
+            try (client) {
+                return client.readToEnd().stream().map(StompClient.Frame::text).toList();
+            }
+        });
+        new Thread(texts).start();
+        return texts;
+    }
+
+    /** After a forced close, Proton would reconnect only when its second heartbeat fails. */
+    @Test
+    void protonSeesItsSocketCloseAndSubscribesAgain(@TempDir Path directory) throws Exception {
+        Path script = Files.writeString(directory.resolve("subscribe.py"), """
+                import sys
+                from proton.handlers import MessagingHandler
+                from proton.reactor import Container
+
+                class Subscriber(MessagingHandler):
+                    def on_start(self, event):
+                        connection = event.container.connect("127.0.0.1:" + sys.argv[1])
+                        event.container.create_receiver(connection, "topic://prices")
+
+                    def on_link_opened(self, event):
+                        print("subscribed", flush=True)
+
+                    def on_connection_remote_close(self, event):
+                        print("waiting for heartbeats", flush=True)
+
+                    def on_disconnected(self, event):
+                        print("disconnected", flush=True)
+
+                Container(Subscriber()).run()
+                """);
+        List<String> command = Tools.python(script, "proton");
+        startCluster(directory);
+        int port = portOf(nodes.get(leader() % nodes.size()).amqpAddress());
+        try (Program proton = new Program(directory, "proton", command, port)) {
+            Await.until("it has subscribed", () -> !proton.output().isEmpty());
+
+            nodes.get(leader() - 1).close();
+
+            Await.until("it has subscribed again", () -> proton.output().lastIndexOf("subscribed") > 0);
+            assertThat(proton.output()).containsOnly("subscribed", "disconnected");
+        }
+    }
+
     private void startCluster(Path directory) throws Exception {
         int port = LocalPorts.reserve(6);
-        NodeConfig config = NodeConfig.defaults()
-                .withAssignment("cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d"
+        config = config.withAssignment("cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d"
                         .formatted(port, port + 2, port + 4))
                 .withAssignment("node.partitions=1")
                 .withAssignment("listen.address=127.0.0.1:0")
                 .withAssignment("amqp.address=127.0.0.1:0")
                 .withAssignment("stomp.address=127.0.0.1:0");
         for (int id = 1; id <= 3; id++) {
-            nodes.add(Node.start(config.withAssignment("node.id=" + id)
-                    .withAssignment("node.data=" + directory.resolve("node-" + id))));
-            nodes.get(id - 1).listen();
+            start(id, directory);
         }
         Await.until(
                 "the preferred replica leads",
                 () -> nodes.get(0).topology().partitions().stream()
                         .anyMatch(each -> each.inSync().size() == 3
                                 && each.leader() == each.replicas().get(0)));
+    }
+
+    private void start(int id, Path directory) throws Exception {
+        Node node = Node.start(
+                config.withAssignment("node.id=" + id).withAssignment("node.data=" + directory.resolve("node-" + id)));
+        nodes.add(node);
+        node.listen();
     }
 
     private int leader() {

@@ -107,6 +107,9 @@ public interface EngineOutbox {
     /** Everything that was lost is resumed. */
     default void onServiceResumed() {}
 
+    /** A subscriber's next deliveries follow a gap. Unless it closes first, {@link #onGap} will name it. */
+    default void onGapAhead(int consumerId) {}
+
     /** Messages may be missing after an interruption. The affected consumers are receiving again. */
     default void onGap(Gap gap) {}
 

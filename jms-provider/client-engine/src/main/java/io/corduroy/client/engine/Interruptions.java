@@ -51,11 +51,16 @@ final class Interruptions {
     /** Non-durable subscriptions end with the epoch. A temporary queue survives like any queue. */
     void onEpochChanged(int partition) {
         Gap earlier = gaps.getOrDefault(partition, new Gap(List.of(), List.of(), NEW_EPOCH));
-        gaps.put(partition, new Gap(subscribersOn(partition), earlier.temporaryQueues(), earlier.cause()));
+        add(partition, new Gap(subscribersOn(partition), earlier.temporaryQueues(), earlier.cause()));
     }
 
     void onClientExpired(int partition) {
-        gaps.put(partition, new Gap(subscribersOn(partition), temporaryQueuesOn(partition), EXPIRED));
+        add(partition, new Gap(subscribersOn(partition), temporaryQueuesOn(partition), EXPIRED));
+    }
+
+    private void add(int partition, Gap gap) {
+        gaps.put(partition, gap);
+        gap.subscribers().forEach(subscriber -> outbox.onGapAhead(subscriber.consumerId()));
     }
 
     /** Calls no longer wait for a partition: it has resumed, or rejects them. */
