@@ -54,6 +54,27 @@ class ReleasesTest extends ListenerFixture {
     }
 
     @Test
+    void releasingAMessageDoesNotBringAnEarlierOneFromACompetitorsPrefetch() throws Exception {
+        send(queue, "a", "b", "c");
+        AmqpClient first = attached(receiver(0, queue));
+        first.send(first.flow(0, 2).setIncomingWindow(1));
+        assertThat(first.receive().show()).isEqualTo("a");
+        AmqpClient second = attached(receiver(0, queue));
+        second.send(second.flow(0, 1));
+        Delivery unwanted = second.receive();
+        assertThat(unwanted.show()).isEqualTo("c");
+        second.send(AmqpClient.settled(unwanted, Released.getInstance()));
+        second.attach(receiver(1, queue + ".other"));
+        first.send(first.flow(0, 0).setIncomingWindow(0));
+        first.attach(receiver(1, queue + ".other")); // waits behind the return of "b"
+
+        second.send(second.flow(0, 1));
+
+        assertThat(second.receive().show()).isEqualTo("c");
+        assertThat(drain(first, 0)).containsExactly("b");
+    }
+
+    @Test
     void aReleasedMessageReachesACompetitorThatHasPassedIt() throws Exception {
         send(queue, "a", "b");
         AmqpClient first = attached(receiver(0, queue));

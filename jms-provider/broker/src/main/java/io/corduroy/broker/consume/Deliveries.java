@@ -379,7 +379,11 @@ public final class Deliveries {
         boolean endsRecall = respondsToRecall;
         if (delivery != null) {
             endsRecall &= !(respondsToRecall && delivery.repeatRecallIfAmbiguous(consumer, held));
-            delivery.onGivenBack(consumer, declined ? List.of() : held);
+            if (declined) {
+                delivery.onDeclined(consumer, held);
+            } else {
+                delivery.onGivenBack(consumer, held);
+            }
         }
         returnUnseen(consumer, held);
         if (endsRecall) {

@@ -30,7 +30,7 @@ final class ConsumerOrder {
     private LaneRangeSet lapsed = new LaneRangeSet();
     /** The end of what it has acknowledged or rolled back. */
     private final LaneEnds seen = new LaneEnds();
-    /** The end of its rejected claims, and of what it has passed in a topic's other log. */
+    /** The end of its rejected claims and declined messages, and of what it has passed in a topic's other log. */
     private final LaneEnds passed = new LaneEnds();
 
     boolean isLate(int lane, long sequence) {
@@ -88,6 +88,10 @@ final class ConsumerOrder {
 
     void onReturnedUnseen(List<LaneRange> ranges) {
         returned.addAll(ranges);
+    }
+
+    void onDeclined(List<LaneRange> ranges) {
+        passed.cover(ranges);
     }
 
     void endReservations(List<LaneRange> ranges) {

@@ -301,6 +301,11 @@ public final class SubscriptionDelivery
         return true;
     }
 
+    /** A consumer's application has seen messages, and leaves them to any consumer. Earlier ones stay late for it. */
+    public void onDeclined(Consumer consumer, List<LaneRange> declined) {
+        consumer.order.onDeclined(declined);
+    }
+
     /** A consumer returns messages that its application has not seen; they stay reserved for it. */
     public void onGivenBack(Consumer consumer, List<LaneRange> unseen) {
         consumer.order.onReturnedUnseen(unseen);
