@@ -379,13 +379,7 @@ final class Backlog {
     private boolean mayPass(Consumer consumer, Copy copy) {
         return (copy.mayPass & consumer.session.bit) != 0
                 || (copy.group != null && (copy.sentAt < copy.group.movedAt || copy.group.unjudged))
-                || consumers.stream()
-                        .anyMatch(other -> other != consumer && (other.closing || returnedBeforeFault(other, copy)));
-    }
-
-    private boolean returnedBeforeFault(Consumer competitor, Copy copy) {
-        Long returnedAt = competitor.returns.higher(copy.sentAt);
-        return returnedAt != null && model.precedesFault(returnedAt) && competitor.selector.selects(copy.sent);
+                || consumers.stream().anyMatch(other -> other != consumer && other.closing);
     }
 
     private boolean isOnlyTaker(Consumer consumer, Copy copy) {
@@ -482,9 +476,6 @@ final class Backlog {
         }
         if (delaysPrefetch()) {
             forgetOrder(false);
-        }
-        if (session.returnsPrefetch) {
-            consumers.stream().filter(own -> own.session == session).forEach(own -> own.returns.add(model.tick()));
         }
         if (deviates(Deviation.ROLLBACK_RELEASES_PREFETCH)) {
             consumers.stream().filter(own -> own.session == session).forEach(this::releasePrefetch);

@@ -47,8 +47,6 @@ enum Deviation {
     EXCEPTION_RELEASES,
     /** A closed consumer stays subscribed until its messages are settled. The driver settles them after the close. */
     CLOSE_DEFERRED,
-    /** A rollback returns the prefetch too. The leader reserves it for that consumer, but a new leader cannot. */
-    ROLLBACK_RETURNS_PREFETCH,
     /** A rollback starts the consumers of a stopped connection. The driver stops receivers again, and spares listeners. */
     ROLLBACK_STARTS;
 

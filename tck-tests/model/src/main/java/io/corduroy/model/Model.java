@@ -9,10 +9,8 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +29,6 @@ final class Model {
 
         /** Set where {@link Deviation#RECOVERS_LOCALLY} applies. */
         boolean recoversLocally;
-
-        /** Set where {@link Deviation#ROLLBACK_RETURNS_PREFETCH} applies. */
-        boolean returnsPrefetch;
 
         /** Whether it has a non-durable subscription, and is disconnected if that may have missed messages. */
         boolean learnsOfGaps;
@@ -64,9 +59,6 @@ final class Model {
         final long openedAt;
         boolean closing;
         boolean closesWithOthers;
-
-        /** When it has returned its prefetch. */
-        final NavigableSet<Long> returns = new TreeSet<>();
 
         private Consumer(Session session, Backlog backlog, Selector selector, long openedAt) {
             this.session = session;

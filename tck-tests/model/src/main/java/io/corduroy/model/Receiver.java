@@ -62,8 +62,6 @@ final class Receiver {
         session = model.connect(name);
         session.uncounted = client.mode() == Mode.INDIVIDUAL && driver.deviates(Deviation.INDIVIDUAL_UNCOUNTED);
         session.recoversLocally = client.mode() != Mode.TRANSACTED && driver.deviates(Deviation.RECOVERS_LOCALLY);
-        session.returnsPrefetch =
-                client.mode() == Mode.TRANSACTED && driver.deviates(Deviation.ROLLBACK_RETURNS_PREFETCH);
         boolean named = client.sources().stream().anyMatch(source -> source.kind() == Kind.DURABLE);
         String clientId = named ? driver.names.prefix() + "-" + name : null;
         work = new Work(

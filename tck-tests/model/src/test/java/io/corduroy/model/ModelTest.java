@@ -288,22 +288,6 @@ class ModelTest {
         deliver(second, 2, 2);
     }
 
-    @Test
-    void aReturnedPrefetchArrivesLateAtACompetitorOnlyAfterAnElection() {
-        Consumer first = open();
-        Consumer second = open();
-        first.session.returnsPrefetch = true;
-        send(0);
-        model.rollBack(first.session, 0);
-        send(1, 2);
-        deliver(second, 2, 1);
-
-        assertRejected("order", second, 0, 1);
-        elections++;
-        deliver(second, 0, 1);
-        assertRejected("order", second, 1, 1);
-    }
-
     private void restart() {
         model.fault(true);
         model.faultEnded();

@@ -21,7 +21,6 @@ record QpidClient(Provider broker, String address) implements Provider {
             Deviation.PREFETCH_WHILE_STOPPED,
             Deviation.ROLLBACK_RACES_STOP,
             Deviation.ROLLBACK_STARTS,
-            Deviation.ROLLBACK_RETURNS_PREFETCH,
             Deviation.INDIVIDUAL_UNCOUNTED,
             Deviation.RECOVERS_LOCALLY,
             Deviation.EXCEPTION_RELEASES,
