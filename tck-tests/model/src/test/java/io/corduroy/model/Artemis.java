@@ -32,14 +32,19 @@ final class Artemis implements Provider {
         server = new EmbeddedActiveMQ().setConfiguration(configuration).start();
     }
 
-    /** Starts an AMQP acceptor, and returns its address. Streaming is off: it leaves a drain unanswered (seed 65). */
+    /** Starts an AMQP acceptor, and returns its address. */
     String acceptAmqp() throws Exception {
         String address = "127.0.0.1:" + LocalPorts.reserve();
         server.getActiveMQServer()
                 .getRemotingService()
-                .createAcceptor("amqp", "tcp://" + address + "?protocols=AMQP&amqpMinLargeMessageSize=-1")
+                .createAcceptor("amqp", "tcp://" + address + "?protocols=AMQP")
                 .start();
         return address;
+    }
+
+    /** A large message can leave a drain unanswered, with or without streaming (seed 65). */
+    static boolean runsOverAmqp(History history) {
+        return runs(history) && !history.traits().contains(Trait.LARGE_BODIES);
     }
 
     static boolean runs(History history) {
