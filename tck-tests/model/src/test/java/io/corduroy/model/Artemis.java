@@ -32,19 +32,14 @@ final class Artemis implements Provider {
         server = new EmbeddedActiveMQ().setConfiguration(configuration).start();
     }
 
-    /** Starts an AMQP acceptor, and returns its address. */
+    /** Starts an AMQP acceptor, and returns its address. Even without streaming, it can leave a drain unanswered (seed 65). */
     String acceptAmqp() throws Exception {
         String address = "127.0.0.1:" + LocalPorts.reserve();
         server.getActiveMQServer()
                 .getRemotingService()
-                .createAcceptor("amqp", "tcp://" + address + "?protocols=AMQP")
+                .createAcceptor("amqp", "tcp://" + address + "?protocols=AMQP&amqpMinLargeMessageSize=-1")
                 .start();
         return address;
-    }
-
-    /** A large message can leave a drain unanswered, with or without streaming (seed 65). */
-    static boolean runsOverAmqp(History history) {
-        return runs(history) && !history.traits().contains(Trait.LARGE_BODIES);
     }
 
     static boolean runs(History history) {

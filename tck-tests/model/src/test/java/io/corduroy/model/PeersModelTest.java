@@ -30,7 +30,7 @@ class PeersModelTest {
 
     @Test
     void qpidOnArtemis() throws Exception {
-        compare("qpidOnArtemis", QpidClient.histories(0, HISTORIES / 4, Artemis::runsOverAmqp), () -> {
+        compare("qpidOnArtemis", QpidClient.histories(0, HISTORIES / 4, Artemis::runs), () -> {
             Artemis artemis = new Artemis(directory);
             return new QpidClient(artemis, artemis.acceptAmqp());
         });
