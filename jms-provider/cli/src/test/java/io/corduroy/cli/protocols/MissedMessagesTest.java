@@ -45,7 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 class MissedMessagesTest {
     private final List<Node> nodes = new ArrayList<>();
-    private NodeConfig config = NodeConfig.defaults();
 
     @AfterEach
     void stop() {
@@ -180,27 +179,23 @@ class MissedMessagesTest {
 
     private void startCluster(Path directory) throws Exception {
         int port = LocalPorts.reserve(6);
-        config = config.withAssignment("cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d"
+        NodeConfig config = NodeConfig.defaults()
+                .withAssignment("cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d"
                         .formatted(port, port + 2, port + 4))
                 .withAssignment("node.partitions=1")
                 .withAssignment("listen.address=127.0.0.1:0")
                 .withAssignment("amqp.address=127.0.0.1:0")
                 .withAssignment("stomp.address=127.0.0.1:0");
         for (int id = 1; id <= 3; id++) {
-            start(id, directory);
+            nodes.add(Node.start(config.withAssignment("node.id=" + id)
+                    .withAssignment("node.data=" + directory.resolve("node-" + id))));
+            nodes.get(id - 1).listen();
         }
         Await.until(
                 "the preferred replica leads",
                 () -> nodes.get(0).topology().partitions().stream()
                         .anyMatch(each -> each.inSync().size() == 3
                                 && each.leader() == each.replicas().get(0)));
-    }
-
-    private void start(int id, Path directory) throws Exception {
-        Node node = Node.start(
-                config.withAssignment("node.id=" + id).withAssignment("node.data=" + directory.resolve("node-" + id)));
-        nodes.add(node);
-        node.listen();
     }
 
     private int leader() {
