@@ -143,6 +143,11 @@ public interface Link<F> {
      */
     void closeAfter(F lastFrame, String reason);
 
+    /** Like {@link #closeAfter}, for a protocol that has no last frame. Only a TCP link waits; others close now. */
+    default void closeAfterQueued(String reason) {
+        close(reason);
+    }
+
     /**
      * The amount of unread data above which a link is crowded.
      *

@@ -229,6 +229,14 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         }
     }
 
+    @Override
+    public void closeAfterQueued(String reason) {
+        if (!ending) {
+            ending = true;
+            loop.runOnLoop(() -> beginClose(new CloseReason(Kind.LOCAL, reason)));
+        }
+    }
+
     // Socket events, on the loop.
 
     /** This side begins to connect. */

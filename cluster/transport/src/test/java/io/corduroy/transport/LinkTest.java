@@ -178,6 +178,27 @@ final class LinkTest {
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"TCP", "TLS"})
+    void framesOfTheSameTurnAreWrittenBeforeACloseWithoutALastFrame(Wire wire) throws Exception {
+        try (Wire.Road road = listen(
+                wire,
+                Recorder.PATIENT.withLingerMs(600_000),
+                () -> new Recorder((link, note) -> {
+                    link.send(Note.of(1, "queued"));
+                    link.closeAfterQueued("done");
+                    link.send(Note.of(2, "too late"));
+                }))) {
+            Recorder handler = new Recorder();
+            road.connect(here.next(), handler).send(Note.of(0));
+
+            assertThat(handler.next().text()).isEqualTo("queued");
+            assertThat(handler.reason().kind()).isEqualTo(CloseReason.Kind.PEER);
+            assertThat(handler.notes).isEmpty();
+            assertThat(acceptedNext().reason()).isEqualTo(new CloseReason(CloseReason.Kind.LOCAL, "done"));
+        }
+    }
+
+    @ParameterizedTest
     @EnumSource
     void aLastFrameFromAnotherThreadEndsTheLinkAsSoonAsItIsWritten(Wire wire) throws Exception {
         LinkOptions patient = Recorder.PATIENT.withLingerMs(600_000);

@@ -199,6 +199,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
 
     private boolean mayStart(ByteBuffer request) {
         if (ended
+                || session.hasEnded()
                 || loggingIn
                 || !state.started().isDone()
                 || !(disconnected || (link.isWritable() && !writingRecords))) {
@@ -408,7 +409,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         if (handshake.hasFailed()) {
             link.closeAfter(frame, "authentication failed");
             end("authentication failed");
-        } else {
+        } else if (exchange.isProduce() || !session.hasEnded()) { // admin clients retry only after a disconnection
             link.send(frame);
             state.drainDeferred(link::whenWritten);
             if (request.header().apiKey() == ApiKeys.FETCH) {
@@ -441,8 +442,11 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             if (stallTimer != null) {
                 stallTimer.cancel();
             }
+            boolean endedByServer = session.hasEnded();
             session.close(reason);
-            if (link.isOpen()) {
+            if (link.isOpen() && endedByServer) {
+                link.closeAfterQueued(reason); // a producer would repeat a batch whose response is dropped
+            } else if (link.isOpen()) {
                 link.close(reason);
             }
             state.drainDeferred(link::whenWritten);

@@ -43,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -53,7 +54,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A connection with a stalled request or a disconnected client, on a loop that the test runs. */
+/** A connection with a stalled request, a disconnected client or a stopping node, on a loop that the test runs. */
 class KafkaConnectionTest {
     private static final int BUDGET_BYTES = 1 << 20;
     private static final short VERSION = 8;
@@ -63,6 +64,7 @@ class KafkaConnectionTest {
     private final Apis apis = new Apis();
     private final Socket socket = new Socket();
     private final NodeAccess access = new NodeAccess();
+    private final ListenerContext context = context();
 
     @AfterEach
     void stopLoops() {
@@ -117,6 +119,69 @@ class KafkaConnectionTest {
         assertThat(socket.closeReason).isEqualTo("closed by the client");
     }
 
+    /** Without the response, a producer that is not idempotent stores its batch again on the next leader. */
+    @Test
+    void aStoppingNodeWritesItsQueuedResponses() {
+        apis.add(
+                ApiKeys.PRODUCE,
+                VERSION,
+                VERSION,
+                ProduceRequestData.class,
+                (call, request) -> CompletableFuture.completedFuture(new ProduceResponseData()));
+
+        stopAfter(new ProduceRequestData().setAcks((short) -1));
+
+        assertThat(socket.queued).hasSize(1);
+    }
+
+    /** Some of its partitions may have stored their batches. */
+    @Test
+    void anInterruptedProduceGetsItsResponseAndNothingStartsBehindIt() {
+        apis.add(
+                ApiKeys.PRODUCE,
+                VERSION,
+                VERSION,
+                ProduceRequestData.class,
+                (call, request) -> untilTheEnd(call, new ProduceResponseData()));
+
+        stopAfter(
+                new ProduceRequestData().setAcks((short) -1),
+                new FetchRequestData(),
+                new ProduceRequestData().setAcks((short) -1));
+
+        assertThat(socket.queued).hasSize(1);
+    }
+
+    /** Admin clients retry after a disconnection, but not after every error. */
+    @Test
+    void anotherInterruptedRequestIsOnlyDisconnected() {
+        apis.add(
+                ApiKeys.FETCH,
+                VERSION,
+                VERSION,
+                FetchRequestData.class,
+                (call, request) -> untilTheEnd(call, new FetchResponseData()));
+
+        stopAfter(new FetchRequestData());
+
+        assertThat(socket.queued).isEmpty();
+    }
+
+    private static CompletableFuture<ApiMessage> untilTheEnd(Call call, ApiMessage response) {
+        return call.session().request(1, id -> new ClientFrame.Drain(1, id, 1)).thenApply(failed -> response);
+    }
+
+    private void stopAfter(ApiMessage... requests) {
+        KafkaConnection connection = connect();
+        for (ApiMessage request : requests) {
+            connection.onFrame(socket, frame(request));
+        }
+        loop.runTasks();
+        context.acceptor().close();
+        loop.runTasks();
+        assertThat(socket.closeReason).contains("shutting down");
+    }
+
     /** The request holds all memory for batches and never completes. */
     private void stall(ApiMessage request) {
         apis.add(ApiKeys.forId(request.apiKey()), VERSION, VERSION, ApiMessage.class, (call, any) -> append(call));
@@ -129,7 +194,7 @@ class KafkaConnectionTest {
     private KafkaConnection connect() {
         MemoryBudget budget = new MemoryBudget(BUDGET_BYTES);
         return new KafkaConnection(
-                context(),
+                context,
                 apis,
                 budget,
                 new RequestMemory.Budgets(
@@ -266,6 +331,7 @@ class KafkaConnectionTest {
     }
 
     private final class Socket implements Link<KafkaFrame> {
+        private final List<KafkaFrame> queued = new ArrayList<>();
         private String closeReason = "";
         private boolean writable = true;
 
@@ -285,7 +351,9 @@ class KafkaConnectionTest {
         }
 
         @Override
-        public void send(KafkaFrame frame) {}
+        public void send(KafkaFrame frame) {
+            queued.add(frame);
+        }
 
         @Override
         public boolean isWritable() {
@@ -306,6 +374,12 @@ class KafkaConnectionTest {
 
         @Override
         public void close(String reason) {
+            queued.clear();
+            closeReason = reason;
+        }
+
+        @Override
+        public void closeAfterQueued(String reason) {
             closeReason = reason;
         }
 

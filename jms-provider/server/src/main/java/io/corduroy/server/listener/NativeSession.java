@@ -223,6 +223,11 @@ public final class NativeSession {
                 });
     }
 
+    /** Already true while the end fails the outstanding requests. */
+    public boolean hasEnded() {
+        return ended;
+    }
+
     /** Ends the session and fails its outstanding requests. Idempotent. */
     public void close(String reason) {
         if (!ended && welcome.isDone()) {
