@@ -11,7 +11,7 @@ class AmqpModelTest extends ListenerModel {
 
     @Override
     Provider client(Corduroy servers, String address) {
-        return new QpidClient(servers, address);
+        return new QpidClient(servers, address, "");
     }
 
     @Override

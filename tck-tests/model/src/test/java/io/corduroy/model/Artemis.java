@@ -9,14 +9,21 @@ import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.apache.activemq.artemis.api.jms.ActiveMQJMSConstants;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.server.ServerConsumer;
+import org.apache.activemq.artemis.core.server.ServerSession;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.protocol.amqp.proton.ProtonServerSenderContext;
 
 /** An embedded Artemis without persistence, and clients with default settings. */
 final class Artemis implements Provider {
+    private static final int FRAME_BYTES = 2 << 20;
+
     private final EmbeddedActiveMQ server;
     private final ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory("vm://0");
 
@@ -32,14 +39,39 @@ final class Artemis implements Provider {
         server = new EmbeddedActiveMQ().setConfiguration(configuration).start();
     }
 
-    /** Starts an AMQP acceptor, and returns its address. Even without streaming, it can leave a drain unanswered (seed 65). */
-    String acceptAmqp() throws Exception {
+    /**
+     * Starts an AMQP acceptor, and returns a client for it. Every message fits into a frame, because Artemis can end a drain between
+     * two frames of a message and then never sends the rest (seed 65).
+     */
+    QpidClient withQpidClient() throws Exception {
         String address = "127.0.0.1:" + LocalPorts.reserve();
         server.getActiveMQServer()
                 .getRemotingService()
-                .createAcceptor("amqp", "tcp://" + address + "?protocols=AMQP&amqpMinLargeMessageSize=-1")
+                .createAcceptor(
+                        "amqp",
+                        "tcp://" + address + "?protocols=AMQP&amqpMinLargeMessageSize=-1&maxFrameSize=" + FRAME_BYTES)
                 .start();
-        return address;
+        Future<?> unused = server.getActiveMQServer() // ends with the server
+                .getScheduledPool()
+                .scheduleWithFixedDelay(this::repeatDrains, 100, 100, TimeUnit.MILLISECONDS);
+        return new QpidClient(this, address, "&amqp.maxFrameSize=" + FRAME_BYTES);
+    }
+
+    /** Artemis ignores a drain that arrives just after its response to the previous one, until the next flow frame. */
+    private void repeatDrains() {
+        for (ServerSession session : server.getActiveMQServer().getSessions()) {
+            for (ServerConsumer consumer : session.getServerConsumers()) {
+                if (consumer.getProtocolContext() instanceof ProtonServerSenderContext link) {
+                    link.getSessionContext().getAMQPConnectionContext().runLater(() -> repeatDrain(link));
+                }
+            }
+        }
+    }
+
+    private static void repeatDrain(ProtonServerSenderContext link) {
+        if (link.getSender().getDrain() && link.getSender().getCredit() > 0) {
+            link.onFlow(link.getSender().getCredit(), true);
+        }
     }
 
     static boolean runs(History history) {

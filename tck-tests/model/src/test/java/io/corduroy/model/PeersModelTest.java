@@ -30,10 +30,10 @@ class PeersModelTest {
 
     @Test
     void qpidOnArtemis() throws Exception {
-        compare("qpidOnArtemis", QpidClient.histories(0, HISTORIES / 4, Artemis::runs), () -> {
-            Artemis artemis = new Artemis(directory);
-            return new QpidClient(artemis, artemis.acceptAmqp());
-        });
+        compare(
+                "qpidOnArtemis",
+                QpidClient.histories(0, HISTORIES / 4, Artemis::runs),
+                () -> new Artemis(directory).withQpidClient());
     }
 
     private static void compare(String test, List<History> all, Callable<Provider> start) throws Exception {

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import org.apache.qpid.jms.JmsConnectionFactory;
 
 /** Qpid JMS on the AMQP listener of a broker. */
-record QpidClient(Provider broker, String address) implements Provider {
+record QpidClient(Provider broker, String address, String urlOptions) implements Provider {
     private static final int INDIVIDUAL_ACKNOWLEDGE = 101;
 
     /** What the client causes on any broker. */
@@ -62,7 +62,8 @@ record QpidClient(Provider broker, String address) implements Provider {
     @Override
     public Connection connect(History history, boolean xa) throws JMSException {
         String prefetch = history.seed() % 3 == 0 ? "&jms.prefetchPolicy.all=" + Math.floorMod(history.seed(), 10) : "";
-        return new JmsConnectionFactory("amqp://" + address + "?jms.connectTimeout=" + Driver.TIMEOUT_MS + prefetch)
+        return new JmsConnectionFactory(
+                        "amqp://" + address + "?jms.connectTimeout=" + Driver.TIMEOUT_MS + prefetch + urlOptions)
                 .createConnection();
     }
 
