@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A prepared XA branch waits for its transaction manager, whatever happens to clients and partitions. */
 class GlobalBranchesTest {
@@ -418,6 +420,32 @@ class GlobalBranchesTest {
         List<ServerFrame.Deliver> back = read(2);
         assertThat(back).extracting(TestClient::textOf).containsExactly("in");
         assertThat(back.get(0).deliveryCount()).isGreaterThanOrEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void afterARestartTheyRecallThePrefetchThatWouldPassIt(boolean rolledBackBeforeReconnect) {
+        other.send(producers[1], queues[1], "in", "prefetched");
+        other.consume(1, queues[1], 2);
+        List<ServerFrame.Deliver> both = other.takeDeliveries();
+        other.done(other.acknowledgment(1, 2, both.subList(0, 1)));
+        other.done(other.prepare(2, 0, 1, 1, 1, 2));
+        coordinator.done(coordinator.prepare(A, 1, 2, 0, 0, 1, 2));
+        partitions.of(2).crash();
+        if (rolledBackBeforeReconnect) {
+            coordinator.decide(A, false);
+            partitions.settle();
+        }
+        partitions.of(2).connect(other);
+        other.attach();
+        other.done(other.consumer(
+                1, 1, queues[1], SubscriptionSpec.OF_QUEUE, "", 0, TestClient.rangesOf(both.subList(1, 2))));
+        other.resumed();
+
+        coordinator.decide(A, false);
+        partitions.settle();
+
+        assertThat(other.received).hasAtLeastOneElementOfType(ServerFrame.Recall.class);
     }
 
     @Test

@@ -50,7 +50,7 @@ public final class InDoubtTransactions {
     /** A prepared part. */
     public static final class Part {
         public final TransactionDraft draft;
-        /** The client has abandoned it. */
+        /** Its session no longer holds what it acknowledged. */
         boolean givenUp;
         /** Its end is appended. */
         private boolean ending;
@@ -70,19 +70,14 @@ public final class InDoubtTransactions {
             waiting.clear();
         }
 
+        /** A session continues without a prepared XA branch, and may still follow it in its message groups, as in Artemis. */
         private Part(TransactionDraft draft) {
             this.draft = draft;
-        }
-
-        /**
-         * The session continues without the transaction, and may still follow it in its message groups, as in Artemis.
-         */
-        void leave() {
-            givenUp = true;
+            this.givenUp = draft.isXaBranch();
         }
 
         void giveUp() {
-            leave();
+            givenUp = true;
             draft.holder.giveUp();
         }
     }
@@ -100,7 +95,7 @@ public final class InDoubtTransactions {
         state.transactions().forEach(open -> {
             Prepared prepared = open.prepared();
             if (prepared != null && prepared.branch() != null) {
-                add(drafts.apply(open)).leave();
+                add(drafts.apply(open));
             } else if (prepared != null && !prepared.isDecidedHere()) {
                 Part part = add(drafts.apply(open));
                 boolean mayReturn = !state.preparations().isLeftBehind(open)

@@ -62,7 +62,7 @@ public final class Transactions {
         returns.onEpochStarted(nextId);
         state.transactions().forEach(open -> {
             TransactionDraft draft = TransactionDraft.of(open);
-            if (draft.branch != null) {
+            if (draft.isXaBranch() && draft.isDecidedElsewhere()) {
                 hold(draft, open);
             }
             earlier.put(open.id(), draft);
@@ -391,10 +391,7 @@ public final class Transactions {
         draft.prepared = true;
         if (!here) {
             draft.coordinator = decidedBy;
-            InDoubtTransactions.Part part = inDoubt.add(draft);
-            if (TransactionNumber.isOfBranch(draft.name.number())) {
-                part.leave(); // the session continues and no longer holds what it acknowledged
-            }
+            inDoubt.add(draft);
         }
     }
 

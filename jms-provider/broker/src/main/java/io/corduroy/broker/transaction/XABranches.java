@@ -193,7 +193,7 @@ public final class XABranches {
             session.draft = null;
         }
         session.ofBranches.remove(draft.number);
-        inDoubt.add(draft).leave(); // the session continues and no longer holds what it acknowledged
+        inDoubt.add(draft);
     }
 
     /** Responds for a transaction that is not open: a retried one-phase commit, or a lost transaction. */
