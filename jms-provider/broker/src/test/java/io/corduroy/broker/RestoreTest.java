@@ -181,7 +181,9 @@ class RestoreTest {
     void theRestoredStateKeepsItsFormat() throws IOException {
         String numbers = "818080adf9e78b03".repeat(2);
         String skipped = "818080adf9e78b03" + "818180adf9e78b03";
-        String golden = "01040000000000c0ffee924e" + "818180adf9e78b03".repeat(2) + "01010104" + "5a808080adf9e78b03"
+        String golden = "01050000000000c0ffee924e" + "818180adf9e78b03".repeat(2) + "01010105" + "5a808080adf9e78b03"
+                + "4d" + skipped + "4e" + skipped + "0b";
+        String version4 = "01040000000000c0ffee924e" + "818180adf9e78b03".repeat(2) + "01010104" + "5a808080adf9e78b03"
                 + "4d" + skipped + "4e" + skipped + "0b";
         String version3 = "01030000000000c0ffee924e" + numbers + "01010103" + "5a808080adf9e78b03" + "0b";
         partition.nowMs = 1_700_000_000_000L;
@@ -195,7 +197,7 @@ class RestoreTest {
         });
 
         assertThat(HexFormat.of().formatHex(written.toByteArray())).isEqualTo(golden);
-        for (String stored : List.of(version3, golden)) {
+        for (String stored : List.of(version3, version4, golden)) {
             PartitionState read = partition.rebuilt(new SimulatedDisk(1));
             new StateReader(read).accept(ByteBuffer.wrap(HexFormat.of().parseHex(stored)));
             assertThat(read.isFromBeforeRestore(1)).isTrue();

@@ -25,14 +25,15 @@ class ProtocolVersionTest {
                 .containsExactly(36, 37, 44, 45, 46, 47, 83, 89, 100, 101, 102, 103);
         assertThat(IntStream.of(1, 3, 10, 32, 64, 82).map(ProtocolVersion::ofFrameType))
                 .containsOnly(ProtocolVersion.OLDEST);
-        assertThat(IntStream.of(9, 33, 63, 104).map(ProtocolVersion::ofFrameType))
-                .containsOnly(ProtocolVersion.NEWEST);
+        assertThat(IntStream.of(33, 63, 104).map(ProtocolVersion::ofFrameType)).containsOnly(ProtocolVersion.NEWEST);
     }
 
     @Test
     void noFrameIsAddedToAReleasedVersion() {
         assertThat(FrameType.values())
-                .allMatch(type -> type.sinceVersion() == ProtocolVersion.ofFrameType(type.number()));
+                .allMatch(type -> type.sinceVersion() == ProtocolVersion.ofFrameType(type.number()))
+                .as("version 4 reserved the numbers 6 to 9, but has no frame of its own")
+                .noneMatch(type -> type.sinceVersion() == ProtocolVersion.V4);
     }
 
     @Test
@@ -44,7 +45,7 @@ class ProtocolVersionTest {
         assertThat(ProtocolVersion.ADDED_SETTINGS)
                 .hasSize(ProtocolVersion.NEWEST)
                 .extracting(Set::size)
-                .startsWith(14, 3, 7);
+                .startsWith(14, 3, 7, 1);
     }
 
     @Test

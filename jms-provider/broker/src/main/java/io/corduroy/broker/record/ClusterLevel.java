@@ -19,11 +19,14 @@ public final class ClusterLevel {
     /** Adds the records of restores, mirrors, atomic operations, compaction and Kafka transactions, and checkpoint state version 3. */
     public static final int L3 = 3;
 
-    /** Not yet released: new record types and settings go here. Has checkpoint state version 4. */
+    /** Adds the owners of Kafka groups, the limit of duplicate IDs, and checkpoint state version 4. */
     public static final int L4 = 4;
 
+    /** Not yet released: new record types and settings go here. Has checkpoint state version 5. */
+    public static final int L5 = 5;
+
     /** The highest level that this build reads and writes. */
-    public static final int NEWEST = L4;
+    public static final int NEWEST = L5;
 
     private ClusterLevel() {}
 

@@ -35,9 +35,12 @@ public final class World {
         if (upgrade.oneIn(4)) {
             upgradeAtUs = upgrade.between(1L, 5_000_000L);
             firstLevel = upgrade.oneIn(2) ? ClusterLevel.L1 : ClusterLevel.L2;
-        } else {
-            upgradeAtUs = upgrade.oneIn(6) ? upgrade.between(1L, 5_000_000L) : 0;
+        } else if (upgrade.oneIn(6)) {
+            upgradeAtUs = upgrade.between(1L, 5_000_000L);
             firstLevel = ClusterLevel.L3;
+        } else {
+            upgradeAtUs = upgrade.oneIn(5) ? upgrade.between(1L, 5_000_000L) : 0;
+            firstLevel = ClusterLevel.L4;
         }
         this.trace = new Trace(keepsTrace);
     }
