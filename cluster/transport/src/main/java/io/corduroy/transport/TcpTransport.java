@@ -89,7 +89,7 @@ public final class TcpTransport<F> {
         ReloadingTls tls =
                 options.tls().isPresent() ? ReloadingTls.listening(options.tls().get()) : null;
         RefusalLog refusals = new RefusalLog();
-        ChannelFuture bound = new ServerBootstrap()
+        ChannelFuture bound = KeepAlive.enable(new ServerBootstrap(), loops.sockets())
                 .group(loops.group())
                 .channel(loops.sockets().listening)
                 .option(ChannelOption.SO_REUSEADDR, true)
