@@ -5,6 +5,7 @@ import io.corduroy.gateway.Gateway;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Negotiation;
 import io.corduroy.openwire.wire.OpenWireCodec;
+import io.corduroy.server.config.GatewaySettings;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.ListenerService;
 import io.corduroy.transport.LinkOptions;
@@ -22,8 +23,6 @@ public final class OpenWireListener implements ListenerService {
     /** Room for the headers of the largest message. */
     private static final int HEADER_BYTES = 64 << 10;
 
-    private static final int MAX_INACTIVITY_MS = 30_000;
-
     /** For the service loader. */
     public OpenWireListener() {}
 
@@ -40,13 +39,14 @@ public final class OpenWireListener implements ListenerService {
 
     static TcpListener start(Gateway gateway, ListenerContext context, InetSocketAddress address) throws IOException {
         int maxFrameBytes = gateway.maxMessageBytes() + HEADER_BYTES;
-        Command.WireFormatInfo offer = Negotiation.offer(MAX_INACTIVITY_MS, maxFrameBytes, CorduroyMetaData.product());
+        int idleTimeoutMs = Math.toIntExact(context.config().get(GatewaySettings.OPENWIRE_IDLE_TIMEOUT));
+        Command.WireFormatInfo offer = Negotiation.offer(idleTimeoutMs, maxFrameBytes, CorduroyMetaData.product());
         Successions successions = new Successions();
         Siblings siblings = new Siblings();
         RefusalLog refusals = new RefusalLog();
         LinkOptions options = context.linkOptions()
                 .withHandshake(0, LOGIN_FRAME_BYTES)
-                .withIdle(context.linkOptions().handshakeTimeoutMs(), MAX_INACTIVITY_MS / 3);
+                .withIdle(context.linkOptions().handshakeTimeoutMs(), idleTimeoutMs / 3);
         return new TcpTransport<>(new OpenWireCodec(maxFrameBytes), options)
                 .listen(
                         context.loops(),

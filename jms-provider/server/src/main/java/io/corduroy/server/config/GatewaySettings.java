@@ -13,6 +13,12 @@ public final class GatewaySettings {
             Optional.empty(),
             "Serve ActiveMQ Classic clients at this address, with TLS if tls.enabled is set. Empty: off.");
 
+    public static final Setting<Long> OPENWIRE_IDLE_TIMEOUT = Setting.of(
+            "openwire.idle-timeout",
+            ValueType.durationMs("0", "1d"),
+            30_000L,
+            "Disconnect an OpenWire client after this silence plus its initial delay of up to 10s. The client's wireFormat.maxInactivityDuration applies if it is shorter. 0: never.");
+
     public static final Setting<Optional<ListenAddress>> AMQP_ADDRESS = Setting.of(
             "amqp.address",
             ValueType.addressOrNone(),
@@ -25,6 +31,12 @@ public final class GatewaySettings {
             false,
             "Store every AMQP message as durable. Many clients send non-durable messages by default, which a restart or failover loses.");
 
+    public static final Setting<Long> AMQP_IDLE_TIMEOUT = Setting.of(
+            "amqp.idle-timeout",
+            ValueType.durationMs("0", "1d"),
+            60_000L,
+            "Disconnect an AMQP client after this silence. Clients are asked to send a frame within half of it. 0: never.");
+
     public static final Setting<Optional<ListenAddress>> STOMP_ADDRESS = Setting.of(
             "stomp.address",
             ValueType.addressOrNone(),
@@ -36,6 +48,12 @@ public final class GatewaySettings {
             ValueType.flag(),
             false,
             "Store every STOMP message as persistent. Otherwise a restart or failover loses those without the header persistent:true.");
+
+    public static final Setting<Long> STOMP_IDLE_TIMEOUT = Setting.of(
+            "stomp.idle-timeout",
+            ValueType.durationMs("0", "1d"),
+            0L,
+            "Disconnect a STOMP client after this silence, or after twice its heart-beat interval if that is longer. 0: only heart-beats set a limit.");
 
     public static final Setting<Long> MAX_MESSAGE_SIZE = Setting.of(
             "gateway.max-message-size",
