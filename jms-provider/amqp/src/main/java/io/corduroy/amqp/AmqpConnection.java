@@ -22,16 +22,19 @@ final class AmqpConnection {
     /** Empty unless the client has claimed its container ID. */
     final String clientId;
 
+    final boolean isQpidJms;
+
     /** Of messages whose last frame has not arrived. */
     long unfinishedBytes;
 
     private final Map<Integer, AmqpSession> sessions = new HashMap<>(2);
 
-    AmqpConnection(AmqpSocket socket, GatewayConnection calls, String container, String clientId) {
+    AmqpConnection(AmqpSocket socket, GatewayConnection calls, String container, String clientId, boolean isQpidJms) {
         this.socket = socket;
         this.calls = calls;
         this.container = container;
         this.clientId = clientId;
+        this.isQpidJms = isQpidJms;
         transactions = new Transactions(calls);
         calls.addHandles(Gateway.handlesOf(container));
     }

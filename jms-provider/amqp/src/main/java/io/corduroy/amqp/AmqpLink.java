@@ -12,6 +12,7 @@ import org.apache.qpid.protonj2.types.messaging.Terminus;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.Attach;
 import org.apache.qpid.protonj2.types.transport.Detach;
+import org.apache.qpid.protonj2.types.transport.Disposition;
 import org.apache.qpid.protonj2.types.transport.ErrorCondition;
 import org.apache.qpid.protonj2.types.transport.Flow;
 import org.apache.qpid.protonj2.types.transport.Role;
@@ -61,6 +62,17 @@ abstract class AmqpLink {
 
     final boolean isOpen() {
         return !stopped;
+    }
+
+    final boolean isDetached() {
+        return detached;
+    }
+
+    /** Drops an outcome after the detach, at which go-amqp would end the whole session. */
+    final void write(Disposition outcome) {
+        if (!detached) {
+            session.write(outcome);
+        }
     }
 
     final void attach(Attach request) {

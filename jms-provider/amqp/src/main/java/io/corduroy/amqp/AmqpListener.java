@@ -26,6 +26,8 @@ public final class AmqpListener implements ListenerService {
 
     static TcpListener start(Gateway gateway, ListenerContext context, InetSocketAddress address) throws IOException {
         boolean forceDurable = context.config().get(GatewaySettings.AMQP_FORCE_DURABLE);
-        return StreamSocket.listen(gateway, address, link -> new AmqpSocket(gateway, link, forceDurable));
+        int idleTimeoutMs = Math.toIntExact(context.config().get(GatewaySettings.AMQP_IDLE_TIMEOUT));
+        return StreamSocket.listen(
+                gateway, address, link -> new AmqpSocket(gateway, link, forceDurable, idleTimeoutMs));
     }
 }

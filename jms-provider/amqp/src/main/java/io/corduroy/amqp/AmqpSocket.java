@@ -34,9 +34,6 @@ final class AmqpSocket extends StreamSocket {
     static final long SASL_HEADER = 0x414d5150_03010000L;
     private static final String SOLE_CONNECTION = "sole-connection-for-container";
 
-    /** The client is told half of it (2.4.5). */
-    private static final int IDLE_TIMEOUT_MS = 60_000;
-
     private static final int MIN_HEARTBEAT_MS = 25;
 
     private enum State {
@@ -49,15 +46,19 @@ final class AmqpSocket extends StreamSocket {
     final Frames frames;
     final boolean forceDurable;
 
+    /** The client is told half of it (2.4.5). */
+    private final int idleTimeoutMs;
+
     private final SaslExchange sasl = new SaslExchange(this, this::onAuthenticated);
     private boolean namesProduct;
     private State state = State.HEADER;
     private @Nullable Credentials credentials;
     private @Nullable AmqpConnection connection;
 
-    AmqpSocket(Gateway gateway, Link<ByteBuffer> link, boolean forceDurable) {
+    AmqpSocket(Gateway gateway, Link<ByteBuffer> link, boolean forceDurable, int idleTimeoutMs) {
         super(gateway, link);
         this.forceDurable = forceDurable;
+        this.idleTimeoutMs = idleTimeoutMs;
         frames = new Frames(link);
     }
 
@@ -145,11 +146,12 @@ final class AmqpSocket extends StreamSocket {
             throw new AmqpException(AmqpError.INVALID_FIELD, "max-frame-size must be at least " + Frames.MIN_BYTES);
         }
         frames.maxSentBytes = (int) Math.min(open.getMaxFrameSize(), Frames.MAX_BYTES);
-        long idleTimeoutMs = open.getIdleTimeout();
+        long clientTimeoutMs = open.getIdleTimeout();
         String container = open.getContainerId();
         String clientId = Addresses.has(open.getDesiredCapabilities(), SOLE_CONNECTION) ? container : "";
         Map<Symbol, Object> about = Objects.requireNonNullElse(open.getProperties(), Map.of());
         namesProduct = about.containsKey(Symbol.valueOf("product"));
+        boolean isQpidJms = "QpidJMS".equals(about.get(Symbol.valueOf("product")));
         String product = Login.productOf(
                 about.getOrDefault(Symbol.valueOf("product"), "AMQP"), about.get(Symbol.valueOf("version")));
         logIn(
@@ -159,11 +161,11 @@ final class AmqpSocket extends StreamSocket {
                             if (clientId.isEmpty()) {
                                 opened.awaitPredecessor(); // only a client ID displaces the connection of a failed node
                             }
-                            connection = new AmqpConnection(this, opened, container, clientId);
+                            connection = new AmqpConnection(this, opened, container, clientId, isQpidJms);
                             writeOpen("topic-prefix", Addresses.TOPIC_PREFIX);
-                            link.setReadIdle(IDLE_TIMEOUT_MS);
-                            if (idleTimeoutMs > 0) {
-                                link.lowerWriteIdle((int) Math.max(MIN_HEARTBEAT_MS, idleTimeoutMs / 2));
+                            link.setReadIdle(idleTimeoutMs);
+                            if (clientTimeoutMs > 0) {
+                                link.lowerWriteIdle((int) Math.max(MIN_HEARTBEAT_MS, clientTimeoutMs / 2));
                             }
                         },
                         this::onFailed));
@@ -174,7 +176,7 @@ final class AmqpSocket extends StreamSocket {
         write(new Open()
                 .setContainerId("corduroy")
                 .setMaxFrameSize(Frames.MAX_BYTES)
-                .setIdleTimeout(IDLE_TIMEOUT_MS / 2)
+                .setIdleTimeout(idleTimeoutMs / 2)
                 .setOfferedCapabilities(Stream.of(SOLE_CONNECTION, "ANONYMOUS-RELAY", "SHARED-SUBS", "DELAYED_DELIVERY")
                         .map(Symbol::valueOf)
                         .toArray(Symbol[]::new))

@@ -47,6 +47,9 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
     /** From a rollback to its next flow, a JMS client releases its prefetch, and expects it again in order. */
     boolean returnsPrefetch;
 
+    /** Whether it was attached without a source, which is how JMS clients unsubscribe. */
+    private boolean lookedUp;
+
     private boolean browses;
     private int deliveryCount;
     private long credit;
@@ -71,6 +74,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         response.setInitialDeliveryCount(0);
         Source source = request.getSource();
         if (source == null) {
+            lookedUp = true;
             Symbol[] wanted = request.getDesiredCapabilities();
             SubscriptionSpec.Kind kind = Addresses.has(wanted, "shared")
                     ? SubscriptionSpec.Kind.SHARED_DURABLE
@@ -95,9 +99,23 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         if (source.isDynamic()) {
             response.setSource(source.setAddress(Addresses.text(name)));
             createTemporary(name, completion.after(created -> consume(target, completion)));
+        } else if (target.subscription().kind() == SubscriptionSpec.Kind.UNSHARED_DURABLE
+                && name.name().contains("::")) {
+            consumeQualified(target, completion);
         } else {
             consume(target, completion);
         }
+    }
+
+    /** Unless the name is literal, TOPIC::NAME is a shared subscription, whether or not the source has that capability. */
+    private void consumeQualified(ConsumerTarget target, Completion<Nothing> completion) {
+        consume(target, Completion.of(completion::onDone, failure -> {
+            if (failure.isInvalidName() && isOpen()) {
+                consume(Sources.asShared(target), completion);
+            } else {
+                completion.onFailed(failure);
+            }
+        }));
     }
 
     private void consume(ConsumerTarget target, Completion<Nothing> completion) {
@@ -170,8 +188,8 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
 
     @Override
     public void onMessage(InboundMessage message, Unsettled held) throws JMSException {
-        OutgoingMessage next = new OutgoingMessage(
-                ToAmqp.convert(message, connection.socket.gateway.nowMs()), held, message.expirationMs());
+        OutgoingMessage next =
+                new OutgoingMessage(ToAmqp.convert(message, connection.socket.gateway.nowMs()), held, message);
         if (next.sizeBytes > maxBytes) {
             throw new JMSException(
                     "it has " + next.sizeBytes + " bytes, and the link's max-message-size is " + maxBytes);
@@ -216,7 +234,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         deliveryCount++;
         credit--;
         if (!presettles) {
-            SentDelivery delivery = new SentDelivery(this, message.held, number, message.expirationMs);
+            SentDelivery delivery = new SentDelivery(this, message, number);
             unsettled.add(delivery);
             session.sent.await(delivery);
             connection.calls.addHandles(browses ? 1 : 0); // the gateway counts the others
@@ -255,24 +273,22 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
     }
 
     /**
-     * JMS clients ask for the default outcome "failed", but settle all that the application has seen before they detach. Applying
-     * it would turn the prefetch of short-lived consumers into dead letters.
+     * As on Artemis, unsettled messages go back unseen, whatever the default outcome: most are prefetch, and a client that has
+     * failed on one can settle it. Only those that a transaction had accepted are known to be seen.
      */
     @Override
     void onStopped() {
         session.stopWaiting(this);
-        Unsettled unfinished = unsent == null ? null : unsent.held;
         dropUnsent();
         List<SentDelivery> all = List.copyOf(unsettled);
         all.forEach(this::forget);
         if (receiver != null) {
-            boolean unseen = defaultOutcome == Outcome.FAILED || defaultOutcome == Outcome.UNSEEN;
             receiver.close(
                     all.stream()
+                            .filter(each -> each.processed)
                             .map(each -> each.handle)
-                            .filter(each -> !unseen && each != unfinished)
                             .toList(),
-                    defaultOutcome().orElse(Outcome.RETURNED),
+                    Outcome.RETURNED,
                     Completion.ignored());
         }
     }
@@ -280,7 +296,15 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
     @Override
     void delete(Completion<Nothing> completion) {
         if (subscription.kind().isDurable() && subscription.kind() != SubscriptionSpec.Kind.QUEUE) {
-            connection.calls.unsubscribe(subscription, completion);
+            connection.calls.unsubscribe(subscription, Completion.of(completion::onDone, failure -> {
+                // Others still use it or have deleted it, or the address named it. The link has closed all the same.
+                if (!lookedUp
+                        && (failure.code() == ErrorCode.IN_USE || failure.code() == ErrorCode.SUBSCRIPTION_UNKNOWN)) {
+                    completion.onDone(Nothing.NOTHING);
+                } else {
+                    completion.onFailed(failure);
+                }
+            }));
         } else {
             super.delete(completion);
         }

@@ -32,6 +32,9 @@ abstract class IncomingLink extends AmqpLink {
     /** Credit does not count bytes, so it shrinks for large messages. A full queue then stops this link before the socket. */
     private static final int CREDIT_BYTES = 1 << 20;
 
+    /** It shrinks further only when memory is scarce, because some clients fail a send that finds no credit. */
+    private static final int BURST_CREDIT = 64;
+
     /** Room beside the largest body. */
     private static final int HEADER_BYTES = 64 << 10;
 
@@ -173,7 +176,7 @@ abstract class IncomingLink extends AmqpLink {
             DeliveryState state = delivery.transactionId == null
                     ? outcome
                     : new TransactionalState().setTxnId(delivery.transactionId).setOutcome(outcome);
-            session.write(new Disposition()
+            write(new Disposition()
                     .setRole(Role.RECEIVER)
                     .setFirst(delivery.id)
                     .setSettled(settlesFirst)
@@ -192,7 +195,7 @@ abstract class IncomingLink extends AmqpLink {
         boolean failsCommit =
                 delivery.transactionId != null && !cause.getCondition().equals(TransactionErrors.UNKNOWN_ID);
         doom(delivery, error.getDescription());
-        if (delivery.settled ? !failsCommit : !takesRejected) {
+        if ((delivery.settled || isDetached()) ? !failsCommit : !takesRejected) {
             connection.socket.warn("a send failed, and the client expects no outcome", error.getDescription());
             fail(error);
         } else {
@@ -206,8 +209,10 @@ abstract class IncomingLink extends AmqpLink {
     }
 
     private void renewCredit() {
-        if (isOpen() && credit + unconfirmed <= window / 2) {
-            credit = window - unconfirmed;
+        int wanted = connection.socket.gateway.isInputScarce() ? window : Math.max(window, BURST_CREDIT);
+        boolean idleAndShort = unconfirmed == 0 && credit < Math.min(wanted, BURST_CREDIT);
+        if (isOpen() && (credit + unconfirmed <= wanted / 2 || idleAndShort)) {
+            credit = wanted - unconfirmed;
             writeFlow();
         }
     }

@@ -1,6 +1,7 @@
 package io.corduroy.amqp;
 
 import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.InboundMessage;
 import io.corduroy.gateway.Unsettled;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -14,14 +15,16 @@ final class OutgoingMessage {
 
     final Unsettled held;
     final long expirationMs;
+    final boolean redelivered;
     final long sizeBytes;
 
     private final ArrayDeque<ByteBuffer> parts;
     private long leftBytes;
 
-    OutgoingMessage(List<ByteBuffer> encoded, Unsettled held, long expirationMs) {
+    OutgoingMessage(List<ByteBuffer> encoded, Unsettled held, InboundMessage message) {
         this.held = held;
-        this.expirationMs = expirationMs;
+        expirationMs = message.expirationMs();
+        redelivered = message.delivery().deliveryCount() > 1;
         parts = new ArrayDeque<>(encoded);
         sizeBytes = encoded.stream().mapToLong(ByteBuffer::remaining).sum();
         leftBytes = sizeBytes;

@@ -19,13 +19,15 @@ import org.jspecify.annotations.Nullable;
 /** Sends a link's messages, and settles each when it is confirmed. */
 final class ProducerLink extends IncomingLink {
     private final Sender sender;
+    private final @Nullable QpidProducer qpid;
 
     /** Null if each message names its own. */
     private @Nullable DestinationName destination;
 
     ProducerLink(AmqpSession session, Attach request) {
         super(session, request);
-        sender = connection.calls.sender(session.senderKey);
+        qpid = QpidProducer.of(request).orElse(null);
+        sender = connection.calls.sender(qpid == null ? session.senderKey : qpid.senderKey());
     }
 
     @Override
@@ -56,7 +58,8 @@ final class ProducerLink extends IncomingLink {
                 : connection.transactions.find(delivery.transactionId).transaction();
         OutboundMessage message;
         try {
-            message = FromAmqp.convert(bytes, destination, connection.socket.gateway.nowMs());
+            message = FromAmqp.convert(
+                    bytes, destination, connection.socket.gateway.nowMs(), id -> mayBeResent(delivery, id));
         } catch (IllegalArgumentException e) {
             throw new AmqpException(AmqpError.DECODE_ERROR, e.getMessage());
         }
@@ -73,6 +76,10 @@ final class ProducerLink extends IncomingLink {
                         reject(delivery, error);
                     }
                 }));
+    }
+
+    private boolean mayBeResent(Incoming delivery, String messageId) {
+        return qpid != null && !delivery.settled && delivery.transactionId == null && qpid.isNextGenerated(messageId);
     }
 
     @Override

@@ -18,22 +18,26 @@ import org.jspecify.annotations.Nullable;
 
 /** A message that the client holds, and what its outcome does (3.4). */
 final class SentDelivery {
+    private static final int MAX_CLOCK_SKEW_MS = 60_000;
+
     final ConsumerLink link;
     final Unsettled handle;
     final long number;
     boolean settledByClient;
 
     /** Whether it was accepted in a transaction. Proton releases it after a rollback, which has to count as a failure. */
-    private boolean processed;
+    boolean processed;
 
     private final long expirationMs;
+    private final boolean redelivered;
     private Outcome outcome = Outcome.FAILED;
 
-    SentDelivery(ConsumerLink link, Unsettled handle, long number, long expirationMs) {
+    SentDelivery(ConsumerLink link, OutgoingMessage message, long number) {
         this.link = link;
-        this.handle = handle;
+        handle = message.held;
         this.number = number;
-        this.expirationMs = expirationMs;
+        expirationMs = message.expirationMs;
+        redelivered = message.redelivered;
     }
 
     /** Empty for a state that is not final. */
@@ -58,7 +62,11 @@ final class SentDelivery {
         if (state instanceof Modified && expirationMs > 0 && expirationMs <= link.connection.socket.gateway.nowMs()) {
             outcome = Outcome.UNSEEN; // JMS clients report an expired message as undeliverable; the broker expires it
         }
-        if (transactionId == null) {
+        if (transactionId == null && state instanceof Modified && hasExpiredOnlyInClient()) {
+            link.forget(this);
+            link.receiver().expire(handle);
+            return;
+        } else if (transactionId == null) {
             apply();
             return;
         }
@@ -68,6 +76,16 @@ final class SentDelivery {
             processed = true;
             work.transaction().accept(handle);
         }
+    }
+
+    /** Qpid JMS gives the same outcome when its redelivery policy is used up, which cannot happen at a first delivery. */
+    private boolean hasExpiredOnlyInClient() {
+        return outcome == Outcome.DEAD
+                && link.connection.isQpidJms
+                && settledByClient
+                && !redelivered
+                && expirationMs > 0
+                && expirationMs <= link.connection.socket.gateway.nowMs() + MAX_CLOCK_SKEW_MS;
     }
 
     void onCommitted() {
@@ -80,7 +98,7 @@ final class SentDelivery {
         Completion<Nothing> done = settledByClient
                 ? Completion.ignored()
                 : link.connection.completion(
-                        stored -> link.session.write(new Disposition()
+                        stored -> link.write(new Disposition()
                                 .setRole(Role.SENDER)
                                 .setFirst((int) number)
                                 .setSettled(true)

@@ -59,6 +59,12 @@ final class Sources {
         return new ConsumerTarget(name, spec, selector, false, 0);
     }
 
+    static ConsumerTarget asShared(ConsumerTarget durable) {
+        SubscriptionSpec own = durable.subscription();
+        SubscriptionSpec shared = new SubscriptionSpec(Kind.SHARED_DURABLE, own.clientId(), own.name(), own.noLocal());
+        return new ConsumerTarget(durable.name(), shared, durable.selector(), false, 0);
+    }
+
     private static boolean is(@Nullable Object filter, UnsignedLong code, String symbol) {
         return filter instanceof DescribedType described
                 && (code.equals(described.getDescriptor()) || symbol.equals(String.valueOf(described.getDescriptor())));

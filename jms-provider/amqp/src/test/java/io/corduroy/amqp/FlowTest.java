@@ -15,6 +15,8 @@ import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.messaging.Accepted;
 import org.apache.qpid.protonj2.types.messaging.Source;
+import org.apache.qpid.protonj2.types.transport.Close;
+import org.apache.qpid.protonj2.types.transport.Detach;
 import org.apache.qpid.protonj2.types.transport.Disposition;
 import org.apache.qpid.protonj2.types.transport.Flow;
 import org.apache.qpid.protonj2.types.transport.Open;
@@ -194,5 +196,35 @@ class FlowTest extends ListenerFixture {
             assertThat(client.next(Disposition.class).getState()).isInstanceOf(Accepted.class);
         }
         assertThat(client.take(Flow.class)).anyMatch(flow -> flow.getHandle() == 0 && flow.getLinkCredit() > 0);
+    }
+
+    @Test
+    void anIdleLinkHasCreditForABurstOfLargeMessages() throws Exception {
+        AmqpClient client = attached(sender(0, "topic://" + queue));
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < 100; i++) {
+            client.ask(client.transfer(0), text("x".repeat(70_000)));
+            least = Math.min(least, echo(client, client.flow().setHandle(0)).getLinkCredit());
+        }
+
+        assertThat(least).isGreaterThanOrEqualTo(64);
+    }
+
+    @Test
+    void noOutcomeFollowsTheDetach() throws Exception {
+        createQueue(Map.of("max-messages", "1", "overflow", "block"));
+        send(queue, "first");
+        AmqpClient client = attached(sender(0, queue));
+        client.write(client.transfer(0), text("blocked"));
+        client.send(new Detach().setHandle(0).setClosed(true));
+        client.next(Detach.class);
+
+        client.attach(receiver(1, queue).setSenderSettleMode(SenderSettleMode.SETTLED));
+        client.send(client.flow(1, 2));
+        assertThat(client.receive().show() + client.receive().show()).isEqualTo("firstblocked");
+        client.send(new Close());
+        client.awaitClose();
+
+        assertThat(client.take(Disposition.class)).isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.corduroy.harness.AmqpClient;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.qpid.protonj2.types.UnsignedInteger;
@@ -23,6 +24,7 @@ import org.apache.qpid.protonj2.types.transport.Close;
 import org.apache.qpid.protonj2.types.transport.DeliveryState;
 import org.apache.qpid.protonj2.types.transport.Detach;
 import org.apache.qpid.protonj2.types.transport.Disposition;
+import org.apache.qpid.protonj2.types.transport.End;
 import org.apache.qpid.protonj2.types.transport.ReceiverSettleMode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -114,24 +116,35 @@ class OutcomeTest extends ListenerFixture {
 
     static Stream<Arguments> defaults() {
         return Stream.of(
-                arguments(null, "a*bc"),
-                arguments(Released.getInstance(), "abc"),
-                arguments(Accepted.getInstance(), "bc"));
+                        null, Released.getInstance(), Accepted.getInstance(), new Rejected(), new Modified(true, false))
+                .map(outcome -> arguments(outcome));
     }
 
     @ParameterizedTest
     @MethodSource("defaults")
-    void aDetachAppliesTheDefaultToUndecidedMessages(Outcome outcome, String next) throws Exception {
+    void aDetachReleasesUndecidedMessagesWhateverTheDefault(Outcome outcome) throws Exception {
         AmqpClient client = attached(withDefault(outcome));
         Received part = new Received().setSectionNumber(UnsignedInteger.ZERO).setSectionOffset(UnsignedLong.ZERO);
 
         client.send(settled(firstOf(client, 1), part).setSettled(false));
 
-        assertThat(afterDetach(client)).isEqualTo(next);
+        assertThat(afterDetach(client)).isEqualTo("abc");
+    }
+
+    @Test
+    void noOrderlyEndCountsAgainstThePrefetch() throws Exception {
+        for (Object end : List.of(new Detach().setHandle(0).setClosed(true), new End(), new Close())) {
+            AmqpClient client = attached(receiver(0, queue));
+            assertThat(firstOf(client, 3).show()).isEqualTo("a");
+            client.send(end);
+            client.next(end.getClass());
+        }
+
+        assertThat(rest(queue)).containsExactly("a", "b", "c");
     }
 
     @ParameterizedTest
-    @CsvSource({"0,1,c*", "1,1,a*c*", "1,2000000000,a*", "4294967290,0,b*c*", "7,9,a*b*c*"})
+    @CsvSource({"0,1,c", "1,1,ac", "1,2000000000,a", "4294967290,0,bc", "7,9,abc"})
     void aRangeSettlesItsDeliveriesOnce(long first, long last, String left) throws Exception {
         AmqpClient client = attached(receiver(0, queue));
         Disposition range = settled(firstOf(client, 3), Accepted.getInstance())

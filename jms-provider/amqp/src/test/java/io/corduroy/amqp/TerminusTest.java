@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.UnknownDescribedType;
 import org.apache.qpid.protonj2.types.UnsignedLong;
@@ -22,6 +23,7 @@ import org.apache.qpid.protonj2.types.transport.Detach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What outlives a link. */
 class TerminusTest extends ListenerFixture {
@@ -66,7 +68,7 @@ class TerminusTest extends ListenerFixture {
         assertThat(drain(client, 0)).containsExactly("kept");
         detach(client, false);
         client.attach(lookup.copy().setSource(found));
-        assertThat(drain(client, 0)).containsExactly("kept*");
+        assertThat(drain(client, 0)).containsExactly("kept");
         detach(client, true);
         assertThat(client.attach(lookup).getSource()).isNull();
         assertThat(client.next(Detach.class).getError().getCondition()).isEqualTo(AmqpError.NOT_FOUND);
@@ -96,5 +98,40 @@ class TerminusTest extends ListenerFixture {
         assertThat(client.next(Detach.class).getError().getCondition()).isEqualTo(AmqpError.RESOURCE_DELETED);
         client.send(client.flow(0, 1), new Detach().setHandle(0).setClosed(true));
         assertThat(drain(client, 1)).isEmpty();
+    }
+
+    private Attach durable(String address, String... capabilities) {
+        return receiver(0, "")
+                .setName(queue)
+                .setSource(new Source()
+                        .setAddress(address)
+                        .setDurable(TerminusDurability.UNSETTLED_STATE)
+                        .setCapabilities(
+                                Stream.of(capabilities).map(Symbol::valueOf).toArray(Symbol[]::new)));
+    }
+
+    @Test
+    void onlyTheLastCloseDeletesASharedSubscription() throws Exception {
+        Attach shared = durable(queue, "topic", "shared", "global");
+        AmqpClient leaving = attached(shared);
+        AmqpClient staying = attached(shared);
+
+        detach(leaving, true);
+        send("topic://" + queue, "a");
+        assertThat(drain(staying, 0)).containsExactly("a");
+        detach(staying, true);
+
+        assertThat(drain(attached(shared), 0)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"topic", "shared"})
+    void aDurableSourceMayNameItsSubscriptionWhichOutlivesAClose(String capability) throws Exception {
+        Attach qualified = durable(queue + "::audit" + queue, capability);
+
+        detach(attached(qualified), true);
+        send("topic://" + queue, "a");
+
+        assertThat(drain(attached(qualified), 0)).containsExactly("a");
     }
 }

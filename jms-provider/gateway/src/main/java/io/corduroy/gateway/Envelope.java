@@ -37,13 +37,16 @@ record Envelope(
         long delayMs =
                 ScheduleProperties.delayMs(message.scheduling::get, Times.until(nowMs, message.deliveryTimeMs), nowMs);
         long timestampMs = message.timestampMs > 0 ? message.timestampMs : nowMs;
+        if (delayMs > 0) { // it counts from the arrival, also if the client's clock is ahead
+            timestampMs = Math.min(timestampMs, Times.plus(nowMs, delayMs) - 1);
+        }
         long lifeMs = 0;
         if (message.expirationMs > 0) {
             timestampMs = Math.min(timestampMs, message.expirationMs - 1);
             lifeMs = ScheduleProperties.timeToLiveMs(message.scheduling::get, message.expirationMs - timestampMs);
         }
         if (delayMs > 0) {
-            delayMs = Math.max(1, Times.until(timestampMs, Times.plus(nowMs, delayMs)));
+            delayMs = Times.until(timestampMs, Times.plus(nowMs, delayMs));
         }
         ByteBuffer encoded = MessageEncoder.encode(message.fields);
         String groupId = EncodedMessage.of(encoded).groupId().orElse("");

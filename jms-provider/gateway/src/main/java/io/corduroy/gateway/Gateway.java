@@ -103,6 +103,11 @@ public final class Gateway {
         return memory.handles.get() > heapBytes / HEAP_PER_HANDLE / 2;
     }
 
+    /** Whether over half of the memory for clients' input is in use. */
+    public boolean isInputScarce() {
+        return context.buffers().isInputScarce();
+    }
+
     /** What the connections have charged to the memory limits; 0 when all have ended. */
     public long chargedBytes() {
         return context.buffers().usedBytes()

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.messaging.Header;
@@ -33,13 +34,20 @@ public final class FromAmqp {
 
     private FromAmqp() {}
 
+    /** Converts a message whose ID does not identify a resend. */
+    public static OutboundMessage convert(ByteBuffer message, @Nullable DestinationName target, long nowMs) {
+        return convert(message, target, nowMs, id -> false);
+    }
+
     /**
      * The result shares the bytes of the argument.
      *
      * @param target null if the message names its destination
+     * @param identifiesResend asked with a durable message's ID
      * @throws IllegalArgumentException if the message is malformed
      */
-    public static OutboundMessage convert(ByteBuffer message, @Nullable DestinationName target, long nowMs) {
+    public static OutboundMessage convert(
+            ByteBuffer message, @Nullable DestinationName target, long nowMs, Predicate<String> identifiesResend) {
         Sections sections = new Sections(message);
         Header header = sections.header();
         Properties properties = sections.properties();
@@ -87,7 +95,9 @@ public final class FromAmqp {
         sections.entriesOf(Sections.Type.FOOTER); // checks it
         sections.find(Sections.Type.FOOTER).ifPresent(part -> original.addBytes(part.whole()));
         String id = properties.getMessageId() == null ? "" : Ids.toText(properties.getMessageId(), true);
-        out.fields.opaque(new ForeignHeader(id, false, original.encode()).encode());
+        // A composite would lose its transaction, and only a client with failover would complete it.
+        boolean storedOnce = out.persistent && !out.destination.name().contains(",") && identifiesResend.test(id);
+        out.fields.opaque(new ForeignHeader(id, storedOnce, original.encode()).encode());
         return out;
     }
 
