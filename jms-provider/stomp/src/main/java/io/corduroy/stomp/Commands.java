@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** Executes the frames of a client that has logged in. */
 final class Commands {
     /** Its NACKs take effect after the commit. After an abort, the client holds all these messages again. */
-    private record Work(
-            Transaction transaction, List<Subscriptions.Covered> accepted, List<Subscriptions.Covered> failed) {}
+    private record Work(Transaction transaction, List<Subscriptions.Covered> accepted, List<Nack> failed) {}
+
+    private record Nack(Subscriptions.Covered covered, Outcome outcome) {}
 
     private final StompSocket socket;
     private final GatewayConnection connection;
@@ -77,6 +78,7 @@ final class Commands {
     /** As on Classic, the connection survives an unknown ID: clients send them after reconnecting. */
     private void settle(StompFrame frame, boolean accepts) throws MalformedFrameException {
         Work work = workOf(frame);
+        boolean requeues = accepts || !frame.headers().containsKey("requeue") || frame.flag("requeue");
         Subscriptions.Covered covered = subscriptions.take(frame).orElse(null);
         if (covered == null) {
             String problem = frame.command() + " names no unacknowledged message of this connection";
@@ -88,23 +90,25 @@ final class Commands {
         }
         Subscription from = covered.subscription();
         Completion<Nothing> receipt = receipts.ifRequested(frame);
-        if (work != null) {
-            (accepts ? work.accepted() : work.failed()).add(covered);
-            if (accepts) {
-                covered.messages().forEach(each -> work.transaction().accept(each.handle()));
-            }
+        Nack nack = new Nack(covered, requeues ? Outcome.FAILED : Outcome.DEAD);
+        if (work != null && accepts) {
+            work.accepted().add(covered);
+            covered.messages().forEach(each -> work.transaction().accept(each.handle()));
+            receipt.onDone(Nothing.NOTHING);
+        } else if (work != null) {
+            work.failed().add(nack);
             receipt.onDone(Nothing.NOTHING);
         } else if (accepts) {
             from.receiver().settle(from.forget(covered.messages()), Outcome.ACCEPTED, receipt);
         } else {
-            release(covered, receipt);
+            release(nack, receipt);
         }
         from.grantCredit();
     }
 
-    private static void release(Subscriptions.Covered covered, Completion<Nothing> completion) {
-        Subscription from = covered.subscription();
-        from.receiver().release(from.forget(covered.messages()), Outcome.FAILED, completion);
+    private static void release(Nack nack, Completion<Nothing> completion) {
+        Subscription from = nack.covered().subscription();
+        from.receiver().release(from.forget(nack.covered().messages()), nack.outcome(), completion);
     }
 
     private @Nullable Work workOf(StompFrame frame) throws MalformedFrameException {
@@ -146,10 +150,11 @@ final class Commands {
 
     private static void abort(Work work, Completion<Nothing> receipt) {
         work.transaction().rollback(receipt);
-        Stream.concat(work.accepted().stream(), work.failed().stream()).forEach(each -> {
-            each.subscription().hold(each.messages());
-            each.subscription().grantCredit();
-        });
+        Stream.concat(work.accepted().stream(), work.failed().stream().map(Nack::covered))
+                .forEach(each -> {
+                    each.subscription().hold(each.messages());
+                    each.subscription().grantCredit();
+                });
     }
 
     private void disconnect(Completion<Nothing> receipt) {

@@ -30,7 +30,11 @@ final class Destinations {
 
     /** A name without a prefix is a queue, unless Artemis's header says otherwise. */
     DestinationName of(StompFrame frame, String typeHeader) throws MalformedFrameException {
-        return of(frame.required("destination").trim(), frame.text(typeHeader).equals("MULTICAST"));
+        String type = frame.text(typeHeader);
+        if (!type.isEmpty() && !type.equals("ANYCAST") && !type.equals("MULTICAST")) {
+            throw new MalformedFrameException("the header " + typeHeader + " must be ANYCAST or MULTICAST");
+        }
+        return of(frame.required("destination").trim(), type.equals("MULTICAST"));
     }
 
     DestinationName of(String text, boolean multicast) throws MalformedFrameException {

@@ -61,7 +61,13 @@ final class Messages {
                 case "JMSPriority" -> out.priority = (int) StompFrame.parse("JMSPriority", value, 0, 9);
                 case "JMSExpiration" -> out.expirationMs = StompFrame.parse("JMSExpiration", value, 0, Long.MAX_VALUE);
                 case "JMSDeliveryMode" -> out.persistent = isPersistent(value);
+                case "AMQ_SCHEDULED_TIME" ->
+                    out.deliveryTimeMs = StompFrame.parse(header.getKey(), value, 0, Long.MAX_VALUE);
                 case GROUP_ID -> out.fields.groupId(value);
+                case "_AMQ_GROUP_ID" -> {
+                    out.fields.groupId(value);
+                    out.property(header.getKey(), value);
+                }
                 case GROUP_SEQ ->
                     out.fields.groupSeq((int) StompFrame.parse(GROUP_SEQ, value, Integer.MIN_VALUE, Integer.MAX_VALUE));
                 default -> {

@@ -27,11 +27,11 @@ public record StompFrame(String command, Map<String, String> headers, ByteBuffer
         return headers.getOrDefault(name, "");
     }
 
-    /** Python's True counts too. */
+    /** Python writes True, and PHP and Perl write 1. */
     boolean flag(String name) throws MalformedFrameException {
         return switch (text(name).strip().toLowerCase(Locale.ROOT)) {
-            case "true" -> true;
-            case "false", "" -> false;
+            case "true", "1" -> true;
+            case "false", "0", "" -> false;
             default -> throw new MalformedFrameException("the header " + name + " must be true or false");
         };
     }

@@ -26,6 +26,9 @@ public final class StompListener implements ListenerService {
 
     static TcpListener start(Gateway gateway, ListenerContext context, InetSocketAddress address) throws IOException {
         boolean forcePersistent = context.config().get(GatewaySettings.STOMP_FORCE_PERSISTENT);
-        return StreamSocket.listen(gateway, address, link -> new StompSocket(gateway, link, forcePersistent));
+        int idleTimeoutMs = Math.toIntExact(context.config().get(GatewaySettings.STOMP_IDLE_TIMEOUT));
+        ForeignHeaders foreign = new ForeignHeaders();
+        return StreamSocket.listen(
+                gateway, address, link -> new StompSocket(gateway, link, forcePersistent, idleTimeoutMs, foreign));
     }
 }

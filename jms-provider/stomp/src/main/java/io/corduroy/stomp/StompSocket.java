@@ -26,15 +26,27 @@ final class StompSocket extends StreamSocket {
     private static final int MIN_HEARTBEAT_MS = 100;
     private static final int MAX_HEARTBEAT_MS = Integer.MAX_VALUE / 2;
 
+    /** The library stomp-php limits its prefetch and allows durable subscriptions only if it finds "ActiveMQ". */
+    private static final String SERVER = "Corduroy (ActiveMQ-compatible)";
+
+    private final int idleTimeoutMs;
+    private final ForeignHeaders foreign;
     final boolean forcePersistent;
     Version version = Version.V1_0;
 
     private StompParser parser = new StompParser();
     private @Nullable Commands commands;
 
-    StompSocket(Gateway gateway, Link<ByteBuffer> link, boolean forcePersistent) {
+    StompSocket(
+            Gateway gateway,
+            Link<ByteBuffer> link,
+            boolean forcePersistent,
+            int idleTimeoutMs,
+            ForeignHeaders foreign) {
         super(gateway, link);
         this.forcePersistent = forcePersistent;
+        this.idleTimeoutMs = idleTimeoutMs;
+        this.foreign = foreign;
     }
 
     @Override
@@ -43,6 +55,7 @@ final class StompSocket extends StreamSocket {
         try {
             frame = parser.read(in).orElse(null);
             if (frame != null && commands != null) {
+                foreign.check(frame, link.peer());
                 commands.execute(frame);
             } else if (frame != null) {
                 connect(frame);
@@ -75,18 +88,21 @@ final class StompSocket extends StreamSocket {
         int readMs = heartbeatMs(beats[0]);
         int writeMs = heartbeatMs(beats.length < 2 ? "" : beats[1]);
         String clientId = Version.V1_1.unescape(frame.text("client-id"));
+        String host = frame.text("host");
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("version", agreed.number);
-        headers.put("server", "Corduroy");
+        headers.put("server", SERVER);
         headers.put("session", clientId.isEmpty() ? "ID:" + UUID.randomUUID() : clientId);
         headers.put("heart-beat", writeMs + "," + readMs);
         Optional.ofNullable(frame.headers().get("receipt")).ifPresent(id -> headers.put("receipt-id", id));
+        Optional.ofNullable(frame.headers().get("request-id")).ifPresent(id -> headers.put("response-id", id));
         Completion<GatewayConnection> connected = Completion.of(
                 connection -> {
                     write(new StompFrame("CONNECTED", headers));
+                    foreign.checkHost(host, link.peer());
                     version = agreed;
                     parser.onConnected(agreed, gateway.maxMessageBytes());
-                    link.setReadIdle(2 * readMs);
+                    link.setReadIdle(Math.max(idleTimeoutMs, 2 * readMs));
                     link.lowerWriteIdle(writeMs / 2);
                     commands = new Commands(this, connection, clientId);
                 },

@@ -31,7 +31,7 @@ final class Subscription implements Receiver.Listener {
     }
 
     /** A written message, which ACK and NACK name by its key. */
-    record Held(long number, String key, Unsettled handle) {}
+    record Held(long number, String key, int bodyBytes, Unsettled handle) {}
 
     final String destination;
 
@@ -40,11 +40,19 @@ final class Subscription implements Receiver.Listener {
     private final String id;
     private final Mode mode;
     private final int prefetch;
+
+    /** Artemis's limit, which the last message may exceed; negative for none. */
+    private final long windowBytes;
+
     private final boolean browses;
     private final TreeMap<Long, Held> held = new TreeMap<>();
     private final Map<String, Held> byKey = new HashMap<>(0);
     private @Nullable Receiver receiver;
     private long lastNumber;
+    private long heldBytes;
+
+    /** The newest message that an ACK or NACK has named. Later ones may be unread. */
+    private long lastSeenNumber;
 
     Subscription(StompSocket socket, Destinations destinations, String id, StompFrame frame)
             throws MalformedFrameException {
@@ -53,7 +61,10 @@ final class Subscription implements Receiver.Listener {
         this.id = id;
         destination = frame.required("destination").trim();
         browses = frame.flag("browser");
-        int wanted = (int) frame.number("activemq.prefetchSize", 1, Integer.MAX_VALUE, DEFAULT_PREFETCH);
+        int classic = (int) frame.number("activemq.prefetchSize", 0, Integer.MAX_VALUE, DEFAULT_PREFETCH);
+        int rabbitMq = (int) frame.number("prefetch-count", 0, Integer.MAX_VALUE, 0); // 0 sets no limit
+        int wanted = rabbitMq > 0 ? rabbitMq : Math.max(1, classic);
+        windowBytes = frame.number("consumer-window-size", -1, Long.MAX_VALUE, -1);
         prefetch = browses
                 ? Math.min(wanted, DEFAULT_PREFETCH)
                 : wanted; // the gateway does not count a browser's messages
@@ -77,13 +88,19 @@ final class Subscription implements Receiver.Listener {
     }
 
     void grantCredit() {
-        receiver().credit(prefetch - held.size());
+        int room = prefetch - held.size();
+        boolean fits = held.isEmpty() || heldBytes < windowBytes;
+        receiver().credit(windowBytes < 0 ? room : Math.min(room, fits ? 1 : 0));
     }
 
     @Override
     public void onMessage(InboundMessage message, Unsettled handle) throws JMSException {
         StompFrame frame = Messages.toFrame(message, destinations, socket.gateway.maxMessageBytes());
-        Held written = new Held(++lastNumber, keyOf(frame.text("message-id"), message), handle);
+        Held written = new Held(
+                ++lastNumber,
+                keyOf(frame.text("message-id"), message),
+                frame.body().remaining(),
+                handle);
         frame.headers().put("subscription", id);
         if (mode != Mode.AUTO && socket.version == Version.V1_2) {
             frame.headers().put("ack", written.key() + "@" + id);
@@ -92,6 +109,9 @@ final class Subscription implements Receiver.Listener {
         }
         hold(List.of(written));
         socket.write(frame);
+        if (windowBytes >= 0) {
+            grantCredit();
+        }
         if (mode == Mode.AUTO) {
             socket.link.whenWritten(() -> {
                 if (socket.link.isOpen()) {
@@ -114,6 +134,7 @@ final class Subscription implements Receiver.Listener {
         for (Held each : messages) {
             held.put(each.number(), each);
             byKey.put(each.key(), each);
+            heldBytes += each.bodyBytes();
         }
     }
 
@@ -128,6 +149,8 @@ final class Subscription implements Receiver.Listener {
         Map<Long, Held> covered = held.subMap(mode == Mode.CLIENT ? 0 : last, last + 1);
         List<Held> messages = List.copyOf(covered.values());
         covered.clear();
+        messages.forEach(each -> heldBytes -= each.bodyBytes());
+        lastSeenNumber = Math.max(lastSeenNumber, last);
         return messages;
     }
 
@@ -137,10 +160,12 @@ final class Subscription implements Receiver.Listener {
         return taken.stream().map(Held::handle).toList();
     }
 
+    /** What may be unread goes back without counting, as on Artemis. */
     void close(Completion<Nothing> completion) {
         receiver()
                 .close(
                         byKey.values().stream()
+                                .filter(each -> mode == Mode.AUTO || each.number() <= lastSeenNumber)
                                 .sorted(Comparator.comparingLong(Held::number))
                                 .map(Held::handle)
                                 .toList(),

@@ -83,6 +83,7 @@ final class Subscriptions {
         if (name.kind().isQueue() ? durable.isPresent() : frame.flag("browser")) {
             throw new MalformedFrameException("a durable subscription needs a topic, and a browser needs a queue");
         }
+        refuseRabbitMq(frame, !name.kind().isQueue() && durable.isEmpty());
         SubscriptionSpec spec = name.kind().isQueue()
                 ? SubscriptionSpec.OF_QUEUE
                 : durable.orElse(new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, clientId, "", noLocal));
@@ -90,6 +91,20 @@ final class Subscriptions {
         String prefix =
                 selector.isEmpty() || selector.startsWith(Selector.CONVERT_STRINGS) ? "" : Selector.CONVERT_STRINGS;
         return new ConsumerTarget(name, spec, prefix + selector, frame.flag("activemq.exclusive"), 0);
+    }
+
+    /** A subscriber would miss messages or get those of others if these headers were ignored. */
+    private static void refuseRabbitMq(StompFrame frame, boolean isNonDurable) throws MalformedFrameException {
+        if (frame.headers().containsKey("x-stream-offset")) {
+            throw new MalformedFrameException(
+                    "the header x-stream-offset is not supported; use /topic/NAME?stream.start=earliest");
+        } else if (isNonDurable && frame.headers().containsKey("x-queue-name")) {
+            throw new MalformedFrameException(
+                    "the header x-queue-name is not supported; for a shared subscription, use /topic/TOPIC::NAME");
+        } else if (isNonDurable && frame.headers().containsKey("auto-delete") && !frame.flag("auto-delete")) {
+            throw new MalformedFrameException("auto-delete:false does not make a subscription durable;"
+                    + " use activemq.subscriptionName, and client-id in CONNECT");
+        }
     }
 
     private Optional<SubscriptionSpec> durableOf(StompFrame frame, boolean noLocal) throws MalformedFrameException {

@@ -63,6 +63,8 @@ class HeadersTest extends EveryVersion {
     @CsvSource({
         "JMSDeliveryMode:2,persistent,true",
         "JMSDeliveryMode:PERSISTENT,persistent,true",
+        "persistent:1,persistent,true",
+        "_AMQ_GROUP_ID:g,JMSXGroupID,g",
         "JMSPriority:7,priority,7",
         "JMSExpiration:9000000000000,expires,9000000000000",
         "expires:9000000000000,expires,9000000000000",
