@@ -19,7 +19,7 @@ import org.apache.qpid.protonj2.types.transport.Role;
 import org.apache.qpid.protonj2.types.transport.Transfer;
 import org.jspecify.annotations.Nullable;
 
-/** Attaching and detaching (2.6). The client's next frame waits for either. */
+/** Attaching and detaching (2.6). The client's next frame waits for either, unless the attach has to wait for other clients. */
 abstract class AmqpLink {
     final AmqpSession session;
     final AmqpConnection connection;
@@ -29,6 +29,10 @@ abstract class AmqpLink {
     final int chargedHandles;
 
     private @Nullable DestinationName temporary;
+    /** The response to the attach, until it is written. */
+    private @Nullable Attach unanswered;
+
+    private @Nullable Completion<Nothing> heldInput;
     private boolean stopped;
     private boolean detached;
 
@@ -85,25 +89,35 @@ abstract class AmqpLink {
                 .setRole(request.getRole() == Role.SENDER ? Role.RECEIVER : Role.SENDER)
                 .setSenderSettleMode(request.getSenderSettleMode())
                 .setReceiverSettleMode(request.getReceiverSettleMode());
-        Completion<Nothing> opened = connection.socket.holding(connection.completion(
+        unanswered = response;
+        heldInput = connection.socket.holding(Completion.ignored());
+        Completion<Nothing> opened = connection.completion(
                 done -> {
                     if (isOpen()) {
+                        unanswered = null;
                         session.write(response);
                         onAttached();
                     }
                 },
-                error -> refuse(response, error)));
+                this::fail);
         try {
-            open(request, response, opened);
+            open(request, response, opened.precededBy(this::releaseInput));
         } catch (AmqpException e) {
-            refuse(response, e.error);
-            opened.onDone(Nothing.NOTHING);
+            fail(e.error);
+            releaseInput();
         }
     }
 
-    private void refuse(Attach response, ErrorCondition error) {
-        session.write(response.getRole() == Role.SENDER ? response.setSource(null) : response.setTarget((Target) null));
-        fail(error);
+    /** Lets the client's next frames in, which may be for this link before it is {@linkplain #isAttached attached}. */
+    final void releaseInput() {
+        if (heldInput != null) {
+            heldInput.onDone(Nothing.NOTHING);
+            heldInput = null;
+        }
+    }
+
+    final boolean isAttached() {
+        return unanswered == null;
     }
 
     static DestinationName destinationOf(@Nullable String address, Kind suggested) throws AmqpException {
@@ -142,10 +156,10 @@ abstract class AmqpLink {
         }
         stop();
         connection.afterCalls(() -> {
-            if (closes) {
+            if (closes && isAttached()) {
                 delete(connection.socket.holding(connection.completion(done -> detach(true, null), this::fail)));
             } else {
-                detach(false, null);
+                detach(closes, null);
             }
         });
     }
@@ -159,6 +173,12 @@ abstract class AmqpLink {
     private void detach(boolean closes, @Nullable ErrorCondition error) {
         if (!detached) {
             detached = true;
+            if (unanswered != null) {
+                session.write(
+                        unanswered.getRole() == Role.SENDER
+                                ? unanswered.setSource(null)
+                                : unanswered.setTarget((Target) null));
+            }
             session.write(new Detach().setHandle(handle).setClosed(closes).setError(error));
         }
     }

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
@@ -33,6 +34,10 @@ final class AmqpSocket extends StreamSocket {
     private static final long PLAIN_HEADER = 0x414d5150_00010000L;
     static final long SASL_HEADER = 0x414d5150_03010000L;
     private static final String SOLE_CONNECTION = "sole-connection-for-container";
+
+    /** What Qpid JMS calls a connection without a configured client ID, also after a failover. */
+    private static final Pattern GENERATED_ID =
+            Pattern.compile("ID:\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}:\\d+");
 
     private static final int MIN_HEARTBEAT_MS = 25;
 
@@ -155,7 +160,12 @@ final class AmqpSocket extends StreamSocket {
         String product = Login.productOf(
                 about.getOrDefault(Symbol.valueOf("product"), "AMQP"), about.get(Symbol.valueOf("version")));
         logIn(
-                new Login(Objects.requireNonNull(credentials), clientId, product),
+                new Login(
+                        Objects.requireNonNull(credentials),
+                        clientId,
+                        product,
+                        GENERATED_ID.matcher(clientId).matches() ? clientId : "",
+                        false),
                 Completion.of(
                         opened -> {
                             if (clientId.isEmpty()) {

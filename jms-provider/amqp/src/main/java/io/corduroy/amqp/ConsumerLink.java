@@ -121,6 +121,15 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
     private void consume(ConsumerTarget target, Completion<Nothing> completion) {
         subscription = target.subscription();
         receiver = connection.calls.receiver(target, browses, this, completion);
+        receiver.precede(session.senderKey);
+        connection.calls.afterCalls(this::releaseInput);
+    }
+
+    @Override
+    void onAttached() {
+        if (owesFlow && !draining) {
+            writeFlow();
+        }
     }
 
     Receiver receiver() {
@@ -151,7 +160,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         }
         draining = flow.getDrain();
         owesFlow |= flow.getEcho() || (draining && flow.getLinkCredit() == 0);
-        if (owesFlow && (!draining || credit == 0)) {
+        if (owesFlow && isAttached() && (!draining || credit == 0)) {
             writeFlow();
         }
         if (unsent != null) {

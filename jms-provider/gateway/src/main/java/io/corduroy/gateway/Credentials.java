@@ -4,6 +4,7 @@ import io.corduroy.server.link.GatewayClient;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.Loop;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A user and password, which are checked once. Without a user, the socket's certificate or anonymous access applies. */
@@ -18,9 +19,18 @@ public final class Credentials {
 
     /** Tells ahead of the login whether they are right. Only the login itself is logged and audited. */
     public void check(Consumer<Boolean> accepted) {
+        identify(user -> accepted.accept(user.isPresent()));
+    }
+
+    /** Yields the authenticated user, who is the empty string for anonymous access. */
+    void identify(Consumer<Optional<String>> user) {
         client.authentication()
                 .get()
-                .whenComplete((result, failure) ->
-                        LoopTasks.queue(loop, () -> accepted.accept(failure == null && result.isAccepted())));
+                .whenComplete((result, failure) -> LoopTasks.queue(
+                        loop,
+                        () -> user.accept(
+                                failure == null && result.isAccepted()
+                                        ? Optional.of(result.identity().user())
+                                        : Optional.empty())));
     }
 }

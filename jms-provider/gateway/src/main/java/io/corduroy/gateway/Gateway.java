@@ -42,6 +42,7 @@ public final class Gateway {
     final String protocol;
     final OpenBranches openBranches = new OpenBranches();
     final BranchClaims claims;
+    final Connections connections;
     final RefusalLog refusals = new RefusalLog();
     final Upload.Pool uploads;
     final AtomicLong compressedBytes = new AtomicLong();
@@ -63,6 +64,8 @@ public final class Gateway {
                                 new AtomicLong(),
                                 new AtomicLong(),
                                 new AtomicLong()));
+        this.connections =
+                (Connections) context.shared().computeIfAbsent(Connections.class, type -> new Connections(context));
         this.uploads = memory.uploads;
         this.maxMessageBytes =
                 (int) Math.min(context.config().get(GatewaySettings.MAX_MESSAGE_SIZE), heapBytes / HEAP_PER_MESSAGE);

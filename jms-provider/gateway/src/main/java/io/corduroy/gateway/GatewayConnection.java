@@ -13,12 +13,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One client's connection, with its user's rights and limits. It reaches every destination and hides leader changes.
  *
- * <p>Call it, and what it opens, on the socket's loop. Nothing blocks, and calls take effect in order. While too many are
+ * <p>Call it, and what it opens, on the socket's loop. Nothing blocks, and calls take effect in order, except that
+ * one which waits for other clients holds up only those that depend on it. While too many are
  * unfinished, it pauses the socket's reading.
  */
 public final class GatewayConnection {
@@ -33,6 +37,9 @@ public final class GatewayConnection {
         /** The connection cannot continue. Tell the client, and close the socket. */
         void onFailed(Failure failure);
 
+        /** The server is stopping. Confirm what is under way, {@link #dismissReceivers}, and close the connection and the socket. */
+        void onDismissed(Failure why);
+
         /** Non-durable subscriptions or temporary queues may have missed messages in a leader change. */
         void onGap(List<DestinationName> destinations, String cause);
 
@@ -42,17 +49,29 @@ public final class GatewayConnection {
         }
     }
 
-    private final GatewayEngine host;
+    private final Supplier<GatewayEngine> engines;
+    private final Tenure tenure;
     private final Set<DestinationName> temporaries = new HashSet<>();
     private final List<Completion<Nothing>> closers = new ArrayList<>(0);
+    private GatewayEngine host;
+    private boolean attempted;
     private long patientUntilMs = Long.MIN_VALUE;
 
     public GatewayConnection(Gateway gateway, Link<?> socket, Login login, Listener listener) {
-        host = new GatewayEngine(gateway, socket, login, listener);
+        engines = () -> new GatewayEngine(gateway, socket, login, listener);
+        host = engines.get();
+        tenure = new Tenure(gateway.connections, socket, login, listener);
     }
 
     /** Logs in. Until that has succeeded, only {@link #close} may be called. */
     public void open(Completion<Nothing> completion) {
+        tenure.begin(this::attemptLogin, completion);
+    }
+
+    /** A refusal ends an engine. */
+    private void attemptLogin(Completion<Nothing> completion) {
+        host = attempted ? engines.get() : host;
+        attempted = true;
         host.steps.await(completion, opened -> {
             host.engine.startOnDemand();
             host.engine.open(host.nowMs(), opened);
@@ -73,15 +92,22 @@ public final class GatewayConnection {
         return host.nowMs() < patientUntilMs;
     }
 
-    private <T> void patiently(Completion<T> completion, Consumer<Completion<T>> attempt) {
+    /** Repeats an attempt while a predecessor may be in its way, and the test agrees. */
+    private <T> void patiently(Completion<T> completion, BooleanSupplier mayRepeat, Consumer<Completion<T>> attempt) {
         attempt.accept(Completion.of(completion::onDone, failure -> {
             boolean inUse = failure.code() == ErrorCode.IN_USE || failure.code() == ErrorCode.SUBSCRIPTION_CONFLICT;
-            if (inUse && !host.closing && isAwaitingPredecessor()) {
-                host.schedule(RETRY_MS, () -> patiently(completion, attempt));
+            if (inUse && !host.closing && isAwaitingPredecessor() && mayRepeat.getAsBoolean()) {
+                host.schedule(RETRY_MS, () -> patiently(completion, mayRepeat, attempt));
             } else {
                 completion.onFailed(failure);
             }
         }));
+    }
+
+    /** Whether a call that opens or deletes something depends on one that has stepped aside. */
+    private boolean mustWait(@Nullable DestinationName name) {
+        return host.awaitedTemporaries.contains(name)
+                || host.receivers.values().stream().anyMatch(Receiver::closesLate);
     }
 
     /**
@@ -107,11 +133,18 @@ public final class GatewayConnection {
     public Receiver receiver(
             ConsumerTarget source, boolean browses, Receiver.Listener listener, Completion<Nothing> completion) {
         Receiver receiver = new Receiver(host, browses, listener);
-        Completion<Nothing> outcome = Completion.of(completion::onDone, failure -> {
-            receiver.close(List.of(), Outcome.UNSEEN, Completion.ignored());
-            completion.onFailed(failure);
+        Completion<Nothing> outcome = Completion.<Nothing>of(completion::onDone, failure -> {
+                    receiver.close(List.of(), Outcome.UNSEEN, Completion.ignored());
+                    completion.onFailed(failure);
+                })
+                .precededBy(receiver::onOpeningEnded);
+        host.steps.await(() -> mustWait(source.name()), outcome, (opened, stepAside) -> {
+            BooleanSupplier mayRepeat = () -> {
+                stepAside.run();
+                return !receiver.isClosed();
+            };
+            patiently(opened, mayRepeat, attempt -> receiver.open(source, stepAside, attempt));
         });
-        host.steps.await(outcome, opened -> patiently(opened, attempt -> receiver.open(source, attempt)));
         return receiver;
     }
 
@@ -126,12 +159,20 @@ public final class GatewayConnection {
 
     /** Creates a temporary destination that ends with this connection. */
     public void createTemporary(DestinationName name, Completion<Nothing> completion) {
-        host.steps.<Integer>await(
-                completion.after(partition -> {
+        Completion<Integer> outcome = completion
+                .<Integer>after(partition -> {
                     temporaries.add(name);
                     completion.onDone(Nothing.NOTHING);
-                }),
-                created -> patiently(created, attempt -> host.engine.createTemporary(name, attempt)));
+                })
+                .precededBy(() -> host.awaitedTemporaries.remove(name));
+        host.steps.await(() -> mustWait(name), outcome, (created, stepAside) -> {
+            BooleanSupplier mayRepeat = () -> {
+                host.awaitedTemporaries.add(name);
+                stepAside.run();
+                return true;
+            };
+            patiently(created, mayRepeat, attempt -> host.engine.createTemporary(name, attempt));
+        });
     }
 
     /** Whether this connection has created a temporary destination, and not deleted it. */
@@ -140,7 +181,7 @@ public final class GatewayConnection {
     }
 
     public void deleteTemporary(DestinationName name, Completion<Nothing> completion) {
-        host.steps.await(completion, deleted -> {
+        host.steps.await(() -> mustWait(name), completion, (deleted, stepAside) -> {
             if (temporaries.remove(name)) {
                 host.onDestinationDeleted(name);
                 host.engine.deleteTemporary(name, deleted);
@@ -158,12 +199,27 @@ public final class GatewayConnection {
 
     /** Deletes a durable subscription. */
     public void unsubscribe(SubscriptionSpec subscription, Completion<Nothing> completion) {
-        host.steps.await(completion, done -> host.engine.unsubscribe(subscription, done));
+        host.steps.await(
+                () -> mustWait(null), completion, (done, stepAside) -> host.engine.unsubscribe(subscription, done));
     }
 
-    /** Runs an action after the earlier calls have taken effect. Their sends may still be unconfirmed. */
+    /** Runs an action after the earlier calls have taken effect or stepped aside. Their sends may still be unconfirmed. */
     public void afterCalls(Runnable action) {
         host.steps.run(action);
+    }
+
+    /** Runs an action when no call is unfinished, unless the connection is closed first. Sends no longer wait long for room. */
+    public void whenIdle(Runnable action) {
+        onClientGone();
+        host.steps.run(() -> host.backlog.whenEmpty(() -> host.run(action)));
+    }
+
+    /**
+     * Call before {@link #close} if the server ends the connection, and the client is not at fault. Its protocol does not tell which
+     * of the unsettled messages the application has seen, so they return without counting as delivered.
+     */
+    public void dismissReceivers() {
+        List.copyOf(host.receivers.values()).forEach(Receiver::dismiss);
     }
 
     /** Counts an adapter's own small objects against the memory limit, or releases them if negative. */
@@ -194,6 +250,7 @@ public final class GatewayConnection {
         if (host.closing) {
             return;
         }
+        tenure.onClosing();
         host.beginClosing();
         Cancellable timeout = host.schedule(CLOSE_TIMEOUT_MS, () -> end(false));
         onClientGone();
@@ -232,6 +289,7 @@ public final class GatewayConnection {
     }
 
     private void onEnded(boolean confirmed) {
+        tenure.onEnded();
         for (Completion<Nothing> closer : closers) {
             if (confirmed) {
                 closer.onDone(Nothing.NOTHING);

@@ -59,6 +59,10 @@ final class GatewayEngine extends EngineHost {
     final SessionPool receivingSessions;
     final Map<Integer, Receiver> receivers = new LinkedHashMap<>();
     final Set<Sender> senders = new HashSet<>();
+
+    /** Temporary destinations that a failed node still has for this client. */
+    final Set<DestinationName> awaitedTemporaries = new HashSet<>(0);
+
     private final GatewayConnection.Listener listener;
     private ServerFrame.@Nullable Welcome welcome;
     private boolean failed;

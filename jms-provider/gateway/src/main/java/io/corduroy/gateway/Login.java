@@ -9,9 +9,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clientId empty for none
  * @param product its name and version, for operators
+ * @param instance a unique ID that the client library has made, and repeats when it reconnects; empty for none
+ * @param reconnects whether it says that it had a connection before
  */
-public record Login(Credentials credentials, String clientId, String product) {
+public record Login(Credentials credentials, String clientId, String product, String instance, boolean reconnects) {
     private static final int MAX_PRODUCT_CHARS = 100;
+
+    /** A client that cannot be recognized when it reconnects. */
+    public Login(Credentials credentials, String clientId, String product) {
+        this(credentials, clientId, product, "", false);
+    }
 
     /** One short line of what a client calls itself. */
     public static String productOf(@Nullable Object name, @Nullable Object version) {

@@ -18,17 +18,18 @@ import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
+import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.server.text.Printable;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,13 +59,16 @@ public final class Receiver {
         void onClosed(Failure failure);
     }
 
+    final BranchMessages inBranches = new BranchMessages();
+
     private final Returns returns;
+    private final Drain drain = new Drain();
     private final GatewayEngine host;
     private final boolean browses;
     private final Listener listener;
     private final Prefetch prefetch;
     private final Set<Unsettled> unsettled = new LinkedHashSet<>();
-    private final Map<LaneRange, Unsettled> lost = new HashMap<>();
+
     private SessionPool.@Nullable Session session;
 
     /** Null until the receiver is open. */
@@ -76,7 +80,7 @@ public final class Receiver {
     private int id;
     private long credit;
     private int taken;
-    private long changes;
+    private boolean opening = true;
     private boolean returnsSurplus;
     private boolean competes;
     private boolean awaitsGapReport;
@@ -85,16 +89,10 @@ public final class Receiver {
     private boolean browsed;
     private boolean reportedBrowsed;
     private @Nullable Unsettled reported;
-    private @Nullable Runnable drained;
-    private boolean draining;
+    /** The pattern that it is subscribing to, and the key of the senders that wait for that. */
+    private @Nullable TopicPattern gathering;
 
-    /** Messages of branches that are being decided. A rollback can bring them back before its response. */
-    private final LaneRangeSet deciding = new LaneRangeSet();
-
-    /** Messages of branches that wait for their decision. */
-    private final LaneRangeSet prepared = new LaneRangeSet();
-
-    private final LaneRangeSet backEarly = new LaneRangeSet();
+    private OptionalInt precededSenders = OptionalInt.empty();
 
     Receiver(GatewayEngine host, boolean browses, Listener listener) {
         this.host = host;
@@ -105,12 +103,46 @@ public final class Receiver {
         host.addHandles(HANDLES);
     }
 
-    void open(ConsumerTarget requested, Completion<Nothing> completion) {
+    /** Subscribing to a pattern waits for other clients' transactions, so it steps aside. */
+    void open(ConsumerTarget requested, Runnable stepAside, Completion<Nothing> completion) {
+        BiConsumer<ConsumerTarget, Completion<Nothing>> opener = (target, opened) -> {
+            gathering = TopicPattern.of(target.name()).orElse(null);
+            if (gathering != null) {
+                stepAside.run();
+            }
+            openResolved(target, opened);
+        };
         if (browses) {
-            host.names.forBrowser(requested, completion.after(target -> openResolved(target, completion)));
+            host.names.forBrowser(requested, completion.after(target -> opener.accept(target, completion)));
         } else {
-            host.names.openConsumer(requested, this::openResolved, completion);
+            host.names.openConsumer(requested, opener, completion);
         }
+    }
+
+    void onOpeningEnded() {
+        opening = false;
+        gathering = null;
+    }
+
+    /** For a client that sends without waiting for the response: what senders with this key send from now on reaches it. */
+    public void precede(int senderKey) {
+        precededSenders = OptionalInt.of(senderKey);
+    }
+
+    /** Whether a send might miss this subscription by overtaking it. */
+    boolean precedes(int senderKey, DestinationName written) {
+        return gathering != null
+                && precededSenders.equals(OptionalInt.of(senderKey))
+                && (!host.names.isPlain(written) || (!written.kind().isQueue() && gathering.matches(written.name())));
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    /** Whether its close waits for the end of its opening. */
+    boolean closesLate() {
+        return closed && opening;
     }
 
     private void openResolved(ConsumerTarget target, Completion<Nothing> completion) {
@@ -150,7 +182,7 @@ public final class Receiver {
     public void credit(long messages) {
         credit = Math.max(0, messages);
         returnsSurplus = false;
-        drained = null;
+        drain.request(null);
         wake();
     }
 
@@ -169,7 +201,7 @@ public final class Receiver {
 
     /** Passes on the messages that are available, within the credit. Then sets the credit to 0 and runs the action. */
     public void drain(Runnable action) {
-        drained = action;
+        drain.request(action);
         wake();
     }
 
@@ -187,14 +219,10 @@ public final class Receiver {
     }
 
     boolean offer(Delivery delivery) {
-        Unsettled again = lost.isEmpty() ? null : lost.remove(delivery.range());
-        if (again != null) {
-            again.state = State.HELD;
+        BranchMessages.Arrival arrival = inBranches.onDelivered(delivery.range());
+        if (arrival == BranchMessages.Arrival.COPY) {
             taken++;
-        } else if (deciding.contains(delivery.lane(), delivery.sequence())) {
-            backEarly.add(delivery.range());
-            taken++;
-        } else if (prepared.contains(delivery.lane(), delivery.sequence())) {
+        } else if (arrival == BranchMessages.Arrival.VOID) {
             host.onConnectionFailed(
                     Failure.refused(
                             ErrorCode.NOT_LEADER,
@@ -202,7 +230,7 @@ public final class Receiver {
         } else if (returnsSurplus && prefetch.size() >= credit) {
             return false;
         } else if (host.socket.isOpen() || closed) { // otherwise it returns when the connection ends
-            changes++;
+            drain.onChange();
             prefetch.add(delivery);
         }
         wake();
@@ -210,7 +238,7 @@ public final class Receiver {
     }
 
     List<LaneRange> recall(Predicate<Delivery> which) {
-        changes++;
+        drain.onChange();
         wake();
         return prefetch.remove(which);
     }
@@ -238,8 +266,9 @@ public final class Receiver {
         while (ready && !closed && credit > 0 && prefetch.size() > 0 && host.socket.isWritable()) {
             ready = !returns.arePending() && passFirst(from);
         }
-        long wanted =
-                host.socket.isWritable() && !returns.arePending() ? Math.max(credit, browses ? 1 : lost.size()) : 0;
+        long wanted = host.socket.isWritable() && !returns.arePending()
+                ? Math.max(credit, browses ? 1 : inBranches.lostCount())
+                : 0;
         int most = host.gateway.context.buffers().isOutputScarce() ? 1 : window;
         host.engine.demand(id, taken, (int) Math.min(wanted, most));
         taken = 0;
@@ -249,35 +278,26 @@ public final class Receiver {
             reportedBrowsed = true;
             listener.onBrowsed();
         }
-        if (drained != null && (credit == 0 || exhausted)) {
+        if (drain.isRequested() && (credit == 0 || exhausted)) {
             endDrain();
-        } else if (drained != null && !browses && !draining && prefetch.size() == 0 && wanted > 0) {
-            askForRest(drained);
+        } else if (!browses && prefetch.size() == 0 && wanted > 0 && drain.ask()) {
+            host.steps.start(
+                    Completion.<Nothing>ignored().precededBy(this::onDrainResponse),
+                    done -> host.engine.drain(id, done));
         }
     }
 
-    /** The engine's window may be small or recalled, so only a drain that changes nothing is the last. */
-    private void askForRest(Runnable request) {
-        long before = changes;
-        draining = true;
-        Runnable responded = () -> {
-            draining = false;
-            if (changes == before && request.equals(drained) && !closed && !returns.arePending()) {
-                withdraw();
-                endDrain();
-            }
-            wake();
-        };
-        host.steps.<Nothing>start(
-                Completion.of(done -> responded.run(), failure -> responded.run()),
-                done -> host.engine.drain(id, done));
+    private void onDrainResponse() {
+        if (drain.onResponse() && !closed && !returns.arePending()) {
+            withdraw();
+            endDrain();
+        }
+        wake();
     }
 
     private void endDrain() {
-        Runnable action = Objects.requireNonNull(drained);
-        drained = null;
         credit = 0;
-        action.run();
+        drain.end().run();
     }
 
     /** Returns false if the message has to wait. */
@@ -408,9 +428,7 @@ public final class Receiver {
     }
 
     private void forget(Unsettled message) {
-        if (message.state == State.LOST) {
-            lost.remove(message.delivery.range());
-        }
+        inBranches.forget(message);
         if (message.expiry != null) {
             message.expiry.cancel();
         }
@@ -423,52 +441,22 @@ public final class Receiver {
         return id;
     }
 
-    /** Whether the messages of a rolled-back branch are still on their way back. */
-    boolean awaitsLost() {
-        return !lost.isEmpty();
-    }
-
     boolean holdsAny(Predicate<Delivery> which) {
         return unsettled.stream().anyMatch(each -> which.test(each.delivery));
     }
 
-    /** From now on the broker may take these messages back. */
-    void onDeciding(List<Unsettled> messages) {
-        deciding.addAll(Unsettled.rangesOf(messages));
-        prepared.removeAll(Unsettled.rangesOf(messages));
-    }
-
-    /** The branch waits for its decision, which may come through another connection. */
-    void onStillPrepared(List<Unsettled> messages) {
-        prepared.addAll(Unsettled.rangesOf(messages));
-        deciding.removeAll(Unsettled.rangesOf(messages));
-    }
-
     void onCommitted(List<Unsettled> messages) {
-        if (!deciding.isEmpty()) {
-            deciding.removeAll(Unsettled.rangesOf(messages));
-        }
+        inBranches.onCommitted(messages);
         messages.forEach(this::forget);
         afterSettlement();
     }
 
     /** The client holds the messages again; the engine holds only those in the ranges. */
     void onRolledBack(List<Unsettled> messages, List<LaneRange> stillHeld) {
-        LaneRangeSet held = new LaneRangeSet();
-        held.addAll(stillHeld);
-        for (Unsettled message : messages) {
-            LaneRange range = message.delivery.range();
-            message.counted |= !held.containsAll(range);
-            message.state = held.containsAll(range) || backEarly.containsAll(range) ? State.HELD : State.LOST;
-            if (message.state == State.LOST) {
-                lost.put(range, message);
-            }
-            deciding.remove(range);
-            backEarly.remove(range);
-        }
+        inBranches.onRolledBack(messages, stillHeld);
         if (closed) {
             settle(messages, Outcome.RETURNED, Completion.ignored());
-        } else if (!lost.isEmpty()) { // the client redelivers them by itself, so they should be back first
+        } else if (inBranches.lostCount() > 0) { // the client redelivers them by itself, so they should be back first
             wake();
             host.steps.<Nothing>await(Completion.ignored(), done -> host.engine.drain(id, done));
         }
@@ -476,7 +464,7 @@ public final class Receiver {
 
     private void afterSettlement() {
         if (closed && unsettled.isEmpty()) {
-            host.steps.run(() -> {
+            host.steps.run(this::closesLate, () -> {
                 if (host.receivers.remove(id) != null) {
                     host.receivingSessions.give(Objects.requireNonNull(session));
                 }
@@ -504,7 +492,7 @@ public final class Receiver {
                 .toList());
         LaneRangeSet unseen = new LaneRangeSet();
         unseen.addAll(take(List.copyOf(unsettled)));
-        host.steps.await(completion, done -> {
+        host.steps.await(this::closesLate, completion, (done, stepAside) -> {
             unseen.addAll(prefetch.remove(each -> true));
             host.engine.closeConsumer(
                     id, browses ? List.of() : unseen.toList(), settled.isEmpty() ? done : Completion.ignored());
@@ -513,6 +501,11 @@ public final class Receiver {
             }
         });
         afterSettlement();
+    }
+
+    /** Closes it at the server's wish. Only messages that the client has worked on in a transaction count as delivered. */
+    void dismiss() {
+        close(unsettled.stream().filter(each -> each.seen).toList(), Outcome.RETURNED, Completion.ignored());
     }
 
     void onClosedByBroker(Failure failure) {

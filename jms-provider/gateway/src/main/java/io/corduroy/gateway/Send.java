@@ -11,6 +11,7 @@ import io.corduroy.client.large.ChunkedBody;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.ForeignHeader;
 import jakarta.jms.JMSException;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** One send, from the lookup of its destination to its confirmation. */
-final class Send implements SendCompletion {
+final class Send implements SendCompletion, Steps.Caller {
     private final GatewayEngine host;
     private final Sender sender;
     private final Envelope envelope;
@@ -46,10 +47,31 @@ final class Send implements SendCompletion {
         this.completion = completion;
     }
 
+    @Override
+    public Object owner() {
+        return transaction == null ? sender : transaction;
+    }
+
+    /** A subscription to a pattern waits for transactions that have sent, so those must not wait for it. */
+    @Override
+    public boolean mustWait() {
+        DestinationName to = envelope.destination();
+        return host.awaitedTemporaries.contains(to)
+                || EncodedMessage.of(envelope.encoded())
+                        .replyTo()
+                        .filter(host.awaitedTemporaries::contains)
+                        .isPresent()
+                || ((transaction == null || !transaction.hasSent)
+                        && host.receivers.values().stream().anyMatch(each -> each.precedes(sender.key, to)));
+    }
+
     void start(Runnable next) {
         if (transaction == null && sender.committing) {
             sender.afterCommit = () -> start(next);
             return;
+        }
+        if (transaction != null) {
+            transaction.hasSent = true;
         }
         awaited = 1;
         submitted = 0;
@@ -192,7 +214,7 @@ final class Send implements SendCompletion {
             members.forEach(host.engine::invalidateDestination);
             if (!repeated && transaction == null && sender.hasOneSend()) {
                 repeated = true;
-                host.steps.add(this::start);
+                host.steps.add(this, this::start);
                 return;
             }
         }

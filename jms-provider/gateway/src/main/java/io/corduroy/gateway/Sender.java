@@ -21,8 +21,9 @@ public final class Sender {
     }
 
     final SessionRoutes routes = new SessionRoutes();
+    final int key;
     private final GatewayEngine host;
-    private final int key;
+
     private SessionPool.@Nullable Session session;
     private int countedRoutes;
     private int unfinished;
@@ -43,7 +44,7 @@ public final class Sender {
 
     /** Completes when the message is confirmed. A failure other than that of the conversion dooms the transaction. */
     public void send(OutboundMessage message, @Nullable Transaction transaction, Completion<Nothing> completion) {
-        admit(() -> message, transaction, completion).ifPresent(send -> host.steps.add(send::start));
+        admit(() -> message, transaction, completion).ifPresent(send -> host.steps.add(send, send::start));
     }
 
     /** The same for a compressed message. Like a large frame it waits for memory, and other connections run before each one. */
@@ -52,13 +53,15 @@ public final class Sender {
         unfinished++;
         host.backlog.add(compressedBytes);
         host.gateway.compressedBytes.addAndGet(compressedBytes);
-        host.steps.add(next -> whenRoom(0, () -> {
-            unfinished--;
-            host.gateway.compressedBytes.addAndGet(-compressedBytes);
-            host.backlog.remove(compressedBytes);
-            admit(message, transaction, completion).ifPresentOrElse(send -> send.start(next), next);
-            releaseIfDone();
-        }));
+        host.steps.add(
+                Steps.Caller.of(transaction == null ? this : transaction),
+                next -> whenRoom(0, () -> {
+                    unfinished--;
+                    host.gateway.compressedBytes.addAndGet(-compressedBytes);
+                    host.backlog.remove(compressedBytes);
+                    admit(message, transaction, completion).ifPresentOrElse(send -> send.start(next), next);
+                    releaseIfDone();
+                }));
     }
 
     private void whenRoom(int delayMs, Runnable action) {

@@ -3,15 +3,54 @@ package io.corduroy.gateway;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.server.listener.EngineHost;
 import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** Lets a connection's calls take effect in order. A step waits for lookups, but usually not for the disk. */
+/**
+ * Lets a connection's calls take effect in order. A step waits for lookups, but usually not for the disk.
+ *
+ * <p>A call that may have to wait for other clients <i>steps aside</i>. Until it ends, the steps that depend on it are parked, and
+ * all others go on.
+ */
 final class Steps {
-    private final ArrayDeque<Consumer<Runnable>> waiting = new ArrayDeque<>(2);
+    private static final Caller ANY = () -> false;
+
+    /** Says whether a step has to be parked. */
+    interface Caller {
+        /** Whether it needs the outcome of a call that has stepped aside. */
+        boolean mustWait();
+
+        /** Steps with the same owner keep their order. */
+        default @Nullable Object owner() {
+            return null;
+        }
+
+        /** A caller that waits only for its owner's earlier steps. */
+        static Caller of(Object owner) {
+            return new Owned(owner);
+        }
+    }
+
+    private record Owned(Object owner) implements Caller {
+        @Override
+        public boolean mustWait() {
+            return false;
+        }
+    }
+
+    private record Step(Caller caller, Consumer<Runnable> body) {}
+
+    private final ArrayDeque<Step> waiting = new ArrayDeque<>(2);
+    private final ArrayDeque<Step> parked = new ArrayDeque<>(0);
+    private final Set<Object> parkedOwners = new HashSet<>(0);
     private final EngineHost host;
     private final Backlog backlog;
     private final Runnable advance = this::advance;
     private final Runnable next = this::next;
+    private int aside;
     private boolean busy;
 
     Steps(EngineHost host, Backlog backlog) {
@@ -21,17 +60,22 @@ final class Steps {
 
     /** The step runs its argument, once, when the next one may begin. */
     void add(Consumer<Runnable> step) {
-        waiting.add(step);
+        add(ANY, step);
+    }
+
+    void add(Caller caller, Consumer<Runnable> step) {
+        waiting.add(new Step(caller, step));
         backlog.add(0);
-        if (!busy) {
-            busy = true;
-            host.run(advance);
-        }
+        wake();
     }
 
     /** A step that the next one need not wait for. */
     void run(Runnable step) {
-        add(done -> {
+        run(ANY, step);
+    }
+
+    void run(Caller caller, Runnable step) {
+        add(caller, done -> {
             step.run();
             done.run();
         });
@@ -39,17 +83,43 @@ final class Steps {
 
     /** A step whose outcome the next one waits for. */
     <T> void await(Completion<T> completion, Consumer<Completion<T>> step) {
+        await(ANY, completion, (done, stepAside) -> step.accept(done));
+    }
+
+    /** The same, until the step runs its second argument to step aside. */
+    <T> void await(Caller caller, Completion<T> completion, BiConsumer<Completion<T>, Runnable> step) {
         backlog.countLookups(1);
-        add(done -> step.accept(outside(completion.precededBy(() -> {
-            backlog.countLookups(-1);
-            done.run();
-        }))));
+        add(caller, done -> {
+            boolean[] steppedAside = {false};
+            Runnable stepAside = () -> {
+                if (!steppedAside[0]) {
+                    steppedAside[0] = true;
+                    aside++;
+                    host.run(advance);
+                }
+            };
+            Runnable ended = () -> {
+                backlog.countLookups(-1);
+                if (steppedAside[0]) {
+                    aside--;
+                    unpark();
+                    backlog.remove(0);
+                } else {
+                    done.run();
+                }
+            };
+            step.accept(outside(completion.precededBy(ended)), stepAside);
+        });
     }
 
     /** A step whose outcome only the end of the connection waits for. */
     <T> void start(Completion<T> completion, Consumer<Completion<T>> step) {
+        start(ANY, completion, step);
+    }
+
+    <T> void start(Caller caller, Completion<T> completion, Consumer<Completion<T>> step) {
         backlog.add(0);
-        run(() -> step.accept(outside(completion.precededBy(() -> backlog.remove(0)))));
+        run(caller, () -> step.accept(outside(completion.precededBy(() -> backlog.remove(0)))));
     }
 
     /** Passes an outcome on after the engine's call has returned. */
@@ -59,16 +129,46 @@ final class Steps {
                 failure -> host.run(() -> completion.onFailed(failure)));
     }
 
+    private void unpark() {
+        while (!parked.isEmpty()) {
+            waiting.addFirst(parked.removeLast());
+        }
+        parkedOwners.clear();
+        wake();
+    }
+
+    private void wake() {
+        if (!busy) {
+            busy = true;
+            host.run(advance);
+        }
+    }
+
     private void next() {
         host.run(advance);
         backlog.remove(0);
     }
 
     private void advance() {
-        Consumer<Runnable> step = waiting.poll();
+        Step step = waiting.poll();
+        while (step != null && aside > 0 && park(step)) {
+            step = waiting.poll();
+        }
         busy = step != null;
         if (step != null) {
-            step.accept(next);
+            step.body().accept(next);
         }
+    }
+
+    private boolean park(Step step) {
+        Object owner = step.caller().owner();
+        if (!parkedOwners.contains(owner) && !step.caller().mustWait()) {
+            return false;
+        }
+        parked.add(step);
+        if (owner != null) {
+            parkedOwners.add(owner);
+        }
+        return true;
     }
 }

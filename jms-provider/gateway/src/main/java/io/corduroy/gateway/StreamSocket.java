@@ -315,16 +315,21 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         close(reason);
     }
 
-    /**
-     * These protocols have no warnings, so the connection ends, as it does when Artemis or Classic fails over. The error comes last, so
-     * a client that reconnects at once finds its client ID free and its messages back in order.
-     */
+    /** These protocols have no warnings, so the connection ends, as it does when Artemis or Classic fails over. */
     @Override
     public void onGap(List<DestinationName> destinations, String cause) {
-        Failure gap = Failure.refused(
+        onDismissed(Failure.refused(
                 ErrorCode.NOT_LEADER,
-                "messages of " + destinations.get(0) + " may have been missed, because " + cause + "; reconnect");
-        end(Completion.of(done -> onFailed(gap), failure -> onFailed(gap)));
+                "messages of " + destinations.get(0) + " may have been missed, because " + cause + "; reconnect"));
+    }
+
+    /** The error comes last, so a client that reconnects at once finds its client ID free and its messages back in order. */
+    @Override
+    public void onDismissed(Failure why) {
+        if (connection != null && !ended) {
+            connection.dismissReceivers();
+        }
+        end(Completion.<Nothing>ignored().precededBy(() -> onFailed(why)));
     }
 
     /** Logs what the client may not learn, a few lines a minute for the listener. */

@@ -19,6 +19,10 @@ public final class Transaction {
     private static final int HANDLES = 4;
 
     final Map<Receiver, List<Unsettled>> accepted = new LinkedHashMap<>();
+    /** Keeps its steps in order. */
+    final Steps.Caller caller = Steps.Caller.of(this);
+
+    boolean hasSent;
     private final GatewayEngine host;
     private SessionPool.@Nullable Session session;
     private @Nullable Failure doom;
@@ -40,6 +44,7 @@ public final class Transaction {
     public void accept(Unsettled message) {
         if (message.state == Unsettled.State.HELD) {
             message.state = Unsettled.State.ENLISTED;
+            message.seen = true;
             accepted.computeIfAbsent(message.receiver, receiver -> new ArrayList<>())
                     .add(message);
         } else if (message.state != Unsettled.State.ENLISTED) {
@@ -67,7 +72,7 @@ public final class Transaction {
                     onRolledBack(ranges());
                     completion.onFailed(failure);
                 });
-        host.steps.start(ended, done -> {
+        host.steps.start(caller, ended, done -> {
             int sessionId = seal();
             ranges().forEach((consumerId, ranges) ->
                     host.engine.acknowledgeThrough(sessionId, consumerId, true, ranges, Completion.ignored()));
@@ -79,6 +84,7 @@ public final class Transaction {
     public void rollback(Completion<Nothing> completion) {
         returnMessages(ranges());
         host.steps.start(
+                caller,
                 completion.precededBy(this::end),
                 done -> host.engine.rollback(session().id(), done));
     }

@@ -33,6 +33,9 @@ public final class Unsettled {
     /** Whether the broker has counted this delivery, with the rollback of a prepared branch. */
     boolean counted;
 
+    /** Whether a transaction has accepted it. */
+    boolean seen;
+
     @Nullable
     Cancellable expiry;
 

@@ -195,8 +195,9 @@ public final class XaBranches {
         branch.sealed = true;
         branch.busy = true;
         List<Receiver> receivers = List.copyOf(branch.work.accepted.keySet());
-        branch.work.accepted.forEach(Receiver::onDeciding);
+        branch.work.accepted.forEach((receiver, messages) -> receiver.inBranches.onDeciding(messages));
         ask(
+                branch.work.caller,
                 outcome -> {
                     afterStep(id, branch);
                     whenBack(
@@ -212,7 +213,7 @@ public final class XaBranches {
 
     /** The client redelivers its copies on the response, and can commit them only once the broker has returned them. */
     private void whenBack(List<Receiver> receivers, long deadlineMs, Runnable respond) {
-        if (receivers.stream().anyMatch(Receiver::awaitsLost) && host.nowMs() < deadlineMs) {
+        if (receivers.stream().anyMatch(each -> each.inBranches.lostCount() > 0) && host.nowMs() < deadlineMs) {
             host.schedule(POLL_MS, () -> whenBack(receivers, deadlineMs, respond));
         } else {
             host.steps.run(respond);
@@ -263,7 +264,7 @@ public final class XaBranches {
                 branch.work.onCommitted();
             }
         } else {
-            branch.work.accepted.forEach(Receiver::onStillPrepared);
+            branch.work.accepted.forEach((receiver, messages) -> receiver.inBranches.onStillPrepared(messages));
         }
         Runnable decision = branch.earlyDecision;
         branch.earlyDecision = null;
@@ -273,7 +274,11 @@ public final class XaBranches {
     }
 
     private void ask(Consumer<XAOutcome> done, Consumer<Consumer<XAOutcome>> request) {
-        host.steps.<XAOutcome>start(Completion.of(done, never -> {}), step -> request.accept(step::onDone));
+        ask(Steps.Caller.of(this), done, request);
+    }
+
+    private void ask(Steps.Caller caller, Consumer<XAOutcome> done, Consumer<Consumer<XAOutcome>> request) {
+        host.steps.<XAOutcome>start(caller, Completion.of(done, never -> {}), step -> request.accept(step::onDone));
     }
 
     private static XAOutcome unknown(BranchId id) {

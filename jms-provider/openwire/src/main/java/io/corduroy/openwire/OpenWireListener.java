@@ -39,9 +39,10 @@ public final class OpenWireListener implements ListenerService {
 
     static TcpListener start(Gateway gateway, ListenerContext context, InetSocketAddress address) throws IOException {
         int maxFrameBytes = gateway.maxMessageBytes() + HEADER_BYTES;
+
         int idleTimeoutMs = Math.toIntExact(context.config().get(GatewaySettings.OPENWIRE_IDLE_TIMEOUT));
         Command.WireFormatInfo offer = Negotiation.offer(idleTimeoutMs, maxFrameBytes, CorduroyMetaData.product());
-        Successions successions = new Successions();
+
         Siblings siblings = new Siblings();
         RefusalLog refusals = new RefusalLog();
         LinkOptions options = context.linkOptions()
@@ -53,6 +54,6 @@ public final class OpenWireListener implements ListenerService {
                         address,
                         context.buffers(),
                         context.sockets(),
-                        link -> new OpenWireSocket(gateway, offer, successions, siblings, refusals, link));
+                        link -> new OpenWireSocket(gateway, offer, siblings, refusals, link));
     }
 }

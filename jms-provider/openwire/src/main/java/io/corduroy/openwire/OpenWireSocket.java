@@ -30,7 +30,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
 
     private final Gateway gateway;
     private final Command.WireFormatInfo offer;
-    private final Successions successions;
+
     private final Siblings siblings;
     private final RefusalLog refusals;
     private final Link<Command> link;
@@ -38,22 +38,17 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     private @Nullable GatewayConnection connection;
     private @Nullable Commands commands;
     private String product = "";
-    private String key = "";
+    private boolean dismissed;
     private boolean faultTolerant;
 
     /** Reading is paused meanwhile, but the previous connection or a disconnect can resume it. */
     private boolean loggingIn;
 
     OpenWireSocket(
-            Gateway gateway,
-            Command.WireFormatInfo offer,
-            Successions successions,
-            Siblings siblings,
-            RefusalLog refusals,
-            Link<Command> link) {
+            Gateway gateway, Command.WireFormatInfo offer, Siblings siblings, RefusalLog refusals, Link<Command> link) {
         this.gateway = gateway;
         this.offer = offer;
-        this.successions = successions;
+
         this.siblings = siblings;
         this.refusals = refusals;
         this.link = link;
@@ -81,6 +76,8 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
             link.close("the client has closed the connection");
         } else if (command instanceof Command.ConnectionControl) {
             replies.succeed(command);
+        } else if (dismissed && (commands == null || !(command instanceof Command.MessageAck))) {
+            return; // a failover client repeats it
         } else if (commands == null) {
             logIn(command, replies);
         } else if (command instanceof Command.RemoveInfo remove && remove.objectId() instanceof Id.ConnectionId) {
@@ -121,8 +118,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
             loggingIn = true;
             link.pauseReading();
             faultTolerant = info.faultTolerant();
-            key = Successions.keyOf(info, link);
-            successions.enter(key, this, () -> link.loop().execute(() -> open(info, client)));
+            open(info, client);
         } else {
             refuse(
                     CloseReason.Kind.PROTOCOL_ERROR,
@@ -131,14 +127,13 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     }
 
     private void open(Command.ConnectionInfo info, Replies client) {
-        if (!link.isOpen()) {
-            return;
-        }
         Login login = new Login(
                 new Credentials(
                         gateway, link, Objects.toString(info.userName(), ""), Objects.toString(info.password(), "")),
                 Objects.toString(info.clientId(), ""),
-                product);
+                product,
+                info.connectionId().value(),
+                info.failoverReconnect());
         GatewayConnection opening = new GatewayConnection(gateway, link, login, this);
         connection = opening;
         opening.open(Completion.of(
@@ -172,21 +167,19 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
             commands.onEnded();
             commands = null;
         }
-        String leaving = key;
-        Completion<Nothing> left = completion.precededBy(() -> successions.leave(leaving, this));
         if (connection == null) {
-            left.onDone(Nothing.NOTHING);
+            completion.onDone(Nothing.NOTHING);
         } else {
-            connection.close(left);
+            connection.close(completion);
         }
     }
 
-    /** Any thread. */
-    void evict(Runnable whenEnded) {
-        link.loop().execute(() -> {
-            link.close("the client has reconnected");
-            logOut(Completion.<Nothing>ignored().precededBy(whenEnded));
-        });
+    /** The client goes on with its prefetch until the socket closes, so acknowledgments are taken to the last. */
+    @Override
+    public void onDismissed(Failure why) {
+        dismissed = true;
+        GatewayConnection leaving = Objects.requireNonNull(connection);
+        leaving.whenIdle(() -> link.closeAfterQueued(why.text()));
     }
 
     private void refuse(Enum<?> cause, JMSException reason) {
@@ -247,6 +240,9 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     @Override
     public void onClosed(Link<Command> closed, CloseReason reason) {
         gateway.awaitedLogins.remove(link);
+        if (dismissed && commands != null) {
+            commands.closeConsumers(-1);
+        }
         logOut(Completion.ignored());
     }
 }

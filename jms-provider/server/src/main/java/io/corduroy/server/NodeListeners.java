@@ -9,6 +9,7 @@ import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.DescriptorShares;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.listener.ListenerContext;
+import io.corduroy.server.listener.OrderlyStop;
 import io.corduroy.server.listener.UserLinks;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Authenticators;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.IntSupplier;
@@ -36,6 +38,9 @@ final class NodeListeners {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeListeners.class);
 
+    /** Without a quorum, connections cannot end in order. */
+    private static final long MAX_STOP_MS = 5_000;
+
     private record Running(TcpListener listener, ListenAddress advertised) {}
 
     private final NodeConfig config;
@@ -43,6 +48,7 @@ final class NodeListeners {
     private final Topology topology;
     private final IntSupplier partitions;
     private final SocketLimit sockets;
+    private final ConcurrentMap<Class<?>, Object> shared = new ConcurrentHashMap<>();
     private final Map<ListenerProtocol, Running> running = new ConcurrentHashMap<>();
 
     NodeListeners(NodeConfig config, int node, Topology topology, IntSupplier partitions) {
@@ -106,7 +112,7 @@ final class NodeListeners {
             throw new ConfigException("kafka.advertised needs kafka.address");
         }
         BufferBudget buffers = HeapShares.clientBuffers(Runtime.getRuntime().maxMemory());
-        ConcurrentMap<Class<?>, Object> shared = new ConcurrentHashMap<>();
+
         for (ListenerProtocol protocol : ListenerProtocol.configured(config)) {
             start(
                     protocol,
@@ -177,8 +183,18 @@ final class NodeListeners {
                 .map(each -> each.advertised().toString());
     }
 
-    /** Stops accepting; open connections end with the node's other connections. */
+    /** Stops accepting, and ends the gateway's connections in order. Others end with those of the native listener. */
     void close() {
         running.values().forEach(each -> each.listener().close());
+        CompletableFuture<?>[] stops = shared.values().stream()
+                .filter(OrderlyStop.class::isInstance)
+                .map(each -> ((OrderlyStop) each).stop().toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new);
+        try {
+            PartitionStart.await(
+                    CompletableFuture.allOf(stops), Math.min(MAX_STOP_MS, config.get(Settings.NODE_SHUTDOWN_TIMEOUT)));
+        } catch (IOException e) {
+            LOG.warn("gateway connections did not end in time; their prefetched messages will be flagged redelivered");
+        }
     }
 }

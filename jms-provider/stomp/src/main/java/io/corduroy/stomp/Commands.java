@@ -39,8 +39,9 @@ final class Commands {
         this.connection = connection;
         destinations = new Destinations(connection, socket::onFailed);
         receipts = new Receipts(socket, connection);
-        subscriptions = new Subscriptions(socket, connection, destinations, receipts, clientId);
-        sender = connection.sender(Gateway.randomSenderKey());
+        int senderKey = Gateway.randomSenderKey();
+        subscriptions = new Subscriptions(socket, connection, destinations, receipts, clientId, senderKey);
+        sender = connection.sender(senderKey);
     }
 
     void execute(StompFrame frame) throws MalformedFrameException {

@@ -7,6 +7,7 @@ import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.GatewayConnection;
 import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Responds to frames in their order, so that a receipt also confirms the sends before it. A failure ends the connection. */
@@ -49,6 +50,25 @@ final class Receipts {
 
     /** Call when nothing can keep the result from being completed. */
     Completion<Nothing> of(StompFrame frame) {
+        return add(frame);
+    }
+
+    /** For a call that may step aside. Its response then takes its turn when it is known, and the later ones do not wait. */
+    void submitSlow(StompFrame frame, Consumer<Completion<Nothing>> call) {
+        Response response = add(frame);
+        boolean[] aside = {false};
+        call.accept(response.precededBy(() -> {
+            if (aside[0]) {
+                waiting.add(response);
+            }
+        }));
+        connection.afterCalls(() -> {
+            aside[0] = !response.finished && waiting.remove(response);
+            respond();
+        });
+    }
+
+    private Response add(StompFrame frame) {
         Response response = new Response(frame.headers().get("receipt"));
         waiting.add(response);
         connection.addHandles(Gateway.handlesOf(response.receipt));

@@ -34,6 +34,7 @@ final class Subscriptions {
     private final Destinations destinations;
     private final Receipts receipts;
     private final String clientId;
+    private final int senderKey;
 
     /** As on Classic, subscriptions may share an ID, and UNSUBSCRIBE ends the newest. No list is empty. */
     private final Map<String, List<Subscription>> open = new LinkedHashMap<>();
@@ -43,7 +44,9 @@ final class Subscriptions {
             GatewayConnection connection,
             Destinations destinations,
             Receipts receipts,
-            String clientId) {
+            String clientId,
+            int senderKey) {
+        this.senderKey = senderKey;
         this.socket = socket;
         this.connection = connection;
         this.destinations = destinations;
@@ -56,7 +59,8 @@ final class Subscriptions {
         Subscription subscription = new Subscription(socket, destinations, id, frame);
         ConsumerTarget source = sourceOf(frame);
         open.computeIfAbsent(id, first -> new ArrayList<>(1)).add(0, subscription);
-        subscription.open(connection, source, receipts.of(frame));
+        receipts.submitSlow(frame, receipt -> subscription.open(connection, source, receipt));
+        subscription.receiver().precede(senderKey);
     }
 
     private String idOf(StompFrame frame) throws MalformedFrameException {

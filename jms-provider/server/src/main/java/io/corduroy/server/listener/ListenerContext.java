@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * @param clockMs the wall clock of the node's partitions
  * @param sockets the listener's share of the file descriptors
  * @param buffers shared by all protocols of the gateway
- * @param shared what the node's listeners have in common, by its type
+ * @param shared what the node's listeners have in common, by its type; see also {@link OrderlyStop}
  */
 public record ListenerContext(
         NodeConfig config,

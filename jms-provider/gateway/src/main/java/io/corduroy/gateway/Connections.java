@@ -1,0 +1,106 @@
+package io.corduroy.gateway;
+
+import io.corduroy.server.listener.ListenerContext;
+import io.corduroy.server.listener.OrderlyStop;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** A node's gateway connections, of all protocols. Hands a client's name over to its next login, and ends them all. Any thread. */
+final class Connections implements OrderlyStop {
+    private static final String VACATE = "gateway.vacate";
+
+    /** What a login asks for, once its user is authenticated. The fields are those of {@link Login}. */
+    record Claim(String clientId, String instance, String user) {
+        /** What two connections cannot share; empty for nothing. */
+        String name() {
+            return clientId.isEmpty() ? instance : clientId;
+        }
+
+        boolean isOfSameClient(Claim other) {
+            return !instance.isEmpty() && instance.equals(other.instance) && user.equals(other.user);
+        }
+    }
+
+    /** A connection, from its authentication until the broker has freed its client ID. */
+    interface Member {
+        /** Completes when it has ended, or is known to stay. */
+        CompletableFuture<?> vacateFor(Claim claim);
+
+        /** Completes when it has ended. */
+        CompletableFuture<?> stop();
+    }
+
+    private final ListenerContext context;
+    private final Map<String, Set<Member>> byName = new HashMap<>();
+    private boolean stopping;
+
+    Connections(ListenerContext context) {
+        this.context = context;
+        context.acceptor().queryHandlers().register(VACATE, this::onVacate);
+    }
+
+    /** Completes when no earlier connection of this node is about to free the name. Empty if the node is stopping. */
+    synchronized Optional<CompletionStage<?>> enter(Claim claim, Member member) {
+        if (stopping) {
+            return Optional.empty();
+        }
+        CompletionStage<?> free = vacate(claim);
+        byName.computeIfAbsent(claim.name(), first -> new LinkedHashSet<>(2)).add(member);
+        return Optional.of(free);
+    }
+
+    synchronized void leave(Claim claim, Member member) {
+        byName.computeIfPresent(
+                claim.name(), (name, members) -> members.remove(member) && members.isEmpty() ? null : members);
+    }
+
+    private synchronized CompletableFuture<?> vacate(Claim claim) {
+        Set<Member> holders = claim.name().isEmpty() ? Set.of() : byName.getOrDefault(claim.name(), Set.of());
+        return all(List.copyOf(holders), each -> each.vacateFor(claim));
+    }
+
+    /** The other nodes, whether or not they are online. */
+    List<Integer> otherNodes() {
+        return context.topology().nodes().stream()
+                .map(each -> each.node())
+                .filter(node -> node != context.userLinks().node())
+                .toList();
+    }
+
+    /** Like {@link #enter}, for the connections of the other nodes. Fails if one of those does not respond. */
+    CompletionStage<?> vacateElsewhere(Claim claim) {
+        Map<String, String> arguments =
+                Map.of("client-id", claim.clientId(), "instance", claim.instance(), "user", claim.user());
+        return all(
+                otherNodes(),
+                node -> context.queries().ask(node, VACATE, arguments).toCompletableFuture());
+    }
+
+    private CompletionStage<List<Map<String, String>>> onVacate(Map<String, String> arguments) {
+        return vacate(new Claim(
+                        arguments.getOrDefault("client-id", ""),
+                        arguments.getOrDefault("instance", ""),
+                        arguments.getOrDefault("user", "")))
+                .thenApply(done -> List.of());
+    }
+
+    @Override
+    public synchronized CompletionStage<?> stop() {
+        stopping = true;
+        List<Member> members = new ArrayList<>();
+        byName.values().forEach(members::addAll);
+        return all(members, Member::stop);
+    }
+
+    private static <T> CompletableFuture<?> all(List<T> each, Function<T, CompletableFuture<?>> call) {
+        return CompletableFuture.allOf(each.stream().map(call).toArray(CompletableFuture<?>[]::new));
+    }
+}
