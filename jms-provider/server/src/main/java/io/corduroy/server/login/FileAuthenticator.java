@@ -51,7 +51,6 @@ public final class FileAuthenticator implements Authenticator {
     private final ThreadPoolExecutor hashing = thread("corduroy-login-hash");
     private final RoundRobinQueue<Runnable> turns = new RoundRobinQueue<>(MAX_WAITING_OF_HOST, MAX_WAITING);
     private final SecretKeySpec secret;
-    private final PasswordHash dummyHash;
     private final ScramKeys dummyKeys;
 
     // Guarded by this, which no event loop locks
@@ -94,7 +93,6 @@ public final class FileAuthenticator implements Authenticator {
         byte[] key = new byte[32];
         random.nextBytes(key);
         this.secret = new SecretKeySpec(key, "HmacSHA256");
-        this.dummyHash = PasswordHash.unmatchable(random);
         this.dummyKeys = ScramKeys.unmatchable(random);
     }
 
@@ -250,7 +248,7 @@ public final class FileAuthenticator implements Authenticator {
     private boolean matches(Attempt attempt, Users snapshot) {
         Login login = attempt.login();
         Optional<PasswordHash> kept = snapshot.hashOf(login.user());
-        boolean passwordMatches = kept.orElse(dummyHash).matches(login.password()) && kept.isPresent();
+        boolean passwordMatches = kept.orElseGet(snapshot::hashDecoy).matches(login.password()) && kept.isPresent();
         if (attempt.scram().isEmpty()) {
             return passwordMatches;
         }

@@ -4,6 +4,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.Collection;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
@@ -42,13 +43,10 @@ public final class PasswordHash {
         return new PasswordHash(iterations, salt, derive(password, salt, iterations, HASH_BYTES));
     }
 
-    /** A hash of no known password. It is free to make, and as slow to check as a real one. */
-    static PasswordHash unmatchable(SecureRandom random) {
-        byte[] salt = new byte[SALT_BYTES];
-        byte[] hash = new byte[HASH_BYTES];
-        random.nextBytes(salt);
-        random.nextBytes(hash);
-        return new PasswordHash(ITERATIONS, salt, hash);
+    /** A hash of no known password. It is free to make, and as slow to check as the slowest of the given ones. */
+    static PasswordHash decoyOf(Collection<PasswordHash> hashes) {
+        int iterations = hashes.stream().mapToInt(each -> each.iterations).max().orElse(1);
+        return new PasswordHash(iterations, new byte[SALT_BYTES], new byte[HASH_BYTES]);
     }
 
     /**

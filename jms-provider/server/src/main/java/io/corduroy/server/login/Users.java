@@ -182,6 +182,11 @@ public final class Users {
         return Optional.ofNullable(byName.get(name));
     }
 
+    /** What the password of an unknown user is checked against, so that the time taken does not reveal names. */
+    PasswordHash hashDecoy() {
+        return PasswordHash.decoyOf(byName.values());
+    }
+
     /** Whether a user can log in with SCRAM. */
     public boolean hasScram(String name) {
         return scram.containsKey(name);

@@ -21,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 class FileAuthenticatorTest {
 
     private static final SecureRandom RANDOM = new SecureRandom();
+    /** Enough to keep the hashing thread busy while a test looks at it. Later guesses are cheap, since they outlast the test. */
+    private static final int SLOW_GUESSES = 5;
+
     private static final Users ALICE = Users.none().with("alice", PasswordHash.of("wonder", 10, RANDOM));
 
     @TempDir
@@ -54,6 +57,13 @@ class FileAuthenticatorTest {
         assertThat(verdict("alice", "Wonder")).isEqualTo(Verdict.REJECTED);
         assertThat(verdict("alice", "")).isEqualTo(Verdict.REJECTED);
         assertThat(verdict("bob", "wonder")).isEqualTo(Verdict.REJECTED);
+    }
+
+    @Test
+    void anUnknownUserCostsAsManyRoundsAsTheSlowestOfTheFile() {
+        assertThat(ALICE.hashDecoy()).hasToString("pbkdf2-sha512$10");
+        assertThat(ALICE.with("bob", PasswordHash.of("builder", 25, RANDOM)).hashDecoy())
+                .hasToString("pbkdf2-sha512$25");
     }
 
     @Test
@@ -107,14 +117,13 @@ class FileAuthenticatorTest {
 
     @Test
     void guessingFromOneAddressDelaysNoOther() throws Exception {
-        Users.none()
-                .with("alice", PasswordHash.of("wonder", PasswordHash.ITERATIONS, RANDOM))
+        ALICE.with("slow", PasswordHash.of("wonder", PasswordHash.ITERATIONS, RANDOM))
                 .write(file);
         AtomicInteger guessed = new AtomicInteger();
         List<CompletableFuture<Verdict>> guesses = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             CompletableFuture<Verdict> guess = authenticator
-                    .authenticate(new Login("alice", "guess" + i, "10.0.0.1:" + i))
+                    .authenticate(new Login(i < SLOW_GUESSES ? "slow" : "alice", "guess" + i, "10.0.0.1:" + i))
                     .toCompletableFuture();
             guesses.add(guess.whenComplete((verdict, failure) -> guessed.incrementAndGet()));
         }
