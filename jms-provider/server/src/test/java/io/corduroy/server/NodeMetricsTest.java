@@ -50,6 +50,7 @@ class NodeMetricsTest {
                 .with(Settings.NODE_DATA, Optional.of(directory))
                 .with(Settings.METRICS_MAX_DESTINATIONS, 1)
                 .with(Settings.METRICS_HTTP_PORT, httpPort));
+        node.metrics().sampleOnlyOnRequest(); // what "others" has counted depends on the ranks at each sample
         client = new RawClient(handler -> node.connect(loops.next(), handler));
         client.say(RawClient.hello(1, ""));
         client.expect(ServerFrame.Welcome.class);

@@ -44,6 +44,7 @@ public final class NodeMetrics implements AutoCloseable {
     private final Optional<JmxPublisher> jmx;
     private final Optional<MetricsPage> page;
     private volatile @Nullable NodeSnapshot latest;
+    private volatile boolean periodic = true;
     private boolean closed; // guarded by this
 
     private NodeMetrics(
@@ -115,7 +116,15 @@ public final class NodeMetrics implements AutoCloseable {
         }
     }
 
+    /** Ends the periodic samples, for a caller that must know when each {@link #sample} is taken. */
+    public void sampleOnlyOnRequest() {
+        periodic = false;
+    }
+
     private void sampleAgain() {
+        if (!periodic) {
+            return;
+        }
         long startNs = System.nanoTime();
         sample();
         sampleIn(interval.after(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs)));
