@@ -33,7 +33,7 @@ class JoramTest {
             .toList();
 
     @Test
-    void whatPassesOnClassicPassesOverOpenWire(@TempDir Path folder) throws Exception {
+    void passesOverOpenWire(@TempDir Path folder) throws Exception {
         new TckHarness(new TckClasses(List.of(), CLASSES), folder).judge(Provider.OPENWIRE);
     }
 

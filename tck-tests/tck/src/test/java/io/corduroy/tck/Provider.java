@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import org.apache.activemq.artemis.core.config.Configuration;
@@ -49,9 +48,8 @@ enum Provider {
     /** A running broker, and the JNDI properties that lead to it. */
     record Broker(Properties jndi, AutoCloseable stop) {}
 
-    /** The provider whose passes this one must match. Without a peer, every test must pass. */
-    Optional<Provider> peer() {
-        return this == OPENWIRE ? Optional.of(CLASSIC) : Optional.empty();
+    boolean usesClassicClient() {
+        return this == OPENWIRE || this == CLASSIC;
     }
 
     /** Starts an empty broker in memory. The same arguments give the same JNDI properties. */

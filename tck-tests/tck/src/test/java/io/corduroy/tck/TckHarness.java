@@ -2,18 +2,24 @@ package io.corduroy.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs the classes of an outside suite side by side, and judges the results. */
 final class TckHarness {
+    private static final Path CLASSIC_FAILURES = Path.of("src/test/resources/classic-failures.txt");
+
     private final TckClasses classes;
     private final Path folder;
 
@@ -22,49 +28,49 @@ final class TckHarness {
         this.folder = folder;
     }
 
-    /** Requires a provider to pass every test, except those that fail on its peer. */
+    /** Requires every test to pass, except those that Classic's client fails on Classic. Classic must fail exactly those. */
     void judge(Provider provider) throws Exception {
-        ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("tck.shards", 12));
-        try {
-            Optional<Run> onPeer = provider.peer().map(peer -> start(peer, threads));
-            Run own = start(provider, threads);
-            List<String> excused = onPeer.isPresent() ? onPeer.get().awaitFailures() : List.of();
-            assertThat(own.awaitFailures().stream().filter(test -> !excused.contains(test)))
-                    .as("tests that fail only on %s", provider)
+        List<TckResult> results = run(provider);
+        System.out.println(provider + "\n" + PassTable.of(results));
+        judge(provider, results);
+    }
+
+    static void judge(Provider provider, List<TckResult> results) throws IOException {
+        Set<String> expected = provider.usesClassicClient() ? classicFailures() : Set.of();
+        assertThat(results).as("tests that pass on %s", provider).anyMatch(TckResult::passed);
+        assertThat(results.stream().filter(result -> !result.passed() && !expected.contains(result.test())))
+                .as("unexpected failures on %s", provider)
+                .isEmpty();
+        if (provider == Provider.CLASSIC) {
+            assertThat(results.stream().filter(result -> result.passed() && expected.contains(result.test())))
+                    .as("tests that pass on Classic, but are listed in %s", CLASSIC_FAILURES)
                     .isEmpty();
-        } finally {
-            threads.shutdownNow();
         }
     }
 
-    private Run start(Provider provider, ExecutorService threads) {
-        return new Run(
-                provider,
-                classes.tests().stream()
-                        .filter(Pattern.compile(System.getProperty("tck.only", ""))
-                                .asPredicate())
-                        .map(name ->
-                                threads.submit(() -> new ClassRun(provider, name, folder.resolve(provider + "-" + name))
-                                        .run(classes.classPath())))
-                        .toList());
+    static Set<String> classicFailures() throws IOException {
+        try (Stream<String> lines = Files.lines(CLASSIC_FAILURES)) {
+            return lines.filter(line -> !line.startsWith("#")).collect(Collectors.toSet());
+        }
     }
 
-    private record Run(Provider provider, List<Future<List<TckResult>>> byClass) {
-        List<String> awaitFailures() throws Exception {
+    private List<TckResult> run(Provider provider) throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("tck.shards", 12));
+        try {
+            List<Future<List<TckResult>>> byClass = classes.tests().stream()
+                    .filter(Pattern.compile(System.getProperty("tck.only", "")).asPredicate())
+                    .map(name ->
+                            threads.submit(() -> new ClassRun(provider, name, folder.resolve(provider + "-" + name))
+                                    .run(classes.classPath())))
+                    .toList();
             List<TckResult> results = new ArrayList<>();
             for (Future<List<TckResult>> ofClass : byClass) {
                 results.addAll(ofClass.get());
             }
             results.sort(Comparator.comparing(TckResult::test));
-            System.out.println(provider + "\n" + PassTable.of(results));
-            List<String> failures = results.stream()
-                    .filter(result -> !result.passed())
-                    .map(TckResult::test)
-                    .toList();
-            assertThat(results.size() - failures.size())
-                    .as("tests that pass on %s", provider)
-                    .isPositive();
-            return failures;
+            return results;
+        } finally {
+            threads.shutdownNow();
         }
     }
 }
