@@ -33,13 +33,11 @@ final class PromisedTypes {
     private final Set<String> internalPackages = new HashSet<>();
 
     PromisedTypes(Release release) throws IOException, InterruptedException {
-        for (Path jar : Release.FIRST.build().jars(Release.FIRST.libraries())) {
-            try (ZipFile zip = new ZipFile(jar.toFile())) {
-                zip.stream()
-                        .map(ZipEntry::getName)
-                        .filter(name -> name.endsWith(".class"))
-                        .forEach(name -> firstTypes.add(withoutLastPart(name).replace('/', '.')));
-            }
+        try (ZipFile zip = new ZipFile(Release.FIRST.build().jar().toFile())) {
+            zip.stream()
+                    .map(ZipEntry::getName)
+                    .filter(name -> name.endsWith(".class"))
+                    .forEach(name -> firstTypes.add(withoutLastPart(name).replace('/', '.')));
         }
         Path root = release.build().root();
         try (Stream<Path> files = Files.walk(root)) {

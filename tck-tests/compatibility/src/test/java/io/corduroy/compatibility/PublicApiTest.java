@@ -9,7 +9,7 @@ import japicmp.config.Options;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
-import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,11 +33,18 @@ final class PublicApiTest {
         options.setOutputOnlyModifications(true);
 
         List<JApiClass> classes = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
-                .compare(archives(release.build(), release), archives(Build.current(), release));
+                .compare(
+                        archives(List.of(release.build().jar())),
+                        archives(Build.current().jars(release.libraries())));
 
         assertThat(classes)
                 .extracting(JApiClass::getFullyQualifiedName)
                 .contains("io.corduroy.client.CorduroyConnectionFactory", "io.corduroy.ra.CorduroyResourceAdapter");
+        assertThat(classes)
+                .filteredOn(each -> each.getOldClass().isPresent())
+                .filteredOn(
+                        each -> each.getFullyQualifiedName().matches("io.corduroy.(openwire|amqp|stomp).\\w+Listener"))
+                .hasSize(release.hasGateway() ? 3 : 0);
         // japicmp can also report package-private constructors and new classes; no released program uses either.
         classes.forEach(each -> each.getConstructors()
                 .removeIf(constructor -> constructor
@@ -91,9 +98,7 @@ final class PublicApiTest {
                 .noneMatch(promised::contains);
     }
 
-    private static List<JApiCmpArchive> archives(Build build, Release release) throws IOException {
-        return build.jars(release.libraries()).stream()
-                .map(jar -> new JApiCmpArchive(jar.toFile(), "0"))
-                .toList();
+    private static List<JApiCmpArchive> archives(List<Path> jars) {
+        return jars.stream().map(jar -> new JApiCmpArchive(jar.toFile(), "0")).toList();
     }
 }

@@ -10,42 +10,58 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A rolling upgrade of three released nodes, with clients of both builds at every stage. */
 @Timeout(900)
 @Tag("full")
-@Tag("ci")
 final class ReleasedClusterTest {
 
     private final Build current = Build.current();
     private final List<BrokerProcess> nodes = new ArrayList<>();
+    private final List<Listeners> listeners = List.of(Listeners.reserve(), Listeners.reserve(), Listeners.reserve());
 
     @AfterEach
     void stopNodes() {
         nodes.forEach(BrokerProcess::close);
     }
 
+    @Test
+    @Tag("ci")
+    void upgradesFromTheNewestRelease(@TempDir Path directory) throws Exception {
+        upgradesNodeByNodeAndCanGoBackUntilTheLevelIsRaised(Release.newest(), directory);
+    }
+
+    static Stream<Release> olderReleases() {
+        return Stream.of(Release.values()).filter(release -> release != Release.newest());
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("olderReleases")
     void upgradesNodeByNodeAndCanGoBackUntilTheLevelIsRaised(Release release, @TempDir Path directory)
             throws Exception {
         Build released = release.build();
-        String url = startCluster(released, directory);
+        String url = startCluster(release, directory);
+        GatewayWorkload foreignBefore = new GatewayWorkload("before", release);
+        GatewayWorkload foreignMixed = new GatewayWorkload("mixed", release);
         Workload before = new Workload("before", release);
         Workload mixed = new Workload("mixed", release);
         Workload after = new Workload("after", release);
         before.write(released, url);
+        foreignBefore.write(listeners.get(0));
 
         restart(1, current);
         restart(2, current);
         current.corduroy("cluster", "drain", "3", "--url", url).succeeded();
         mixed.write(current, url);
+        foreignMixed.write(listeners.get(1));
         assertThat(current.corduroy("cluster", "upgrade", "--url", url).status())
                 .as("status of an upgrade while node 3 runs the release")
                 .isNotZero();
@@ -54,6 +70,7 @@ final class ReleasedClusterTest {
         restart(1, released);
         nodes.get(1).kill();
         mixed.check(current, url);
+        foreignMixed.check(listeners.get(0));
 
         nodes.get(1).start();
         restart(1, current);
@@ -63,14 +80,18 @@ final class ReleasedClusterTest {
         nodes.get(0).kill();
 
         before.check(released, url);
+        foreignBefore.check(listeners.get(2));
         after.check(current, url);
     }
 
-    private String startCluster(Build build, Path directory) throws IOException {
+    private String startCluster(Release release, Path directory) throws IOException, InterruptedException {
         int port = LocalPorts.reserve(6);
         String peers = "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
         for (int id = 1; id <= 3; id++) {
-            BrokerProcess node = build.server(directory.resolve("node-" + id), "node.id=" + id, peers);
+            BrokerProcess node = release.build()
+                    .server(
+                            directory.resolve("node-" + id),
+                            listeners.get(id - 1).settings(release, "node.id=" + id, peers));
             nodes.add(node);
             node.start();
         }

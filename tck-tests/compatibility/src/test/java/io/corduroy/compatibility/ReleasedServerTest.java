@@ -36,12 +36,17 @@ final class ReleasedServerTest {
         Build released = release.build();
         Workload inCheckpoint = new Workload("checkpoint", release);
         Workload inLog = new Workload("log", release);
-        try (BrokerProcess server = released.server(directory.resolve("data"))) {
+        GatewayWorkload foreignInCheckpoint = new GatewayWorkload("checkpoint", release);
+        GatewayWorkload foreignInLog = new GatewayWorkload("log", release);
+        Listeners listeners = Listeners.reserve();
+        try (BrokerProcess server = released.server(directory.resolve("data"), listeners.settings(release))) {
             server.start();
             inCheckpoint.write(released, server.url());
+            foreignInCheckpoint.write(listeners);
             server.terminate(60_000);
             server.start();
             inLog.write(current, server.url());
+            foreignInLog.write(listeners);
             released.corduroy("backup", "copy", "--url", server.url()).succeeded();
             List<String> fields = jsonFields(released, server);
             assertThat(jsonFields(current, server)).containsAll(fields);
@@ -54,6 +59,8 @@ final class ReleasedServerTest {
             assertThat(jsonFields(released, server)).containsAll(fields);
             inCheckpoint.check(current, server.url());
             inLog.check(released, server.url());
+            foreignInCheckpoint.check(listeners);
+            foreignInLog.check(listeners);
         }
         try (BrokerProcess restored = current.server(directory.resolve("data/backups/copy"))) {
             restored.start();
