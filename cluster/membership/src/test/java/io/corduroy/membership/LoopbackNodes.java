@@ -3,6 +3,8 @@ package io.corduroy.membership;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +45,24 @@ final class LoopbackNodes implements AutoCloseable {
         NodeWatch watch = NodeWatch.join(config, onView, lookMs);
         open.add(watch);
         return watch;
+    }
+
+    /** The built-in stack with a short search for others, for a node that will find none. */
+    static WatchConfig impatient(WatchConfig config) throws IOException {
+        String stack = Files.readString(Path.of("src/main/resources/io/corduroy/membership/tcp.xml"));
+        Path file = Files.createTempFile("stack", ".xml");
+        file.toFile().deleteOnExit();
+        Files.writeString(file, stack.replace("join_timeout=\"1s\"", "join_timeout=\"100ms\""));
+        return new WatchConfig(
+                config.cluster(),
+                config.node(),
+                config.host(),
+                config.port(),
+                config.others(),
+                config.discovery(),
+                Optional.of(file),
+                config.links(),
+                config.advertised());
     }
 
     @Override

@@ -18,8 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Timeout(120)
+@Execution(ExecutionMode.CONCURRENT) // they mostly wait, each on its own ports
 class NodeWatchTest {
     private final LoopbackNodes nodes = new LoopbackNodes();
     private final BlockingQueue<List<Integer>> views = new LinkedBlockingQueue<>();

@@ -77,7 +77,7 @@ class PeerHandshakeTest {
     }
 
     private void assertSeeEachOther(LinkOptions links) throws Exception {
-        nodes.join(nodes.config(1, links), view -> {}, 1_000);
+        nodes.join(LoopbackNodes.impatient(nodes.config(1, links)), view -> {}, 1_000);
         nodes.join(nodes.config(2, links), views::add, 1_000);
 
         awaitCommonView();
@@ -110,7 +110,7 @@ class PeerHandshakeTest {
     void aRunningNodeAcceptsAPeerAfterItsCertificateIsRenewed(@TempDir Path directory) throws Exception {
         Path stores = Path.of("../transport/src/test/resources/tls");
         Path own = Files.copy(stores.resolve("elsewhere.p12"), directory.resolve("node.p12"));
-        nodes.join(nodes.config(1, tls(own)), view -> {}, 1_000);
+        nodes.join(LoopbackNodes.impatient(nodes.config(1, tls(own))), view -> {}, 1_000);
 
         Files.copy(stores.resolve("listener.p12"), own, StandardCopyOption.REPLACE_EXISTING);
         Delay.forMs(1_100); // the files are compared once a second

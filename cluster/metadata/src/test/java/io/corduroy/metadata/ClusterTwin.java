@@ -8,6 +8,7 @@ import io.corduroy.metadata.Report.OfReplica;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.VersionRange;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -182,12 +183,23 @@ final class ClusterTwin {
     }
 
     void report() {
-        up.stream().filter(this::isWorking).forEach(node -> controller.onReport(reportOf(node), nowMs * MS));
+        Map<Integer, Map<Integer, Copies>> byNode = new HashMap<>();
+        replicaList.forEach((partition, held) -> {
+            for (Copies known : List.of(held, partition(image, partition).copies())) {
+                for (List<Integer> nodes : List.of(known.voters(), known.learners())) {
+                    nodes.forEach(node -> byNode.computeIfAbsent(node, absent -> new TreeMap<>())
+                            .put(partition, held));
+                }
+            }
+        });
+        up.stream()
+                .filter(this::isWorking)
+                .forEach(node -> controller.onReport(reportOf(node, byNode.getOrDefault(node, Map.of())), nowMs * MS));
     }
 
-    private Report reportOf(int node) {
+    private Report reportOf(int node, Map<Integer, Copies> partitions) {
         List<OfReplica> own = new ArrayList<>();
-        replicaList.forEach((partition, held) -> {
+        partitions.forEach((partition, held) -> {
             boolean isOld =
                     !held.include(node) && partition(image, partition).copies().include(node);
             if (held.include(node) || isOld) {

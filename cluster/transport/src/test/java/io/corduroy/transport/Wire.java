@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The ways in which two handlers can be linked, for tests that must hold for each. */
 enum Wire {
@@ -17,6 +18,8 @@ enum Wire {
     FIRST_CHANNEL,
     /** A channel of a socket that has another. */
     LATER_CHANNEL;
+
+    private static TlsOptions.@Nullable PemFiles identity;
 
     /** Where one side listens and the other connects. */
     interface Road extends AutoCloseable {
@@ -80,9 +83,13 @@ enum Wire {
         }
     }
 
-    private static TlsOptions tls() throws Exception {
-        return TlsOptions.listening(TestCertificates.store(TestCertificates.LISTENER))
-                .withTrusted(TestCertificates.trusting(TestCertificates.LISTENER, "PKCS12"));
+    /** PEM files, because each opening of a key store derives keys from its password. */
+    private static synchronized TlsOptions tls() throws Exception {
+        if (identity == null) {
+            identity = TestCertificates.pem(TestCertificates.LISTENER);
+        }
+        return TlsOptions.listening(identity)
+                .withTrusted(new TlsOptions.PemFiles(identity.certificates(), Optional.empty(), Optional.empty()));
     }
 
     private static Road tcp(Loops loops, TcpTransport<Note> transport, Function<Link<Note>, LinkHandler<Note>> acceptor)
