@@ -65,6 +65,19 @@ public interface FrameCodec<F> {
     F decode(ByteBuffer frame) throws MalformedFrameException;
 
     /**
+     * How many bytes of a frame above {@link #maxFrameBytes} go to {@link #decodeOversized}, while the rest is skipped. With 0,
+     * or before {@link Link#raiseFrameLimit}, such a frame closes the link.
+     */
+    default int oversizedHeadBytes() {
+        return 0;
+    }
+
+    /** Like {@link #decode}, for the beginning of a frame that has been skipped. */
+    default F decodeOversized(ByteBuffer head, int frameBytes) throws MalformedFrameException {
+        throw new MalformedFrameException("a frame of " + frameBytes + " bytes is too large");
+    }
+
+    /**
      * Estimates a queued frame's size in bytes, for the water marks. Must be cheap: it is called for every frame sent.
      *
      * @return 0 or more

@@ -16,13 +16,19 @@ final class FrameSplitter {
     private static final int FIRST_PART_BYTES = 16 * 1024;
     private static final int GROWTH = 4;
 
+    /** No JVM has a larger array. */
+    private static final int MAX_SKIPPED_BYTES = Integer.MAX_VALUE - 8;
+
     private final ByteBufAllocator allocator;
     private final SpareBuffer spare;
     private int maxFrameBytes;
+    private int headBytes; // what is kept of a frame above the limit; 0 if such a frame is malformed
     private boolean first = true;
 
     private int headerCount; // bytes of the length read so far
     private int length;
+    private int oversized; // the announced length of a frame of which only the head is kept, otherwise 0
+    private int toSkip;
     private @Nullable ByteBuf gathered; // the frame that is still arriving
     private @Nullable ByteBuf spent; // the last frame returned, if it was assembled
     private @Nullable ByteBuffer view; // of the current input, reused for all its frames
@@ -36,6 +42,15 @@ final class FrameSplitter {
 
     void limit(int newMaxFrameBytes) {
         maxFrameBytes = newMaxFrameBytes;
+    }
+
+    void keepHeads(int bytes) {
+        headBytes = bytes;
+    }
+
+    /** The whole length if {@link #next} has returned only the head of a frame; otherwise 0. */
+    int oversizedBytes() {
+        return oversized;
     }
 
     /**
@@ -67,7 +82,7 @@ final class FrameSplitter {
             return 0;
         }
         checkLength();
-        return in.readableBytes() < length ? length : 0;
+        return in.readableBytes() < length || toSkip > 0 ? length : 0;
     }
 
     private @Nullable ByteBuffer cut(ByteBuf in) throws MalformedFrameException {
@@ -78,7 +93,7 @@ final class FrameSplitter {
         checkLength();
         headerCount = 0;
         first = false;
-        if (in.readableBytes() < length) {
+        if (in.readableBytes() < length || toSkip > 0) {
             ByteBuf start = spare.take(length);
             if (start == null) {
                 start = allocator.buffer(Math.min(length, Math.max(in.readableBytes(), FIRST_PART_BYTES)), length);
@@ -93,6 +108,9 @@ final class FrameSplitter {
     }
 
     private void readHeader(ByteBuf in) {
+        if (headerCount == 0) {
+            oversized = 0;
+        }
         if (headerCount == 0 && in.readableBytes() >= Integer.BYTES) {
             length = in.readInt();
             headerCount = Integer.BYTES;
@@ -104,7 +122,11 @@ final class FrameSplitter {
     }
 
     private void checkLength() throws MalformedFrameException {
-        if (length < 1 || length > maxFrameBytes) {
+        if (length > maxFrameBytes && length <= MAX_SKIPPED_BYTES && headBytes > 0) {
+            oversized = length;
+            toSkip = length - headBytes;
+            length = headBytes;
+        } else if (length < 1 || length > maxFrameBytes) {
             String announced = "a frame of " + Integer.toUnsignedString(length) + " bytes was announced, at most "
                     + maxFrameBytes + " and at least 1 are allowed";
             throw new MalformedFrameException(first ? ForeignProtocols.describe(length, announced) : announced);
@@ -117,7 +139,10 @@ final class FrameSplitter {
             into.capacity(capacityFor(into.readableBytes() + arrived));
         }
         into.writeBytes(in, arrived);
-        if (into.readableBytes() < length) {
+        int skipped = Math.min(toSkip, in.readableBytes());
+        in.skipBytes(skipped);
+        toSkip -= skipped;
+        if (into.readableBytes() < length || toSkip > 0) {
             return null;
         }
         gathered = null;

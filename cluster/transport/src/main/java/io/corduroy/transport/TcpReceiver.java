@@ -43,6 +43,7 @@ final class TcpReceiver<F> {
 
     void limit(int maxFrameBytes) {
         splitter.limit(maxFrameBytes);
+        splitter.keepHeads(maxFrameBytes == codec.maxFrameBytes() ? codec.oversizedHeadBytes() : 0);
     }
 
     void pause() {
@@ -142,7 +143,8 @@ final class TcpReceiver<F> {
                 if (bytes == null) {
                     return true;
                 }
-                frame = codec.decode(bytes);
+                int oversized = splitter.oversizedBytes();
+                frame = oversized == 0 ? codec.decode(bytes) : codec.decodeOversized(bytes, oversized);
             } catch (MalformedFrameException e) {
                 onMalformed.accept(TcpErrors.messageOf(e));
                 return true;

@@ -135,6 +135,27 @@ class OpenWireSecurityTest {
         }
     }
 
+    @Test
+    void aProducerNeedsTheSendRightOnEveryMember() throws Exception {
+        try (SecuredNode server = new SecuredNode(LISTENER)) {
+            server.administer(
+                    "acl grant user:admin admin",
+                    "acl grant user:ann consume,create --on *",
+                    "acl grant user:ann send --on queue:open",
+                    "acl enable");
+            try (Connection connection = server.connectOpenWire("ann", SecuredNode.PASSWORD)) {
+                Session session = connection.createSession();
+                session.createProducer(session.createQueue("open"));
+
+                for (String name : List.of("events", "open,events")) {
+                    assertThatThrownBy(() -> session.createProducer(session.createQueue(name)))
+                            .isInstanceOf(JMSSecurityException.class)
+                            .hasMessageContaining("send right");
+                }
+            }
+        }
+    }
+
     private static OpenWireClient connect(SecuredNode server) throws IOException {
         return new OpenWireClient(
                 SecuredNode.socketOf(server.node.openWireAddress().orElseThrow()), 0);

@@ -11,6 +11,7 @@ import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.Link;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -51,6 +52,7 @@ public final class GatewayConnection {
 
     private final Supplier<GatewayEngine> engines;
     private final Tenure tenure;
+    private final Credentials credentials;
     private final Set<DestinationName> temporaries = new HashSet<>();
     private final List<Completion<Nothing>> closers = new ArrayList<>(0);
     private GatewayEngine host;
@@ -61,6 +63,7 @@ public final class GatewayConnection {
         engines = () -> new GatewayEngine(gateway, socket, login, listener);
         host = engines.get();
         tenure = new Tenure(gateway.connections, socket, login, listener);
+        credentials = login.credentials();
     }
 
     /** Logs in. Until that has succeeded, only {@link #close} may be called. */
@@ -127,6 +130,25 @@ public final class GatewayConnection {
                         written,
                         done.after(members -> host.engine.openDestination(
                                 members.get(0), true, done.after(partition -> done.onDone(Nothing.NOTHING))))));
+    }
+
+    /** The same, and checks the send right, for a client that is not told of each failed send. Only the lookup delays later calls. */
+    public void resolveForSending(DestinationName written, Completion<Nothing> completion) {
+        resolve(
+                written,
+                completion.after(found -> host.names.targetsOf(
+                        written, completion.after(members -> authorize(members.iterator(), completion)))));
+    }
+
+    private void authorize(Iterator<DestinationName> members, Completion<Nothing> completion) {
+        DestinationName member = members.hasNext() ? members.next() : null;
+        if (member == null) {
+            completion.onDone(Nothing.NOTHING);
+        } else if (owns(member)) {
+            authorize(members, completion);
+        } else {
+            credentials.authorizeProducer(member, completion.after(done -> authorize(members, completion)));
+        }
     }
 
     /** Opens a receiver without credit. It may be used at once, and closes itself if it fails to open. */

@@ -81,7 +81,9 @@ final class GatewayEngine extends EngineHost {
         super(
                 configOf(gateway, login),
                 socket.loop(),
-                gateway.context.userLinks().dialerFor(socket, login.credentials().client));
+                gateway.context
+                        .userLinks()
+                        .dialerFor(socket, login.credentials().client, login.credentials()::onLocalLink));
         this.gateway = gateway;
         this.socket = socket;
         this.listener = listener;

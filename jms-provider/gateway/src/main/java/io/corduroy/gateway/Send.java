@@ -81,10 +81,19 @@ final class Send implements SendCompletion, Steps.Caller {
                 Completion.<Nothing>of(done -> countDown(), this::onFailed).precededBy(next);
         Completion<Nothing> whole =
                 Completion.of(done -> commitCopies(session, stepped), why -> undoCopies(session, why, stepped));
+        if (isTransactedReply()) {
+            sender.routes.remove(envelope.destination());
+            host.engine.invalidateDestination(envelope.destination());
+        }
         host.names.targetsOf(envelope.destination(), host.steps.outside(whole.after(found -> {
             members = found;
             submit(session, whole);
         })));
+    }
+
+    /** Its caller may have left. A new lookup finds that out without failing the transaction, as the broker's rejection would. */
+    private boolean isTransactedReply() {
+        return transaction != null && envelope.destination().kind().isTemporary();
     }
 
     /** Resends are recognized only outside transactions. A client that resends completes an interrupted composite itself. */
@@ -112,7 +121,7 @@ final class Send implements SendCompletion, Steps.Caller {
     private void undoCopies(SessionPool.Session session, Failure why, Completion<Nothing> stepped) {
         if (hasOwnTransaction()) {
             host.engine.rollback(session.id(), Completion.ignored());
-        } else if (transaction != null) {
+        } else if (transaction != null && !(isTransactedReply() && why.code() == ErrorCode.DESTINATION_UNKNOWN)) {
             transaction.fail(why);
         }
         stepped.onFailed(why);

@@ -42,7 +42,7 @@ public final class Sender {
         host.addHandles(HANDLES);
     }
 
-    /** Completes when the message is confirmed. A failure other than that of the conversion dooms the transaction. */
+    /** Completes when the message is confirmed. A failure other than that of the conversion, or a deleted temporary destination, dooms the transaction. */
     public void send(OutboundMessage message, @Nullable Transaction transaction, Completion<Nothing> completion) {
         admit(() -> message, transaction, completion).ifPresent(send -> host.steps.add(send, send::start));
     }

@@ -3,24 +3,23 @@ package io.corduroy.openwire;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.GatewayConnection;
-import io.corduroy.openwire.message.Destinations;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
-import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.transport.Link;
-import jakarta.jms.JMSException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Announces the temporary destinations that a client is asked to reply to or opens a producer for, and those of its
- * {@link Siblings}. It refuses to send to any other but its own.
+ * Announces the temporary destinations that a client is asked to reply to or opens a producer for, and those that its
+ * {@link Siblings} own or know. It refuses to send to any other but its own.
  */
 final class Announcements {
     private static final int MOST = 50_000;
@@ -38,6 +37,7 @@ final class Announcements {
     private final GatewayConnection connection;
     private final Link<Command> link;
     private final Set<Destination> announced = new LinkedHashSet<>();
+    private final String ownPrefix;
     private long sequence;
 
     /** The advisory consumer that a client opens by itself. */
@@ -49,16 +49,32 @@ final class Announcements {
         this.connection = connection;
         this.link = link;
         this.siblings = siblings;
+        ownPrefix = id.value() + ":";
         key = Siblings.Key.of(connection.user(), id);
     }
 
-    void watch(Id.ConsumerId id) {
+    /** The action runs once the client has been told what its siblings know, because a pool uses a new connection at once. */
+    void watch(Id.ConsumerId id, Runnable action) {
         watcher = id;
-        if (siblings.join(key, this)) {
-            onEachSibling(sibling -> {
-                List<Destination> existing = List.copyOf(sibling.shared);
-                execute(() -> existing.forEach(this::addIfRead));
+        List<Announcements> others = siblings.join(key, this) ? siblings.of(key, this) : List.of();
+        AtomicInteger awaited = new AtomicInteger(others.size());
+        for (Announcements sibling : others) {
+            sibling.execute(() -> {
+                List<Destination> known = Stream.concat(
+                                sibling.announced.stream()
+                                        .skip(Math.max(0, sibling.announced.size() - MOST_IF_CROWDED)),
+                                sibling.shared.stream())
+                        .toList();
+                execute(() -> {
+                    known.forEach(this::addIfRead);
+                    if (awaited.decrementAndGet() == 0) {
+                        action.run();
+                    }
+                });
             });
+        }
+        if (others.isEmpty()) {
+            action.run();
         }
     }
 
@@ -99,20 +115,18 @@ final class Announcements {
         }
     }
 
-    void announce(@Nullable Destination replyTo) throws JMSException {
+    /** A pool may reply on any of its connections. */
+    void announce(@Nullable Destination replyTo) {
         if (replyTo != null && replyTo.isTemporary()) {
-            announce(replyTo, Destinations.toGateway(replyTo));
-        }
-    }
-
-    void announce(Destination destination, DestinationName name) {
-        if (destination.isTemporary() && !connection.owns(name)) {
-            add(destination);
+            if (!announced.contains(replyTo)) {
+                onEachSibling(sibling -> sibling.addIfRead(replyTo));
+            }
+            add(replyTo);
         }
     }
 
     private void add(Destination destination) {
-        if (watcher == null) {
+        if (watcher == null || destination.name().startsWith(ownPrefix)) {
             return;
         }
         if (!announced.remove(destination)) {

@@ -59,7 +59,7 @@ final class Commands {
             } else if (command instanceof Command.TransactionInfo info) {
                 transactions.execute(info);
             } else if (command instanceof Command.MessagePull pull) {
-                consumers.find(pull.consumerId()).ifPresent(consumer -> consumer.pull(pull.timeoutMs()));
+                consumers.pull(pull);
                 replies.succeed(pull);
             } else {
                 manage(command);
@@ -72,6 +72,8 @@ final class Commands {
     private void manage(Command command) throws JMSException {
         if (command instanceof Command.SessionInfo) {
             replies.succeed(command);
+        } else if (command instanceof Command.OversizedSend send) {
+            producers.refuse(send);
         } else if (command instanceof Command.ProducerInfo info) {
             producers.open(info);
         } else if (command instanceof Command.ConsumerInfo info) {

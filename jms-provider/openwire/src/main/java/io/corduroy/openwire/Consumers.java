@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Opens, finds and closes a connection's consumers. */
 final class Consumers {
@@ -32,7 +33,13 @@ final class Consumers {
     private final Transactions transactions;
     private final Announcements announcements;
     private final String clientId;
-    private final long firstSequence;
+    private final Gateway gateway;
+
+    /** Shared by the consumers, because the client closes them with the highest that any of them has delivered. */
+    private long nextSequence;
+
+    /** The transactions that were open at the first pull after a reconnect, and so are replays; null before that pull. */
+    private @Nullable Set<Id.TransactionId> replayed;
 
     /** Sessions that have opened a consumer right after a reconnect, and not sent in a transaction since. */
     private final Set<Long> restored = new HashSet<>();
@@ -54,21 +61,21 @@ final class Consumers {
         this.transactions = transactions;
         this.announcements = announcements;
         this.clientId = clientId;
-        firstSequence = gateway.nowMs() * SEQUENCES_PER_MS;
+        this.gateway = gateway;
+        nextSequence = gateway.nowMs() * SEQUENCES_PER_MS;
     }
 
     void open(Command.ConsumerInfo info, Completion<Nothing> completion) throws JMSException {
         Id.ConsumerId id = info.consumerId();
         if (id.sessionId() < 0 && info.destination().isTemporariesAdvisory()) {
-            announcements.watch(id);
-            completion.onDone(Nothing.NOTHING);
+            announcements.watch(id, () -> completion.onDone(Nothing.NOTHING));
         } else if (open.containsKey(id)) { // a failover client both restores and repeats it
             connection.afterCalls(() -> completion.onDone(Nothing.NOTHING));
         } else {
             ConsumerTarget source = sourceOf(info);
             boolean settles = !info.browser() && source.subscription().kind().isDurable();
             OpenWireConsumer consumer =
-                    new OpenWireConsumer(info, replies, announcements, new Dispatches(firstSequence, settles));
+                    new OpenWireConsumer(info, replies, announcements, settles, () -> nextSequence++);
             open.put(id, consumer);
             if (restoring && settles && connection.isAwaitingPredecessor()) {
                 restored.add(id.sessionId());
@@ -85,16 +92,17 @@ final class Consumers {
     }
 
     private ConsumerTarget sourceOf(Command.ConsumerInfo info) throws JMSException {
-        if (info.retroactive()) {
+        DestinationName name = Destinations.toGateway(info.destination());
+        boolean ofTopic = !name.kind().isQueue(); // a factory sets its options for topics on every consumer
+        if (info.retroactive() && ofTopic) {
             throw Replies.unsupported("a retroactive consumer", "use a stream");
         } else if (info.priority() != 0) {
             throw Replies.unsupported("consumer priority", "use an exclusive consumer for a standby");
-        } else if (info.maximumPendingMessageLimit() > 0) {
+        } else if (info.maximumPendingMessageLimit() > 0 && ofTopic && info.subscriptionName() == null) {
             throw Replies.unsupported("maximumPendingMessageLimit", "set limits on the topic");
         } else if (info.network()) {
             throw Replies.unsupported("a network of brokers", "use a cluster");
         }
-        DestinationName name = Destinations.toGateway(info.destination());
         SubscriptionSpec subscription;
         if (name.kind().isQueue()) {
             subscription = SubscriptionSpec.OF_QUEUE;
@@ -122,6 +130,22 @@ final class Consumers {
         return Optional.ofNullable(open.get(id));
     }
 
+    void pull(Command.MessagePull pull) {
+        if (replayed == null) {
+            replayed = connection.isAwaitingPredecessor() ? transactions.openLocalIds() : Set.of();
+        }
+        find(pull.consumerId()).ifPresent(consumer -> consumer.pull(pull.timeoutMs()));
+    }
+
+    /** With transactedIndividualAck, the client acknowledges a duplicate in its replayed transaction like any message. */
+    private boolean isOfDuplicate(Command.MessageAck ack) {
+        return ack.reportsDuplicate()
+                || (ack.kind() == Command.MessageAck.Kind.INDIVIDUAL
+                        && ack.transactionId() != null
+                        && replayed != null
+                        && replayed.contains(ack.transactionId()));
+    }
+
     /** An acknowledgment that matches nothing is usual after a failover. Its messages are redelivered. */
     void acknowledge(Command.MessageAck ack) throws JMSException {
         boolean consumes =
@@ -129,11 +153,16 @@ final class Consumers {
         Transaction transaction =
                 consumes && ack.transactionId() != null ? transactions.acknowledging(ack.transactionId()) : null;
         OpenWireConsumer consumer = open.get(ack.consumerId());
-        if (consumer != null && consumer.acknowledge(ack, transaction)) {
+        boolean matched = consumer != null && consumer.acknowledge(ack, transaction, gateway.nowMs());
+        if (consumer != null && isOfDuplicate(ack)) {
+            consumer.onSuppressed(ack.lastMessageId());
+        }
+        if (matched) {
             return;
         }
         Failure unmatched = Failure.refused(
-                ErrorCode.DELIVERY_UNKNOWN, "the acknowledged messages are no longer assigned to this consumer");
+                ErrorCode.DELIVERY_UNKNOWN,
+                "the acknowledged messages are no longer assigned to this consumer, or their range is ambiguous");
         if (transaction != null) {
             transaction.fail(unmatched);
         }

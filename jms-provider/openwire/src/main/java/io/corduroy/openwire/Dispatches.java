@@ -1,123 +1,352 @@
 package io.corduroy.openwire;
 
-import io.corduroy.gateway.Unsettled;
-import io.corduroy.openwire.wire.Command;
+import io.corduroy.openwire.wire.Command.MessageAck;
+import io.corduroy.openwire.wire.Command.MessageAck.Kind;
 import io.corduroy.openwire.wire.Id;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Numbers one consumer's dispatches, finds those that an acknowledgment means, and counts what the client has buffered. */
-final class Dispatches {
+/**
+ * Finds the dispatches of one consumer that an acknowledgment means, and counts what the client has buffered.
+ *
+ * <p>An acknowledgment has the first and the last message that the application received, and a count. A client may let higher
+ * priorities pass in its buffer, or redeliver a recovered message after later ones, and does not say so. If the count then fits
+ * neither the range nor all messages that the application can have received, only the two ends are consumed. The others stay in
+ * doubt until a later count adds up. They are delivered again if too many wait, or when the consumer closes.
+ *
+ * @param <H> the handle that settles a message
+ */
+final class Dispatches<H> {
     /** How far an ID from an earlier socket is looked for. Redeliveries come first. */
     private static final int SEARCHED = 2_000;
 
-    /** An unsettled message. The hash stands for its producer, whose ID may be long. */
-    private record Entry(int producerHash, long producerSequence, Unsettled handle) {
+    static final int MOST_IN_DOUBT = 1_000;
+
+    /**
+     * What an acknowledgment does.
+     *
+     * @param named the messages that it settles
+     * @param again messages that have left the client's buffer and must be delivered again
+     */
+    record Meaning<H>(List<H> named, List<H> again) {}
+
+    private static final class Entry<H> {
+        final long sequence;
+
+        /** Stands for the producer, whose ID may be long. */
+        final int producerHash;
+
+        final long producerSequence;
+        final int priority;
+        final long expirationMs;
+        final H handle;
+
+        /** The client has taken it back from the application, and may redeliver it at any time. */
+        boolean recovered;
+
+        /** An ambiguous poison acknowledgment may have meant it, so later counts may not include it. */
+        boolean mayBeDropped;
+
+        Entry(long sequence, Id.MessageId id, int priority, long expirationMs, H handle) {
+            this.sequence = sequence;
+            this.producerHash = id.producerId().hashCode();
+            this.producerSequence = id.producerSequenceId();
+            this.priority = priority;
+            this.expirationMs = expirationMs;
+            this.handle = handle;
+        }
+
         boolean has(Id.MessageId id) {
             return producerSequence == id.producerSequenceId()
                     && producerHash == id.producerId().hashCode();
+        }
+
+        /** Whether every client takes this out of its buffer before the other. */
+        boolean precedes(Entry<H> other) {
+            return sequence < other.sequence && priority >= other.priority;
         }
     }
 
     /** False for browsers and non-durable subscribers, whose acknowledgments only return credit. */
     final boolean settles;
 
-    private final NavigableMap<Long, Entry> unsettled = new TreeMap<>();
+    private final NavigableMap<Long, Entry<H>> unsettled = new TreeMap<>();
 
-    /** Messages that expired in the client's buffer, behind others that are still there. */
-    private final NavigableSet<Long> skipped = new TreeSet<>();
+    /** The priorities of the messages that the application is not known to have received. */
+    private final NavigableMap<Long, Integer> buffered = new TreeMap<>();
 
-    private final long first;
-    private long next;
-    private long lastSeen;
+    /** What the latest transaction has acknowledged. A poison acknowledgment after its rollback means exactly these. */
+    private final Set<Entry<H>> transacted = new LinkedHashSet<>();
 
-    Dispatches(long first, boolean settles) {
-        this.first = first;
+    private Id.@Nullable TransactionId transaction;
+
+    /** How many unsettled messages the client has acknowledged without identifying them. Never too high. */
+    private int inDoubt;
+
+    /** The same for credit only, so it includes poison acknowledgments and may be too high. */
+    private int dropped;
+
+    /** How many of {@link #buffered} have reached the application, according to the counts. */
+    private long unidentified;
+
+    /** The client has shown that it reorders, so a range can have the right count by chance. */
+    private boolean reorders;
+
+    /** With non-blocking redelivery, a client acknowledges each message of a transaction by itself. */
+    private boolean redeliversInOrder;
+
+    /** The highest sequence that is known to have reached the client before its present transaction. */
+    private long arrived;
+
+    Dispatches(boolean settles) {
         this.settles = settles;
-        next = first;
-        lastSeen = first - 1;
     }
 
-    long nextSequence() {
-        return next;
-    }
-
-    void add(Id.MessageId id, Unsettled handle) {
-        long sequence = next++;
+    /** The ID's broker sequence must rise, and be unique among all sockets and consumers of the client. */
+    void add(Id.MessageId id, int priority, long expirationMs, H handle) {
+        long sequence = id.brokerSequenceId();
+        buffered.put(sequence, priority);
         if (settles) {
-            unsettled.put(sequence, new Entry(id.producerId().hashCode(), id.producerSequenceId(), handle));
-            handle.whenSettled(() -> unsettled.remove(sequence));
+            unsettled.put(sequence, new Entry<>(sequence, id, priority, expirationMs, handle));
         }
     }
 
-    long buffered() {
-        return next - 1 - lastSeen - skipped.size();
+    void onSettled(long sequence) {
+        transacted.remove(unsettled.remove(sequence));
+        dropped = Math.min(dropped, unsettled.size());
     }
 
-    /** Returns the credit, once, and the unsettled messages that are meant; empty if the acknowledgment does not match. */
-    Optional<List<Unsettled>> acknowledge(Command.MessageAck ack) {
+    /** A client pulls only with an empty buffer. */
+    void onPull() {
+        buffered.clear();
+        unidentified = 0;
+    }
+
+    int buffered() {
+        return (int) Math.max(0, buffered.size() - unidentified - dropped);
+    }
+
+    /** Whether the message that an ID names has expired. */
+    boolean hasExpired(Id.MessageId id, long nowMs) {
+        Entry<H> entry = find(id);
+        return entry != null && entry.expirationMs > 0 && entry.expirationMs <= nowMs;
+    }
+
+    /** Returns the credit, once. Empty if the acknowledgment matches nothing, or is ambiguous in a transaction. */
+    Optional<Meaning<H>> acknowledge(MessageAck ack) {
+        if (ack.transactionId() != null && !Objects.equals(transaction, ack.transactionId())) {
+            transaction = ack.transactionId();
+            transacted.clear();
+        }
+        redeliversInOrder |= ack.transactionId() != null && ack.kind() == Kind.STANDARD;
         Id.MessageId lastId = ack.lastMessageId();
-        long last = lastId == null ? -1 : sequenceOf(lastId);
-        if (lastId == null || last < 0) {
-            return settles ? Optional.empty() : Optional.of(List.of());
+        Entry<H> last = find(lastId);
+        boolean single = ack.kind() == Kind.INDIVIDUAL || ack.messageCount() == 1;
+        Entry<H> first = single
+                ? last
+                : ack.firstMessageId() == null && last != null
+                        ? unsettled.firstEntry().getValue()
+                        : find(ack.firstMessageId());
+        if (settles && last != null && first != null && last.precedes(first) && isCurrent(ack, first, last)) {
+            // Only a redelivery explains this order. Clients before 5.16 do not report a message's first.
+            unsettled.values().forEach(each -> each.recovered |= each.precedes(first));
         }
-        boolean single = ack.kind() == Command.MessageAck.Kind.INDIVIDUAL || ack.messageCount() == 1;
-        Id.MessageId firstId = single ? lastId : ack.firstMessageId();
-        long from = firstId == null ? first : sequenceOf(firstId);
-        returnCredit(Math.max(from, last), ack.kind() == Command.MessageAck.Kind.EXPIRED);
-        if (!settles
-                || ack.kind() == Command.MessageAck.Kind.DELIVERED
-                || ack.kind() == Command.MessageAck.Kind.REDELIVERED) {
-            return Optional.of(List.of());
+        int before = buffered.size();
+        Optional<Meaning<H>> meaning;
+        if (!settles || ack.kind() == Kind.DELIVERED) {
+            meaning = meaning(ack, List.of(), List.of());
+        } else if (last == null) {
+            meaning = Optional.empty();
+        } else if (ack.kind() == Kind.REDELIVERED) {
+            onRecovered(ack, single, first, last);
+            meaning = meaning(ack, List.of(), List.of());
+        } else if (single && (inDoubt == 0 || ack.kind() != Kind.STANDARD)) {
+            meaning = meaning(ack, List.of(last), List.of());
+        } else {
+            meaning = resolve(ack, first, last);
         }
-        List<Unsettled> range = handlesOf(unsettled.subMap(Math.min(from, last), true, Math.max(from, last), true));
-        boolean reordered = from > last
-                || last != lastId.brokerSequenceId()
-                || (firstId != null && from != firstId.brokerSequenceId());
-        return from < 0 || range.isEmpty() || (reordered && range.size() != ack.messageCount())
-                ? Optional.empty()
-                : Optional.of(range);
+        if (last != null) {
+            Entry<H> oldest = first == null ? last : first;
+            if (ack.kind() == Kind.STANDARD) {
+                arrived = Math.max(arrived, Math.max(oldest.sequence, last.sequence));
+            }
+            buffered.remove(oldest.sequence);
+            returnCredit(ack, single, first != null, last.sequence, last.priority);
+        } else if (lastId != null) {
+            long sequence = lastId.brokerSequenceId();
+            returnCredit(ack, single, false, sequence, buffered.getOrDefault(sequence, Integer.MAX_VALUE));
+        }
+        // After a recovery or a poison acknowledgment, the client leaves as many later deliveries out of its counts.
+        unidentified = switch (ack.kind()) {
+            case DELIVERED, POISON, EXPIRED ->
+                Math.max(0, unidentified + ack.messageCount() - (before - buffered.size()));
+            case REDELIVERED -> Math.max(0, unidentified - (before - buffered.size()));
+            default -> meaning.isPresent() ? 0 : Math.max(0, Math.min(buffered.size(), ack.messageCount()));
+        };
+        return meaning;
     }
 
-    private void returnCredit(long sequence, boolean skips) {
-        if (skips && sequence > lastSeen + 1 && skipped.size() < Short.MAX_VALUE) {
-            skipped.add(sequence);
-        } else if (sequence > lastSeen) {
-            lastSeen = sequence;
-            while (!skipped.isEmpty() && skipped.first() <= lastSeen) {
-                skipped.pollFirst();
+    private void onRecovered(MessageAck ack, boolean single, @Nullable Entry<H> first, Entry<H> last) {
+        boolean exact = single || isOfRollback(ack, first, last);
+        List<Entry<H>> range = exact && !single ? List.copyOf(transacted) : range(first, last);
+        if (exact || (range.size() == ack.messageCount() && !reorders)) {
+            range.forEach(each -> buffered.remove(each.sequence));
+        } else {
+            reorders |= first != null && isCurrent(ack, first, last);
+        }
+        (exact ? range : receivable(last)).forEach(each -> each.recovered = true);
+    }
+
+    private boolean isOfRollback(MessageAck ack, @Nullable Entry<H> first, Entry<H> last) {
+        return transacted.size() == ack.messageCount() && transacted.contains(first) && transacted.contains(last);
+    }
+
+    private Optional<Meaning<H>> resolve(MessageAck ack, @Nullable Entry<H> first, Entry<H> last) {
+        int count = ack.messageCount();
+        boolean poison = ack.kind() == Kind.POISON;
+        boolean inTransaction = ack.transactionId() != null && !poison;
+        boolean current = first != null && isCurrent(ack, first, last);
+        List<Entry<H>> range = range(first, last);
+        if (poison && isOfRollback(ack, first, last)) {
+            return meaning(ack, List.copyOf(transacted), List.of());
+        } else if (range.size() == count && count > 0 && !(reorders && current)) {
+            return meaning(ack, range, List.of());
+        }
+        List<Entry<H>> ends = first == null || first == last ? List.of(last) : List.of(first, last);
+        List<Entry<H>> passed = unsettled.values().stream()
+                .filter(each -> (redeliversInOrder || !each.recovered) && !ends.contains(each))
+                .filter(each -> each.precedes(last) || (current && each.precedes(ends.get(0))))
+                .toList();
+        // More have left the buffer than are counted if, for example, a lazily acknowledging listener has thrown.
+        boolean counts = current && passed.size() + ends.size() <= (long) count + inDoubt;
+        reorders |= current;
+        if (counts && (inDoubt == 0 || !(poison || inTransaction))) {
+            List<Entry<H>> most = receivable(last);
+            if (inTransaction && transacted.isEmpty() && last.sequence <= Math.max(arrived, ends.get(0).sequence)) {
+                most.removeIf(each -> each.priority < last.priority); // the last one was buffered all the time
+            }
+            List<Entry<H>> least = Stream.concat(passed.stream().filter(each -> !each.mayBeDropped), ends.stream())
+                    .toList();
+            for (List<Entry<H>> bound : List.of(most, least)) {
+                if (bound.size() == (long) count + inDoubt && bound.containsAll(ends)) {
+                    dropped = Math.max(0, dropped - inDoubt);
+                    inDoubt = 0;
+                    return meaning(ack, bound, List.of());
+                }
             }
         }
-    }
-
-    private long sequenceOf(Id.MessageId id) {
-        long claimed = id.brokerSequenceId();
-        Entry entry = unsettled.get(claimed);
-        if (entry == null ? claimed >= first && claimed < next : entry.has(id)) {
-            return claimed;
+        if (inTransaction) {
+            return current && count == ends.size() ? meaning(ack, ends, List.of()) : Optional.empty();
         }
-        return unsettled.entrySet().stream()
-                .limit(SEARCHED)
-                .filter(each -> each.getValue().has(id))
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(-1L);
+        int unnamed = Math.max(0, Math.min(unsettled.size(), count) - ends.size());
+        if (poison) {
+            receivable(last).forEach(each -> each.mayBeDropped = true);
+        } else if (counts) {
+            inDoubt += unnamed;
+        }
+        boolean waits = counts && !poison && inDoubt <= MOST_IN_DOUBT;
+        List<Entry<H>> again = waits || !isCurrent(ack, last, last) ? List.of() : passed;
+        inDoubt = Math.max(0, inDoubt - again.size());
+        dropped = Math.max(0, dropped + (current ? unnamed : 0) - again.size());
+        return meaning(ack, ends, again);
     }
 
-    /** The unsettled messages that the application may have seen, given the sequence in {@link Command.RemoveInfo}. */
-    List<Unsettled> seen(long lastDelivered) {
-        return handlesOf(lastDelivered < -1 ? unsettled : unsettled.headMap(Math.max(lastSeen, lastDelivered), true));
+    /** All messages that the application can have received up to the given one. */
+    private List<Entry<H>> receivable(Entry<H> last) {
+        List<Entry<H>> entries = new ArrayList<>(unsettled.values());
+        if (redeliversInOrder || !last.recovered) {
+            entries.removeIf(last::precedes);
+        }
+        return entries;
     }
 
-    private static List<Unsettled> handlesOf(Map<Long, Entry> entries) {
-        List<Unsettled> handles = new ArrayList<>(1);
-        entries.values().forEach(entry -> handles.add(entry.handle()));
+    private List<Entry<H>> range(@Nullable Entry<H> first, Entry<H> last) {
+        return first == null || first.sequence > last.sequence
+                ? List.of()
+                : List.copyOf(unsettled
+                        .subMap(first.sequence, true, last.sequence, true)
+                        .values());
+    }
+
+    private Optional<Meaning<H>> meaning(MessageAck ack, List<Entry<H>> named, List<Entry<H>> again) {
+        boolean enlists = ack.transactionId() != null && (ack.kind() == Kind.STANDARD || ack.kind() == Kind.INDIVIDUAL);
+        for (Entry<H> entry : named) {
+            buffered.remove(entry.sequence);
+            if (enlists) {
+                transacted.add(entry);
+            } else {
+                onSettled(entry.sequence);
+            }
+        }
+        for (Entry<H> entry : again) {
+            buffered.remove(entry.sequence);
+            onSettled(entry.sequence);
+        }
+        return Optional.of(new Meaning<>(handlesOf(named), handlesOf(again)));
+    }
+
+    private void returnCredit(MessageAck ack, boolean single, boolean isKnown, long last, int priority) {
+        buffered.remove(last);
+        if (ack.kind() == Kind.EXPIRED || (single && ack.kind() == Kind.POISON)) {
+            return; // the client also rejects messages as they arrive, behind others
+        }
+        NavigableMap<Long, Integer> earlier = buffered.headMap(last, false);
+        boolean eachIsNamed = switch (ack.kind()) {
+            case DELIVERED, INDIVIDUAL -> single && ack.transactionId() != null;
+            default -> single || isKnown;
+        };
+        earlier.values().removeIf(other -> other >= priority || !(reorders || eachIsNamed));
+    }
+
+    /** False if the client has a message from an earlier dispatch, whose place says nothing about the order. */
+    private boolean isCurrent(MessageAck ack, Entry<H> first, Entry<H> last) {
+        Id.MessageId firstId = first == last ? null : ack.firstMessageId();
+        return Objects.requireNonNull(ack.lastMessageId()).brokerSequenceId() == last.sequence
+                && (firstId == null || firstId.brokerSequenceId() == first.sequence);
+    }
+
+    private @Nullable Entry<H> find(Id.@Nullable MessageId id) {
+        if (id == null) {
+            return null;
+        }
+        Entry<H> entry = unsettled.get(id.brokerSequenceId());
+        return entry != null && entry.has(id)
+                ? entry
+                : unsettled.values().stream()
+                        .limit(SEARCHED)
+                        .filter(each -> each.has(id))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /**
+     * The unsettled messages that the application may have seen.
+     *
+     * @param lastDelivered from RemoveInfo. That of a session or connection is the highest of its consumers, so it says nothing
+     *     about the others
+     */
+    List<H> seen(long lastDelivered) {
+        Entry<H> last = buffered.containsKey(lastDelivered) ? unsettled.get(lastDelivered) : null;
+        return handlesOf(unsettled.values().stream()
+                .filter(each -> lastDelivered < -1
+                        || !buffered.containsKey(each.sequence)
+                        || each == last
+                        || (last != null && (reorders ? each.precedes(last) : each.sequence < lastDelivered)))
+                .toList());
+    }
+
+    private List<H> handlesOf(Collection<Entry<H>> entries) {
+        List<H> handles = new ArrayList<>(entries.size());
+        entries.forEach(entry -> handles.add(entry.handle));
         return handles;
     }
 }

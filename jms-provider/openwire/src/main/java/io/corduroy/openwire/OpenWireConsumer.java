@@ -13,12 +13,15 @@ import io.corduroy.openwire.message.Messages;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
+import io.corduroy.openwire.wire.Negotiation;
 import io.corduroy.openwire.wire.WireMessage;
 import io.corduroy.transport.Cancellable;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Translates one consumer's prefetch, pulls and acknowledgments. A rollback releases nothing: the client redelivers by itself. */
@@ -28,16 +31,29 @@ final class OpenWireConsumer implements Receiver.Listener {
     private final boolean browses;
     private final Replies replies;
     private final Announcements announcements;
-    private final Dispatches dispatches;
+    private final Dispatches<Unsettled> dispatches;
+    private final LongSupplier sequences;
     private @Nullable Receiver receiver;
     private @Nullable Cancellable pullTimeout;
     private int prefetch;
     private boolean pulling;
 
-    OpenWireConsumer(Command.ConsumerInfo info, Replies replies, Announcements announcements, Dispatches dispatches) {
+    /** The latest pull's timeout, when it began, and the sequence of the dispatch that ended it. */
+    private long pullTimeoutMs;
+
+    private long pulledNs;
+    private long pulled = -1;
+
+    OpenWireConsumer(
+            Command.ConsumerInfo info,
+            Replies replies,
+            Announcements announcements,
+            boolean settles,
+            LongSupplier sequences) {
         this.replies = replies;
         this.announcements = announcements;
-        this.dispatches = dispatches;
+        this.sequences = sequences;
+        dispatches = new Dispatches<>(settles);
         id = info.consumerId();
         destination = info.destination();
         browses = info.browser();
@@ -77,6 +93,9 @@ final class OpenWireConsumer implements Receiver.Listener {
         }
         cancelPull();
         pulling = true;
+        pullTimeoutMs = timeoutMs;
+        pulledNs = replies.link().loop().nowNs();
+        dispatches.onPull();
         receiver().pull();
         if (timeoutMs != 0 && !browses) {
             pullTimeout = replies.link()
@@ -102,14 +121,17 @@ final class OpenWireConsumer implements Receiver.Listener {
 
     @Override
     public void onMessage(InboundMessage inbound, Unsettled handle) throws JMSException {
+        long sequence = sequences.getAsLong();
         WireMessage message = Messages.toWire(
                 inbound,
                 Destinations.toWire(inbound.destination()),
-                dispatches.nextSequence(),
+                sequence,
                 replies.negotiation().version());
         replies.requireFits(message);
         announcements.announce(message.replyTo());
-        dispatches.add(message.messageId(), handle);
+        dispatches.add(message.messageId(), message.priority(), message.expirationMs(), handle);
+        handle.whenSettled(() -> dispatches.onSettled(sequence));
+        pulled = pulling ? sequence : -1;
         cancelPull();
         replies.link().send(new Command.MessageDispatch(id, message.destination(), message));
         if (!dispatches.settles && !browses) {
@@ -118,13 +140,36 @@ final class OpenWireConsumer implements Receiver.Listener {
     }
 
     /** Returns false, without a response, if the acknowledgment does not match the dispatches. */
-    boolean acknowledge(Command.MessageAck ack, @Nullable Transaction transaction) {
-        Optional<List<Unsettled>> meant = dispatches.acknowledge(ack);
-        meant.ifPresent(messages -> settle(messages, ack, transaction));
+    boolean acknowledge(Command.MessageAck sent, @Nullable Transaction transaction, long nowMs) {
+        Command.MessageAck ack = isOldExpiry(sent, nowMs) ? sent.as(Command.MessageAck.Kind.EXPIRED) : sent;
+        Optional<Dispatches.Meaning<Unsettled>> meant = dispatches.acknowledge(ack);
+        meant.ifPresent(meaning -> {
+            settle(meaning.named(), ack, transaction);
+            if (!meaning.again().isEmpty()) {
+                receiver().settle(meaning.again(), Outcome.RETURNED, Completion.ignored());
+            }
+        });
         if (prefetch > 0) {
             receiver().credit(prefetch - dispatches.buffered());
         }
         return meant.isPresent();
+    }
+
+    /** Clients of 5.9 report an expired message as delivered, and forget it. */
+    private boolean isOldExpiry(Command.MessageAck ack, long nowMs) {
+        return replies.negotiation().version() == Negotiation.MIN_VERSION
+                && ack.isLoneDelivery()
+                && dispatches.hasExpired(Objects.requireNonNull(ack.lastMessageId()), nowMs);
+    }
+
+    /** The client has kept a duplicate from the application. If that had ended a pull, the client waits on without a new one. */
+    void onSuppressed(Id.@Nullable MessageId duplicate) {
+        if (duplicate != null && duplicate.brokerSequenceId() == pulled && !pulling) {
+            pulled = -1;
+            long leftMs = pullTimeoutMs
+                    - TimeUnit.NANOSECONDS.toMillis(replies.link().loop().nowNs() - pulledNs);
+            pull(pullTimeoutMs == 0 ? 0 : leftMs > 0 ? leftMs : -1);
+        }
     }
 
     private void settle(List<Unsettled> messages, Command.MessageAck ack, @Nullable Transaction transaction) {

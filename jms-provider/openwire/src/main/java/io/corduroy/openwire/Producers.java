@@ -14,6 +14,7 @@ import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.openwire.wire.WireMessage;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.transport.BufferBudget;
 import jakarta.jms.JMSException;
 import java.util.HashMap;
@@ -71,11 +72,11 @@ final class Producers {
             replies.succeed(info);
         } else {
             DestinationName name = Destinations.toGateway(destination);
-            connection.resolve(
+            connection.resolveForSending(
                     name,
                     Completion.of(
                             done -> {
-                                announcements.announce(destination, name);
+                                announcements.announce(destination);
                                 replies.succeed(info);
                             },
                             failure -> {
@@ -101,10 +102,7 @@ final class Producers {
         Transaction transaction = null;
         try {
             transaction = send.transactionId() == null ? null : transactions.find(send.transactionId());
-            boolean deduplicated = resends
-                    && message.persistent()
-                    && transaction == null
-                    && !message.destination().isTemporary();
+            boolean deduplicated = resends && transaction == null;
             Sender.Inflation plain =
                     () -> Messages.toGateway(message, deduplicated, gateway.nowMs(), gateway.maxMessageBytes());
             if (Messages.inflatesBeyond(message, BufferBudget.FREE_BYTES)) {
@@ -122,7 +120,28 @@ final class Producers {
         }
     }
 
-    /** A one-way reply to a requester that has left is dropped: a ConnectionError would restart the service's container. */
+    /** Closing the socket instead would make a failover client send it again without end. */
+    void refuse(Command.OversizedSend send) throws JMSException {
+        if (!send.responseRequired()
+                && sessionOf(send.producerId())
+                        .windowed()
+                        .contains(send.producerId().value())) {
+            int windowBytes =
+                    (int) Math.min(Integer.MAX_VALUE, (long) send.frameBytes() + WireMessage.WINDOW_OVERHEAD_BYTES);
+            replies.link().send(new Command.ProducerAck(send.producerId(), windowBytes));
+        }
+        Failure failure = Failure.refused(
+                ErrorCode.MESSAGE_TOO_LARGE,
+                "message not sent: it has " + send.frameBytes() + " bytes, and gateway.max-message-size allows "
+                        + gateway.maxMessageBytes());
+        if (send.transactionId() == null || send.responseRequired()) {
+            replies.fail(send, failure);
+        } else {
+            transactions.find(send.transactionId()).fail(failure);
+        }
+    }
+
+    /** A one-way reply to a requester that has left is dropped: an error would make the service repeat its work. */
     private Completion<Nothing> completionOf(Sent sent, @Nullable Transaction transaction) {
         return Completion.of(
                 done -> {
@@ -134,7 +153,7 @@ final class Producers {
                     boolean gone = announcements.retractIfGone(sent.destination(), failure);
                     if (sent.reply().responseRequired() || (transaction == null && !gone)) {
                         replies.fail(sent.reply(), failure);
-                    } else if (transaction != null) {
+                    } else if (transaction != null && !gone) {
                         transaction.fail(failure);
                     }
                 });

@@ -60,6 +60,10 @@ final class Transactions {
         }
     }
 
+    Set<Id.TransactionId> openLocalIds() {
+        return Set.copyOf(local.keySet());
+    }
+
     /** A replay has the sends of a transaction but not its acknowledgments, and must not commit without them. */
     void requireAcknowledgment(Id.TransactionId id) {
         unacknowledged.add(id);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.Await;
 import jakarta.jms.Connection;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.Message;
@@ -12,11 +13,15 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
+import java.io.IOException;
 import java.util.List;
 import org.apache.activemq.ActiveMQConnection;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.command.ActiveMQTempQueue;
+import org.apache.activemq.transport.failover.FailoverTransport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Quick cases from the long comparisons with Classic. */
 class AsOnClassicTest extends ListenerFixture {
@@ -32,6 +37,70 @@ class AsOnClassicTest extends ListenerFixture {
         assertThat(((ActiveMQConnection) classic("")).isDeleted(temporary)).isTrue();
         owner.close();
         Await.until("both know that it is gone", () -> earlier.isDeleted(temporary) && later.isDeleted(temporary));
+    }
+
+    @Test
+    void aPoolRepliesOnAnotherConnectionThanItReceivesOn() throws Exception {
+        var pool = new ActiveMQConnectionFactory(url(""));
+        var earlier = (ActiveMQConnection) started(pool.createConnection());
+        Session caller = session();
+        var replies = (ActiveMQTempQueue) caller.createTemporaryQueue();
+        Message request = caller.createMessage();
+        request.setJMSReplyTo(replies);
+        caller.createProducer(queue).send(request);
+
+        next(started(pool.createConnection()).createSession().createConsumer(queue));
+
+        assertThat(((ActiveMQConnection) started(pool.createConnection())).isDeleted(replies))
+                .isFalse();
+        Await.until("the earlier connection knows it", () -> !earlier.isDeleted(replies));
+        Session replying = earlier.createSession();
+        replying.createProducer(null).send(replies, replying.createTextMessage("a"));
+        assertThat(show(next(caller.createConsumer(replies)))).isEqualTo("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTransactionCommitsWithoutItsReplyToACallerThatHasLeft(boolean hasRepliedBefore) throws Exception {
+        Session caller = session();
+        TemporaryQueue replies = caller.createTemporaryQueue();
+        Message request = caller.createMessage();
+        request.setJMSReplyTo(replies);
+        caller.createProducer(queue).send(request);
+        Session service = session("", Session.SESSION_TRANSACTED);
+        MessageProducer replying = service.createProducer(replies);
+        if (hasRepliedBefore) {
+            replying.send(service.createMessage());
+            service.commit();
+        }
+        next(service.createConsumer(queue));
+        replies.delete();
+
+        replying.send(service.createMessage());
+        service.commit();
+
+        service.close();
+        assertThat(rest()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTrackedNonPersistentMessageIsStoredOnce(boolean temporary) throws Exception {
+        Session reading = session();
+        Destination to = temporary ? reading.createTemporaryQueue() : queue;
+        MessageConsumer consumer = reading.createConsumer(to);
+        var writer = (ActiveMQConnection) started(
+                new ActiveMQConnectionFactory("failover:(" + url("") + ")?trackMessages=true").createConnection());
+        Session writing = writer.createSession();
+        MessageProducer producer = writing.createProducer(to);
+        producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+        producer.send(writing.createTextMessage("a"));
+        assertThat(show(next(consumer))).isEqualTo("a");
+
+        writer.getTransport().narrow(FailoverTransport.class).handleTransportFailure(new IOException("cut"));
+        producer.send(writing.createTextMessage("b"));
+
+        assertThat(show(next(consumer))).isEqualTo("b");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.corduroy.openwire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.server.EmbeddedBroker;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -11,8 +12,10 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.TransactionRolledBackException;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.activemq.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,6 +93,29 @@ class SendingTest extends ListenerFixture {
 
         assertThat(raised.get(WAIT_MS, TimeUnit.MILLISECONDS)).hasMessageContaining("AMQ_SCHEDULED_PERIOD");
         assertThat(rest()).isEmpty();
+    }
+
+    @Test
+    void anOversizedSendFailsAndLeavesTheConnectionOpen() throws Exception {
+        try (EmbeddedBroker small = EmbeddedBroker.inMemory(
+                        Map.of("openwire.address", "127.0.0.1:0", "gateway.max-message-size", "64KiB"));
+                Connection connection = new ActiveMQConnectionFactory(
+                                "tcp://" + small.openWireAddress().orElseThrow() + "?jms.producerWindowSize=1000")
+                        .createConnection()) {
+            Session session = connection.createSession();
+            Session transacted = connection.createSession(Session.SESSION_TRANSACTED);
+            Message large = session.createTextMessage("x".repeat(1 << 20));
+            MessageProducer producer = transacted.createProducer(queue);
+
+            assertThatThrownBy(() -> session.createProducer(queue).send(large))
+                    .hasMessageContaining("gateway.max-message-size");
+            producer.send(large);
+            assertThatThrownBy(transacted::commit)
+                    .isInstanceOf(TransactionRolledBackException.class)
+                    .hasMessageContaining("gateway.max-message-size");
+            producer.send(session.createMessage());
+            transacted.commit();
+        }
     }
 
     @ParameterizedTest

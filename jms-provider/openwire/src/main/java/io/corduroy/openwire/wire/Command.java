@@ -164,6 +164,15 @@ public sealed interface Command {
             WireMessage message)
             implements Command {}
 
+    /** A send whose frame is above the limit. Only its beginning was read. */
+    record OversizedSend(
+            int commandId,
+            boolean responseRequired,
+            ProducerId producerId,
+            @Nullable TransactionId transactionId,
+            int frameBytes)
+            implements Command {}
+
     /** Acknowledges one message or a range. */
     record MessageAck(
             int commandId,
@@ -185,6 +194,31 @@ public sealed interface Command {
             INDIVIDUAL,
             UNMATCHED,
             EXPIRED
+        }
+
+        /** The same with another kind. */
+        public MessageAck as(Kind other) {
+            return new MessageAck(
+                    commandId,
+                    responseRequired,
+                    transactionId,
+                    consumerId,
+                    other,
+                    firstMessageId,
+                    lastMessageId,
+                    messageCount,
+                    poisonCause);
+        }
+
+        /** Java clients use this form only for a message that they keep from the application. */
+        public boolean isLoneDelivery() {
+            return kind == Kind.DELIVERED && messageCount == 1 && firstMessageId == null && lastMessageId != null;
+        }
+
+        /** Whether a failover client has recognized a message that it had before. */
+        public boolean reportsDuplicate() {
+            String cause = kind == Kind.POISON && poisonCause != null ? poisonCause.message() : "";
+            return isLoneDelivery() || cause.startsWith("Suppressing duplicate") || cause.startsWith("Duplicate ");
         }
     }
 

@@ -67,6 +67,16 @@ final class CommandReader {
         };
     }
 
+    /** Reads the beginning of a frame that is too large. */
+    Command readOversized(int type, int frameBytes) throws MalformedFrameException {
+        if (type < Types.FIRST_MESSAGE || type > Types.LAST_MESSAGE) {
+            throw new MalformedFrameException("it has " + frameBytes + " bytes, and is not a message");
+        }
+        ProducerId producer = fields.producerId();
+        fields.destination();
+        return new Command.OversizedSend(id, respond, producer, fields.transactionId(), frameBytes);
+    }
+
     private Command send(WireMessage.Kind kind) throws MalformedFrameException {
         ProducerId producer = fields.producerId();
         Destination destination = required(fields.destination(), "destination");

@@ -11,6 +11,9 @@ public final class OpenWireCodec implements FrameCodec<Command> {
     private static final int USUAL_COMMAND_BYTES = 64;
     private static final int USUAL_HEADER_BYTES = 384;
 
+    /** Room for a send's producer, destination and transaction. */
+    private static final int HEAD_BYTES = 64 << 10;
+
     private final int maxFrameBytes;
 
     /** A codec that accepts frames up to a size. */
@@ -42,6 +45,22 @@ public final class OpenWireCodec implements FrameCodec<Command> {
             Command command = type == Types.WIRE_FORMAT_INFO ? WireFormats.read(in) : new CommandReader(in).read(type);
             in.expectEnd();
             return command;
+        } catch (MalformedFrameException e) {
+            throw new MalformedFrameException("malformed OpenWire frame of type " + type + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public int oversizedHeadBytes() {
+        return Math.min(maxFrameBytes, HEAD_BYTES);
+    }
+
+    @Override
+    public Command decodeOversized(ByteBuffer head, int frameBytes) throws MalformedFrameException {
+        WireInput in = new WireInput(head);
+        int type = in.readByte() & 0xff;
+        try {
+            return new CommandReader(in).readOversized(type, frameBytes);
         } catch (MalformedFrameException e) {
             throw new MalformedFrameException("malformed OpenWire frame of type " + type + ": " + e.getMessage(), e);
         }

@@ -30,7 +30,8 @@ public record WireMessage(
         boolean compressed,
         int redeliveryCounter,
         @Nullable String userId) {
-    private static final int WINDOW_OVERHEAD_BYTES = 1024;
+    /** What a message takes of its producer's window beyond its body and properties. */
+    public static final int WINDOW_OVERHEAD_BYTES = 1024;
 
     /** In the order of their type numbers. */
     public enum Kind {

@@ -2,6 +2,7 @@ package io.corduroy.server.admin;
 
 import io.corduroy.broker.access.AuditLog;
 import io.corduroy.broker.access.Permissions;
+import io.corduroy.broker.access.Right;
 import io.corduroy.broker.access.Subject;
 import io.corduroy.broker.access.VerbRules;
 import io.corduroy.client.engine.Completion;
@@ -12,6 +13,7 @@ import io.corduroy.client.engine.admin.ListRows;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.VerbSpec;
 import io.corduroy.server.link.AdminEndpoint;
@@ -116,6 +118,15 @@ public final class AdminService implements AdminEndpoint {
             audit(AuditLog.Outcome.DENIED, caller, operation, denial.get());
             completion.onFailed(Failure.refused(ErrorCode.NOT_AUTHORIZED, denial.get()));
         }));
+    }
+
+    @Override
+    public void authorizeProducer(ClientLogin client, DestinationName destination, Completion<Nothing> completion) {
+        authorize(
+                callerOf(client),
+                "Send",
+                user -> user.denial(Right.SEND, destination),
+                completion.after(user -> completion.onDone(Nothing.NOTHING)));
     }
 
     /** A mirror is a continuous backup, and needs the same rights. */

@@ -5,6 +5,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.server.partition.ClientLogin;
@@ -31,6 +32,11 @@ public interface AdminEndpoint {
     default void authorizeMirror(
             ClientLogin client, String operation, boolean audited, Completion<Nothing> completion) {
         completion.onFailed(Failure.refused(ErrorCode.NOT_AUTHORIZED, "not authorized to run " + operation));
+    }
+
+    /** Checks against the current policy that a client may send to a destination, and audits a denial. */
+    default void authorizeProducer(ClientLogin client, DestinationName destination, Completion<Nothing> completion) {
+        completion.onDone(Nothing.NOTHING); // the partition checks each send
     }
 
     /** The handler of a query between nodes; only the endpoint for the nodes' own clients has any. */

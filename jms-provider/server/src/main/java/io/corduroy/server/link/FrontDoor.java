@@ -1,6 +1,9 @@
 package io.corduroy.server.link;
 
 import io.corduroy.broker.access.Permissions;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.Frame;
@@ -138,6 +141,12 @@ public final class FrontDoor {
     /** The rights of the user that a link's handler has authenticated. On the link's loop only. */
     public static Permissions permissionsOf(LinkHandler<Frame> handler) {
         return ((ServerLink) handler).permissions();
+    }
+
+    /** Checks the send right of a link's user ahead of a send. Call it on the link's loop; it completes on any thread. */
+    public static void authorizeProducer(
+            LinkHandler<Frame> handler, DestinationName destination, Completion<Nothing> completion) {
+        ((ServerLink) handler).authorizeProducer(destination, completion);
     }
 
     /** How long the login of a link's handler stays valid; 0 if it does not expire. On the link's loop only. */

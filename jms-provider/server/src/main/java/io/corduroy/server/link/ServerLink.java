@@ -2,6 +2,10 @@ package io.corduroy.server.link;
 
 import io.corduroy.broker.access.AuditLog;
 import io.corduroy.broker.access.Permissions;
+import io.corduroy.broker.access.Right;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -405,6 +409,16 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     Permissions permissions() {
         return Objects.requireNonNull(user, "the client is not authenticated").permissions();
+    }
+
+    /** The node's policy may be out of date, so a denial is confirmed. */
+    void authorizeProducer(DestinationName destination, Completion<Nothing> completion) {
+        ClientLogin client = login;
+        if (client == null || user == null || permissions().has(Right.SEND, destination)) {
+            completion.onDone(Nothing.NOTHING);
+        } else {
+            admin.authorizeProducer(client, destination, completion);
+        }
     }
 
     long throttleMs() {

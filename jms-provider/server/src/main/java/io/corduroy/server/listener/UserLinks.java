@@ -1,10 +1,13 @@
 package io.corduroy.server.listener;
 
+import io.corduroy.protocol.frame.Frame;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.GatewayClient;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Connects the engines of gateway clients to nodes, each with the rights and limits of its user. Any thread. */
 public final class UserLinks {
@@ -51,8 +54,18 @@ public final class UserLinks {
 
     /** The dialer for that client's engine, which runs on the socket's loop and has no credentials of its own. */
     public EngineHost.Dialer dialerFor(Link<?> socket, GatewayClient client) {
-        return (to, engine) -> to == node
-                ? LocalLink.behind(socket, acceptor.acceptGateway(client), engine)
-                : remote.orElseThrow().connect(socket.loop(), to, client, engine);
+        return dialerFor(socket, client, handler -> {});
+    }
+
+    /** The same, which reports the server's side of each link to this node. */
+    public EngineHost.Dialer dialerFor(Link<?> socket, GatewayClient client, Consumer<LinkHandler<Frame>> onLocal) {
+        return (to, engine) -> {
+            if (to != node) {
+                return remote.orElseThrow().connect(socket.loop(), to, client, engine);
+            }
+            LinkHandler<Frame> server = acceptor.acceptGateway(client);
+            onLocal.accept(server);
+            return LocalLink.behind(socket, server, engine);
+        };
     }
 }
