@@ -154,6 +154,7 @@ public final class Receiver {
                 ? Mode.BROWSE
                 : target.exclusive() && target.name().kind().isQueue() ? Mode.EXCLUSIVE : Mode.SHARED;
         competes = !browses && target.subscription().kind().isShared();
+        ConsumerOptions options = new ConsumerOptions(target.streamOptions());
         host.engine.openConsumer(
                 new ConsumerSpec(
                         id,
@@ -164,11 +165,7 @@ public final class Receiver {
                         mode,
                         MAX_IN_TRANSIT,
                         MAX_IN_TRANSIT_BYTES,
-                        browses
-                                ? target.streamOptions()
-                                : new ConsumerOptions(target.streamOptions())
-                                        .withKeepsCopies()
-                                        .map()),
+                        (browses ? options.withBrowsesHeld() : options.withKeepsCopies()).map()),
                 completion.after(open -> {
                     source = target.name();
                     completion.onDone(open);

@@ -311,7 +311,9 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
 
     /** The same, with a line in the log. */
     public void refuse(Enum<?> cause, String reason) {
-        gateway.refusals.refused(link.peer(), cause, Printable.line(reason));
+        if (cause != ErrorCode.SHUTTING_DOWN) {
+            gateway.refusals.refused(link.peer(), cause, Printable.line(reason));
+        }
         close(reason);
     }
 

@@ -74,8 +74,13 @@ final class Consumers {
         } else {
             ConsumerTarget source = sourceOf(info);
             boolean settles = !info.browser() && source.subscription().kind().isDurable();
-            OpenWireConsumer consumer =
-                    new OpenWireConsumer(info, replies, announcements, settles, () -> nextSequence++);
+            OpenWireConsumer consumer = new OpenWireConsumer(
+                    info,
+                    replies,
+                    announcements,
+                    settles,
+                    () -> nextSequence++,
+                    new SeenGroups(connection::addHandles));
             open.put(id, consumer);
             if (restoring && settles && connection.isAwaitingPredecessor()) {
                 restored.add(id.sessionId());

@@ -33,6 +33,7 @@ final class OpenWireConsumer implements Receiver.Listener {
     private final Announcements announcements;
     private final Dispatches<Unsettled> dispatches;
     private final LongSupplier sequences;
+    private final SeenGroups groups;
     private @Nullable Receiver receiver;
     private @Nullable Cancellable pullTimeout;
     private int prefetch;
@@ -49,7 +50,9 @@ final class OpenWireConsumer implements Receiver.Listener {
             Replies replies,
             Announcements announcements,
             boolean settles,
-            LongSupplier sequences) {
+            LongSupplier sequences,
+            SeenGroups groups) {
+        this.groups = groups;
         this.replies = replies;
         this.announcements = announcements;
         this.sequences = sequences;
@@ -133,7 +136,13 @@ final class OpenWireConsumer implements Receiver.Listener {
         handle.whenSettled(() -> dispatches.onSettled(sequence));
         pulled = pulling ? sequence : -1;
         cancelPull();
-        replies.link().send(new Command.MessageDispatch(id, message.destination(), message));
+        replies.link()
+                .send(new Command.MessageDispatch(
+                        id,
+                        message.destination(),
+                        message,
+                        inbound.delivery().presumed(),
+                        dispatches.settles && groups.isFirst(message)));
         if (!dispatches.settles && !browses) {
             receiver().settle(List.of(handle), Outcome.ACCEPTED, Completion.ignored());
         }
@@ -189,6 +198,7 @@ final class OpenWireConsumer implements Receiver.Listener {
     }
 
     void close(long lastDelivered) {
+        groups.clear();
         cancelPull();
         receiver().close(dispatches.seen(lastDelivered), Outcome.RETURNED, Completion.ignored());
     }

@@ -11,6 +11,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.activemq.ActiveMQConnection;
@@ -87,6 +88,23 @@ class RecoveryTest extends ListenerFixture {
             client.must(client.login().createRemoveCommand());
         }
         assertThat(rest()).containsExactly("b*");
+    }
+
+    @Test
+    void theFirstMessageOfAGroupIsFlaggedAgainAfterTheGroupWasClosed() throws Exception {
+        Session session = session();
+        MessageConsumer consumer = session.createConsumer(queue);
+        List<Boolean> flags = new ArrayList<>();
+
+        for (int sequence : new int[] {1, 2, -1, 1}) {
+            Message message = session.createMessage();
+            message.setStringProperty("JMSXGroupID", "account");
+            message.setIntProperty("JMSXGroupSeq", sequence);
+            session.createProducer(queue).send(message);
+            flags.add(next(consumer).getBooleanProperty("JMSXGroupFirstForConsumer"));
+        }
+
+        assertThat(flags).containsExactly(true, false, false, true);
     }
 
     @Test

@@ -36,7 +36,11 @@ public enum WireFeature {
     EARLY_RESPONSES(4),
     /** The server keeps a socket without channels on request. */
     KEPT_SOCKETS(4),
-    OWN_USER_IDS(4);
+    OWN_USER_IDS(4),
+    /** A credit of 0 asks the leader to announce the next message. */
+    WATCHES(5),
+    /** A delivery says whether its count includes one that may not have happened. */
+    PRESUMED_DELIVERIES(5);
 
     private final int since;
 

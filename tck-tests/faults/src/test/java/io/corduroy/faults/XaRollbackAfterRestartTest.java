@@ -119,6 +119,11 @@ class XaRollbackAfterRestartTest {
                                 .as("redelivered, after %s", received)
                                 .isTrue();
                     }
+                    if (body.equals("0")) {
+                        assertThat(message.getIntProperty("JMSXDeliveryCount"))
+                                .as("the count after a branch that was %s", stage)
+                                .isEqualTo(2);
+                    }
                     received.add(body);
                 }
             }

@@ -66,6 +66,10 @@ public final class AttachedClient {
     public boolean attached;
     public boolean attaching;
     public boolean detaching;
+
+    /** It was detached while disconnected, without a goodbye. */
+    public boolean vanished;
+
     /** The client returned after its grace period, so other consumers may hold its messages. */
     public boolean wasDropped;
     /** It was attached to this partition before. */

@@ -35,6 +35,8 @@ public final class SessionCleanup implements AttachedClients.Sessions {
         client.work.then(() -> {
             if (consumer.link().isOpen() || consumer.isClosed()) {
                 deliveries.returnSeen(client.work, consumer);
+            } else if (client.vanished && consumer.redelivery().keepsCopies()) {
+                deliveries.returnPresumed(client.work, consumer);
             } else {
                 deliveries.returnAbandoned(client.work, consumer);
             }

@@ -453,6 +453,7 @@ public final class AttachedClients {
         if (client.detaching) {
             return;
         }
+        client.vanished = !client.connected;
         client.link.close();
         client.connected = false;
         client.detaching = true;

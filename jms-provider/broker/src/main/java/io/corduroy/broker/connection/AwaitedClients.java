@@ -10,10 +10,10 @@ import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Prepared;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.Transaction;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.TransactionNumber;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -113,12 +113,12 @@ public final class AwaitedClients {
         List<Mark> marks = exactMarks(subscription, coversAssigned);
         if (!marks.isEmpty()) {
             waiting(subscription).exactMarks.addAll(marks);
+            dispatcher.of(subscription).expectLowerMarks();
         }
     }
 
     private void noteUndecided(Transaction open) {
-        Prepared prepared = open.prepared();
-        if (prepared != null && prepared.branch() != null) {
+        if (open.prepared() != null && TransactionNumber.isOfBranch(open.name().number())) {
             return; // the rollback of a prepared XA branch counts its deliveries
         }
         open.forEachAcknowledged((subscription, range) -> {

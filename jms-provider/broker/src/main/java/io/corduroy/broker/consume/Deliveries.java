@@ -33,6 +33,7 @@ import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ClientFrame.Release;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Processes acknowledgments, releases and claims of deliveries. */
@@ -450,13 +451,26 @@ public final class Deliveries {
      * so none is delayed or overtaken, and only a prime suspect can become a dead letter.
      */
     public void returnAbandoned(WorkQueue work, Consumer consumer) {
+        returnAll(work, consumer, slice -> returnAbandoned(consumer, slice));
+    }
+
+    /** The same for a gateway whose node has failed. Its client has not, so the messages are flagged but not counted. */
+    public void returnPresumed(WorkQueue work, Consumer consumer) {
+        returnAll(work, consumer, slice -> {
+            SubscriptionDelivery delivery = Objects.requireNonNull(consumer.delivery());
+            slice.forEach(delivery.subscription()::flagUpTo);
+            returnUnseen(consumer, slice);
+        });
+    }
+
+    private void returnAll(WorkQueue work, Consumer consumer, java.util.function.Consumer<List<LaneRange>> action) {
         SubscriptionDelivery delivery = consumer.delivery();
         List<LaneRange> held = consumer.heldRanges();
         if (delivery == null || held.isEmpty() || delivery.subscription().isDeleted()) {
             return;
         }
         delivery.onAbandoned(held);
-        RangeSlices.of(work, held.iterator(), RangeSlices.EVERY, slice -> returnAbandoned(consumer, slice));
+        RangeSlices.of(work, held.iterator(), RangeSlices.EVERY, action);
         // The inner wait covers the record that drops the client, which is appended after this step.
         work.then(() -> journal.whenApplied(() -> journal.whenApplied(delivery::onAbandonedReturned)));
     }

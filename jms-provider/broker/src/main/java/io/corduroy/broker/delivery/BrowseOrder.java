@@ -30,7 +30,7 @@ public interface BrowseOrder {
         }
         return options.browsesNewestFirst()
                 ? NewestFirst.ofAll(destination, subscription)
-                : new DeliveryOrder(destination, subscription);
+                : new DeliveryOrder(destination, subscription, options.browsesHeld());
     }
 
     /** The sequence of a candidate in {@link #lane}, {@link #END} or {@link #SEARCHING}. */

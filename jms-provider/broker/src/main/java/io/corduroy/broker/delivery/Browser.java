@@ -1,6 +1,7 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.SelectorProgress.Verdict;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends messages to a consumer without consuming them, in a {@link BrowseOrder}. It shows either a queue's messages
- * that existed at the start and are still available, or all messages that a destination stores, including retained
+ * that existed at the start and are still available (on request, or held by a consumer), or all messages that a destination stores, including retained
  * ones.
  */
 public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
@@ -113,6 +114,14 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
         consumer.completeDrains(partition);
     }
 
+    /** A message in a transaction or a redelivery delay is neither available nor held by a consumer. */
+    private boolean isHidden(Subscription shown, int lane, long sequence) {
+        LaneProgress progress = shown.lane(lane);
+        return progress != null
+                && progress.isTaken(sequence)
+                && dispatcher.of(shown).holder(lane, sequence) == null;
+    }
+
     /** Shows a message once it is known to match; false if its bytes have to be read first. */
     private boolean show(long sequence) {
         int number = order.lane();
@@ -120,7 +129,8 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
         if (lane == null) {
             throw new IllegalStateException("lane " + number + " no longer exists");
         }
-        if (subscription != null && dispatcher.isExpired(lane.expirationOf(sequence))) {
+        if (subscription != null
+                && (dispatcher.isExpired(lane.expirationOf(sequence)) || isHidden(subscription, number, sequence))) {
             order.pass();
             return true;
         }
@@ -151,6 +161,7 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
                             number,
                             sequence,
                             subscription == null ? 1 : subscription.nextDeliveryCount(number, sequence),
+                            false,
                             lane.expirationOf(sequence),
                             dispatcher.bodyBytes(number, message),
                             origin,

@@ -5,6 +5,7 @@ import io.corduroy.broker.state.SelectorProgress;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.selector.Selector;
@@ -36,6 +37,10 @@ public final class Consumer implements Holder {
     private @Nullable SubscriptionDelivery delivery;
     private @Nullable Browser browser;
     private int credit;
+    /** Whether it wants to hear of a message while it has no credit, and whether it ever did. */
+    private boolean watches;
+
+    private boolean hasWatched;
     private boolean closed;
     private boolean registered = true;
 
@@ -213,8 +218,27 @@ public final class Consumer implements Holder {
     /** Adds credit, saturating at {@link Integer#MAX_VALUE}. */
     public void addCredit(int add) {
         onActive();
-        credit = (int) Math.min(Integer.MAX_VALUE, (long) credit + Math.max(0, add));
+        watches = add == 0 && browser == null && WireFeature.WATCHES.isIn(link.protocolVersion());
+        hasWatched |= watches;
+        if (!hasWatched || !recalls.recalled) { // its client counts exactly, and voids what has crossed a recall
+            credit = (int) Math.min(Integer.MAX_VALUE, (long) credit + Math.max(0, add));
+        }
         signal();
+    }
+
+    /** Whether it takes an announcement instead of a message. */
+    boolean onlyWatches() {
+        return watches && credit == 0;
+    }
+
+    /** The same, and no drain waits for it, so it may be served after the others. */
+    boolean isIdleWatcher() {
+        return onlyWatches() && drains.isEmpty();
+    }
+
+    void announce(int partition) {
+        watches = false;
+        link.send(new ServerFrame.Drained(partition, 0, id));
     }
 
     void useCredit() {
@@ -241,6 +265,9 @@ public final class Consumer implements Holder {
 
     /** Completes all pending drain requests. */
     void completeDrains(int partition) {
+        if (watches && !drains.isEmpty()) {
+            credit = 0;
+        }
         for (long requestId : drains) {
             link.send(new ServerFrame.Drained(partition, requestId, id));
         }
@@ -258,7 +285,7 @@ public final class Consumer implements Holder {
     }
 
     boolean canTake() {
-        return credit > 0 && !closed && !recalls.recalled && link.isWritable();
+        return (credit > 0 || watches) && !closed && !recalls.recalled && link.isWritable();
     }
 
     /** Whether a recall awaits its response. */
@@ -271,12 +298,14 @@ public final class Consumer implements Holder {
         recalls.onRecalled(nowMs);
         evidence.onRecalled();
         credit = 0;
+        watches = false;
         link.send(new ServerFrame.Recall(partition, id));
     }
 
     /** Its connection is stopped: it loses its credit, also what crossed an earlier recall, and returns its prefetch. */
     public void suspend(int partition) {
         credit = 0;
+        watches = false;
         if (browser == null && !recalls.recalled) { // also while its subscription is being created
             recall(partition, delivery == null ? 0 : delivery.nowMs());
         }

@@ -13,12 +13,14 @@ final class DeliveryOrder implements BrowseOrder {
 
     private final Destination destination;
     private final @Nullable Subscription subscription;
+    private final boolean withTaken;
     private final long[] ends = new long[LaneRange.LANES];
     private int lanesDone;
     private long next;
     private long candidate;
 
-    DeliveryOrder(Destination destination, @Nullable Subscription subscription) {
+    DeliveryOrder(Destination destination, @Nullable Subscription subscription, boolean withTaken) {
+        this.withTaken = withTaken;
         this.destination = destination;
         this.subscription = subscription;
         for (int number = 0; number < ends.length; number++) {
@@ -30,7 +32,8 @@ final class DeliveryOrder implements BrowseOrder {
     @Override
     public long find() {
         while (lanesDone < LaneRange.LANES) {
-            candidate = firstFrom(destination, subscription, lane(), next);
+            LaneProgress all = withTaken && subscription != null ? subscription.lane(lane()) : null;
+            candidate = all != null ? all.nextPending(next) : firstFrom(destination, subscription, lane(), next);
             if (candidate >= 0 && candidate < ends[lane()]) {
                 return candidate;
             }

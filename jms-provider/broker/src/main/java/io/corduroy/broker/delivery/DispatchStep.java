@@ -10,6 +10,7 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.selector.Selector;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,8 @@ final class DispatchStep {
         DELIVERED,
         /** The consumer has passed a message, or a selector needs more steps for it. */
         LOOKED,
+        /** The consumer has no credit, and was told that it could take a message. */
+        ANNOUNCED,
         /** A lagging consumer must catch up first, so that each message is read once. */
         YIELDED,
         NOTHING,
@@ -62,10 +65,11 @@ final class DispatchStep {
     private final Holdings holdings;
     private final Suspects suspects;
     private final DispatchTimers timers;
-    private final DispatchMarks marks;
+
     private final MessageRecord message;
     private final SelectorView view;
 
+    final DispatchMarks marks;
     final SelectorScan scan;
     final SelectorIndex index;
     /** Lanes that may have something available. */
@@ -148,6 +152,10 @@ final class DispatchStep {
         instead = admit(consumer, lane, sequence, group, origin);
         if (instead != null) {
             return instead;
+        }
+        if (consumer.onlyWatches()) {
+            consumer.announce(dispatcher.port.partition());
+            return Step.ANNOUNCED;
         }
         deliver(consumer, progress, lane, sequence, group, origin);
         return Step.DELIVERED;
@@ -320,6 +328,7 @@ final class DispatchStep {
             delivery.consumers().onFreeMessageTaken();
         }
         progress.take(sequence);
+        marks.onDispatched(progress, lane, sequence);
         int deliveryCount = subscription.nextDeliveryCount(lane, sequence);
         LaneProgress earlier = lane < LaneRange.FIRST_VOLATILE
                 ? subscription.lane(LaneRange.FIRST_PERSISTENT_FOR_NOBODY + lane)
@@ -346,6 +355,7 @@ final class DispatchStep {
                         lane,
                         sequence,
                         deliveryCount,
+                        deliveryCount > 1 && deliveryCount > 1 + subscription.releasedCount(lane, sequence),
                         progress.lane().expirationOf(sequence),
                         dispatcher.bodyBytes(lane, message),
                         origin,
@@ -360,6 +370,7 @@ final class DispatchStep {
             int lane,
             long sequence,
             int deliveryCount,
+            boolean presumed,
             long expirationMs,
             long bodyBytes,
             Origin origin,
@@ -382,6 +393,9 @@ final class DispatchStep {
                 origin,
                 message.message(),
                 sentLane == lane % LaneRange.FIRST_PERSISTENT_FOR_NOBODY ? ServerFrame.Deliver.SAME_LANE : sentLane,
-                destination.settings().stream());
+                destination.settings().stream(),
+                presumed
+                        && consumer.redelivery().keepsCopies()
+                        && WireFeature.PRESUMED_DELIVERIES.isIn(consumer.link().protocolVersion()));
     }
 }

@@ -13,6 +13,9 @@ import org.slf4j.LoggerFactory;
 final class DispatchTimers {
     private static final Logger LOG = LoggerFactory.getLogger(DispatchTimers.class);
 
+    /** How long a watcher that does not respond keeps an announcement from the next one. */
+    private static final long WATCHER_MS = 100;
+
     private final Dispatcher dispatcher;
     private final SubscriptionDelivery delivery;
     private final Subscription subscription;
@@ -127,6 +130,10 @@ final class DispatchTimers {
         if (competing && !holdings.areGroupsUsed()) {
             alarmAt(Recalls.consider(consumers.all(), subscription, partition, nowMs));
         }
+    }
+
+    void awaitWatcher() {
+        alarmAt(dispatcher.port.nowMs() + WATCHER_MS);
     }
 
     void onAlarm(long dueMs) {

@@ -110,12 +110,12 @@ public final class Dispatcher {
 
     /** Starts browsing a queue's available messages in delivery order. */
     public void browse(Subscription subscription, Consumer consumer) {
-        browse(subscription, consumer, new DeliveryOrder(subscription.destination(), subscription));
+        browse(subscription, consumer, new DeliveryOrder(subscription.destination(), subscription, false));
     }
 
     /** Starts browsing all messages of a destination in delivery order. */
     public void browse(Destination destination, Consumer consumer) {
-        browse(destination, consumer, new DeliveryOrder(destination, null));
+        browse(destination, consumer, new DeliveryOrder(destination, null, false));
     }
 
     /** Starts browsing a queue's available messages. */

@@ -116,6 +116,16 @@ public final class SubscriptionDelivery
         awaitsClients = true;
     }
 
+    /** The previous epoch ended as planned, so its dispatch marks may be lowered before {@link #onWithheldFreed}. */
+    public void expectLowerMarks() {
+        steps.marks.mayBeLowered = true;
+    }
+
+    /** Whether a message's count includes its latest delivery, because an earlier leader made that. */
+    public boolean isCountedByMark(int lane, long sequence) {
+        return steps.marks.hasCounted(lane, sequence);
+    }
+
     @Override
     public boolean awaitsClients() {
         return awaitsClients;
@@ -507,6 +517,7 @@ public final class SubscriptionDelivery
     /** Releases the messages withheld for clients of the previous epoch. */
     public void onWithheldFreed() {
         awaitsClients = false;
+        steps.marks.mayBeLowered = false;
         steps.availableLanes = -1;
         consumers.all().forEach(Consumer::rescanAll);
         signal();
@@ -555,19 +566,30 @@ public final class SubscriptionDelivery
             return;
         }
         Consumer exclusive = consumers.exclusive();
+        Predicate<Consumer> waits = each -> awaitsOutcome()
+                || standsBy(each, exclusive)
+                || each.waitsForPredecessor()
+                || redeliveries.isBlocked(each);
         for (Consumer each : consumers.all()) {
-            each.exhausted = awaitsOutcome()
-                    || standsBy(each, exclusive)
-                    || each.waitsForPredecessor()
-                    || redeliveries.isBlocked(each);
+            each.exhausted = each.isIdleWatcher() || waits.test(each);
         }
+        if (!dispatch(budget) || (consumers.admitWatchers(waits) && !dispatch(budget))) {
+            return;
+        }
+        consumers.endRound();
+        consumers.completeDrains(dispatcher.port.partition());
+        timers.recall(consumers.all().size() > 1 && exclusive == null);
+    }
+
+    /** Serves the consumers that are not exhausted; returns false if that continues in a later turn. */
+    private boolean dispatch(int budget) {
         steps.scan.begin();
         int left = budget;
         int misses = 0;
         while (misses < consumers.all().size()) {
             if (left == 0) {
                 signal();
-                return;
+                return false;
             }
             Consumer consumer = consumers.inTurn();
             if (!consumer.canTake() || consumer.exhausted) {
@@ -577,7 +599,10 @@ public final class SubscriptionDelivery
             }
             Step step = steps.take(consumer);
             if (step == Step.BLOCKED) {
-                return; // this consumer is first when dispatch resumes
+                return false; // this consumer is first when dispatch resumes
+            }
+            if (step == Step.ANNOUNCED && consumers.passOverWatchers()) {
+                timers.awaitWatcher();
             }
             if (step == Step.YIELDED) {
                 consumers.passTurn();
@@ -597,9 +622,7 @@ public final class SubscriptionDelivery
                 consumers.passTurn();
             }
         }
-        consumers.endRound();
-        consumers.completeDrains(dispatcher.port.partition());
-        timers.recall(consumers.all().size() > 1 && exclusive == null);
+        return true;
     }
 
     long nowMs() {

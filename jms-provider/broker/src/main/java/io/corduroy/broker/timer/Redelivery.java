@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -93,6 +94,17 @@ public final class Redelivery {
             List<LaneRange> ranges,
             SessionName session,
             Predicate<Consumer> returnedThem) {
+        release(subscription, policy, ranges, session, returnedThem, (lane, sequence) -> false);
+    }
+
+    /** @param isCounted selects the messages whose count includes their latest delivery, which return without a record */
+    private void release(
+            Subscription subscription,
+            RedeliveryPolicy policy,
+            List<LaneRange> ranges,
+            SessionName session,
+            Predicate<Consumer> returnedThem,
+            BiPredicate<Integer, Long> isCounted) {
         SubscriptionDelivery delivery = dispatcher.of(subscription);
         delivery.onReleasing(ranges, null);
         Runnable returned = returning.add(subscription, ranges);
@@ -101,19 +113,23 @@ public final class Redelivery {
         RangeBuilder dead = new RangeBuilder();
         Map<Long, RangeBuilder> byDueTime = new LinkedHashMap<>();
         RangeBuilder uncounted = new RangeBuilder();
+        RangeBuilder countedBefore = new RangeBuilder();
         int newCounts = 0;
         int lastDeliveries = 0;
         RangeBuilder target = dead;
         for (LaneRange range : ranges) {
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
-                int deliveries = subscription.nextDeliveryCount(range.lane(), s);
+                boolean counted = isCounted.test(range.lane(), s);
+                int deliveries = subscription.nextDeliveryCount(range.lane(), s) - (counted ? 1 : 0);
                 if (deliveries != lastDeliveries) {
                     lastDeliveries = deliveries;
                     target = mayDie && settings.isExhausted(deliveries)
                             ? dead
                             : byDueTime.computeIfAbsent(dueMs(settings, deliveries), due -> new RangeBuilder());
                 }
-                if (target == dead || (deliveries > 1 && subscription.releasedCount(range.lane(), s) > 0)) {
+                if (counted && target != dead) {
+                    countedBefore.add(range.lane(), s);
+                } else if (target == dead || (deliveries > 1 && subscription.releasedCount(range.lane(), s) > 0)) {
                     target.add(range.lane(), s);
                 } else if (counts.admit(subscription.countedMessages() + newCounts, journal.nowMs())) {
                     newCounts++;
@@ -136,6 +152,7 @@ public final class Redelivery {
         Runnable released = delivery.onceReleased(ranges, session, returnedThem);
         journal.whenApplied(() -> {
             counts.onApplied(admitted);
+            makeAvailable(subscription, countedBefore.build());
             makeAvailable(subscription, flagged); // not earlier: the rollback that returns them may still be lost
             returned.run();
             released.run();
@@ -171,16 +188,27 @@ public final class Redelivery {
         return returning.contains(subscription, lane, sequence);
     }
 
-    /** Releases a rolled-back transaction's messages. An open consumer that keeps copies gets them back at once. */
+    /**
+     * Releases a rolled-back transaction's messages. An open consumer that keeps copies gets them back at once. So does any consumer if a
+     * leader change has counted the delivery already.
+     */
     public void rollBack(
+            long transaction,
             Subscription subscription,
             RedeliveryPolicy policy,
             List<LaneRange> ranges,
             SessionName session,
             Predicate<Consumer> returnedThem) {
-        boolean kept =
-                policy.keepsCopies() && dispatcher.of(subscription).consumers().keep(returnedThem, ranges);
-        release(subscription, kept ? policy.withoutDelay().withoutLimit() : policy, ranges, session, returnedThem);
+        SubscriptionDelivery delivery = dispatcher.of(subscription);
+        boolean kept = policy.keepsCopies() && delivery.consumers().keep(returnedThem, ranges);
+        release(
+                subscription,
+                kept ? policy.withoutDelay().withoutLimit() : policy,
+                ranges,
+                session,
+                returnedThem,
+                (lane, sequence) -> subscription.releaser(lane, sequence) == transaction
+                        || delivery.isCountedByMark(lane, sequence));
     }
 
     private void release(Subscription subscription, long dueMs, long releaser, List<LaneRange> ranges) {

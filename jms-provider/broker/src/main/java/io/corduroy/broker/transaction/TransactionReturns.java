@@ -182,6 +182,7 @@ final class TransactionReturns {
     private void returnAcknowledged(TransactionDraft draft, TransactionDraft.HeldBefore held, List<LaneRange> ranges) {
         if (!held.subscription().isDeleted()) {
             redelivery.rollBack(
+                    draft.id,
                     held.subscription(),
                     held.redelivery(),
                     ranges,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.AmqpClient;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.OpenWireClient;
 import io.corduroy.harness.Program;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.Tools;
@@ -12,6 +13,7 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
+import org.apache.activemq.command.ConnectionInfo;
 import org.apache.qpid.jms.JmsConnection;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionListener;
@@ -40,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What AMQP and STOMP clients learn when another node stops leading. */
+/** What gateway clients meet when another node stops leading, or has their earlier connection. */
 @Tag("full")
 @Timeout(180)
 class MissedMessagesTest {
@@ -177,6 +180,52 @@ class MissedMessagesTest {
         }
     }
 
+    @Test
+    void aDisconnectedSubscribersQueueMessagesAreNotCharged(@TempDir Path directory) throws Exception {
+        startCluster(directory);
+        int port = portOf(nodes.get(leader() % nodes.size()).stompAddress());
+        try (StompClient both = new StompClient(port);
+                StompClient next = new StompClient(port)) {
+            both.connect("1.2").subscribe("/topic/prices");
+            both.subscribe("/queue/orders", "ack:client");
+            both.send("/queue/orders", "a", "persistent:true");
+            both.receive();
+
+            nodes.get(leader() - 1).close();
+            both.readToEnd();
+
+            next.connect("1.2").subscribe("/queue/orders");
+            assertThat(next.receive().header("redelivered")).isNotEqualTo("true");
+        }
+    }
+
+    @Test
+    void aClientReplacesItsOwnConnectionOnAnyNodeButNoOtherClientDoes(@TempDir Path directory) throws Exception {
+        startCluster(directory);
+        try (OpenWireClient first = openWire(0).logIn();
+                OpenWireClient second = openWire(1);
+                OpenWireClient third = openWire(2);
+                OpenWireClient other = openWire(0)) {
+            second.must(first.login());
+            first.awaitClose();
+            third.must(first.login());
+            second.awaitClose();
+
+            ConnectionInfo sameClientId = other.login();
+            sameClientId.setClientId(first.login().getClientId());
+            assertThat(other.ask(sameClientId)).contains("in use");
+            third.must(first.producer(0));
+        }
+    }
+
+    private OpenWireClient openWire(int index) throws IOException {
+        return new OpenWireClient(
+                new InetSocketAddress(
+                        InetAddress.getLoopbackAddress(),
+                        portOf(nodes.get(index).openWireAddress())),
+                0);
+    }
+
     private void startCluster(Path directory) throws Exception {
         int port = LocalPorts.reserve(6);
         NodeConfig config = NodeConfig.defaults()
@@ -185,6 +234,7 @@ class MissedMessagesTest {
                 .withAssignment("node.partitions=1")
                 .withAssignment("listen.address=127.0.0.1:0")
                 .withAssignment("amqp.address=127.0.0.1:0")
+                .withAssignment("openwire.address=127.0.0.1:0")
                 .withAssignment("stomp.address=127.0.0.1:0");
         for (int id = 1; id <= 3; id++) {
             nodes.add(Node.start(config.withAssignment("node.id=" + id)

@@ -75,7 +75,7 @@ public final class ClientEngine extends ConnectionEngine {
         start();
     }
 
-    /** Like {@link #taken}, and limits the prefetch. Each share may exceed the limit by one, and granted credit stays. */
+    /** Like {@link #taken}, and limits the prefetch. Granted credit stays. Without competitors, each share may exceed the limit by one. */
     public void demand(int consumerId, int taken, int limit) {
         consumers.demand(consumerId, limit);
         taken(consumerId, taken);

@@ -39,6 +39,8 @@ final class ConsumerState {
 
     State state = State.OPENING;
 
+    ExactCredit.Watch watch = new ExactCredit.Watch();
+
     /** Held messages of a deleted destination that had the same name. */
     private final LaneRangeSet ofDeletedDestination = new LaneRangeSet();
 
@@ -186,6 +188,7 @@ final class ConsumerState {
 
     /** The credit for the OpenConsumer frame. Discards credit granted on an earlier link. */
     int creditToOpenWith(boolean flowing) {
+        watch = new ExactCredit.Watch();
         granted = 0;
         window.onWanted();
         return takesDeliveries() ? (int) creditDue(flowing, true) : 0;
@@ -198,9 +201,17 @@ final class ConsumerState {
      */
     long creditDue(boolean flowing, boolean atOnce) {
         long due = flowing || isBrowser() ? window.dueTo(granted, atOnce) : 0;
-        granted += due;
-        hasGranted |= due > 0;
+        onGranted(due);
         return due;
+    }
+
+    long granted() {
+        return granted;
+    }
+
+    void onGranted(long count) {
+        granted += count;
+        hasGranted |= count > 0;
     }
 
     /** Grants credit beyond the window, so that released messages can be redelivered while it is full. */
@@ -230,6 +241,7 @@ final class ConsumerState {
 
     /** Handles a recall: the buffered messages are released and the credit is void. */
     void onRecalled(long unseenCount) {
+        watch = new ExactCredit.Watch();
         granted = 0;
         window.onReturned(unseenCount);
         window.onRecalled();

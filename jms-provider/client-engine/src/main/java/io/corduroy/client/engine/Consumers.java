@@ -236,6 +236,9 @@ final class Consumers {
     private ReceiveWindow windowOf(ConsumerSpec spec, int shares) {
         ReceiveWindow window = new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), shares);
         window.limit = onDemand ? 0 : Integer.MAX_VALUE;
+        window.exact = onDemand
+                && spec.mode() == Mode.SHARED
+                && spec.subscription().kind().isShared();
         return window;
     }
 
@@ -315,12 +318,24 @@ final class Consumers {
     }
 
     private void drainAll(List<ConsumerState> shares, Completion<Nothing> completion) {
-        Countdown.forEach(shares, completion, (share, all) -> {
-            if (share.window.isOfSeveral()) {
-                credits.grant(share, true); // without prefetch only one may have been asked
+        if (shares.isEmpty()) {
+            completion.onDone(Nothing.NOTHING);
+            return;
+        }
+        ReceiveWindow window = shares.get(0).window;
+        int consumerId = shares.get(0).id();
+        if (window.isOfSeveral()) {
+            credits.grantAll(consumerId, true); // without prefetch only one may have been asked
+        }
+        long exchanges = window.exchanges;
+        Completion<Nothing> responded = completion.after(all -> {
+            if (credits.exact.mayHaveMore(window, consumerId, exchanges)) {
+                drain(consumerId, completion);
+            } else {
+                completion.onDone(all);
             }
-            drain(share, all);
         });
+        Countdown.forEach(shares, responded, this::drain);
     }
 
     private void drain(ConsumerState share, Completion<Nothing> completion) {

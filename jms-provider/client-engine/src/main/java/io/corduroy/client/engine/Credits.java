@@ -11,6 +11,7 @@ import java.util.TreeMap;
 /** Grants credit to consumers and reports their progress to the broker. */
 final class Credits {
 
+    final ExactCredit exact;
     private final PendingRequests requests;
     private final Registry registry;
     private boolean stopped;
@@ -18,6 +19,7 @@ final class Credits {
     Credits(PendingRequests requests, Registry registry) {
         this.requests = requests;
         this.registry = registry;
+        exact = new ExactCredit(requests, registry);
     }
 
     /**
@@ -26,6 +28,14 @@ final class Credits {
      * @param atOnce whether to grant even a single credit
      */
     void grant(ConsumerState consumer, boolean atOnce) {
+        if (!exact.serves(consumer)) {
+            grantOwnPart(consumer, atOnce);
+        } else if (consumer.granted() == 0) {
+            exact.grant(consumer.id());
+        }
+    }
+
+    private void grantOwnPart(ConsumerState consumer, boolean atOnce) {
         if (consumer.state == ConsumerState.State.OPEN && requests.isLive(consumer.partition())) {
             sendCredit(consumer, consumer.creditDue(isFlowing(consumer), atOnce));
         }
@@ -33,7 +43,17 @@ final class Credits {
 
     /** Grants credit on all shares of a consumer, which use one window. */
     void grantAll(int consumerId, boolean atOnce) {
-        registry.forEachShare(consumerId, share -> grant(share, atOnce));
+        boolean[] anyExact = {false};
+        registry.forEachShare(consumerId, share -> {
+            if (exact.serves(share)) {
+                anyExact[0] = true;
+            } else {
+                grantOwnPart(share, atOnce);
+            }
+        });
+        if (anyExact[0]) {
+            exact.grant(consumerId);
+        }
     }
 
     /** Makes room for redeliveries from a broker below protocol version 3, which does not recall the prefetch for them. */

@@ -32,6 +32,7 @@ import java.util.Optional;
  * @param fromStream whether it has a stream partition and an offset
  * @param readByOffset whether it was read without a subscription, so that it neither expires nor needs an
  *     acknowledgment
+ * @param presumed see {@link ServerFrame.Deliver#presumed}
  */
 public record Delivery(
         int partition,
@@ -51,7 +52,49 @@ public record Delivery(
         ByteBuffer message,
         int sentLane,
         boolean fromStream,
-        boolean readByOffset) {
+        boolean readByOffset,
+        boolean presumed) {
+    /** A message whose count is not presumed. */
+    public Delivery(
+            int partition,
+            int consumerId,
+            int lane,
+            long sequence,
+            int deliveryCount,
+            long logId,
+            long producer,
+            long producerSequence,
+            long timestampMs,
+            long expirationMs,
+            long deliveryTimeMs,
+            long bodyBytes,
+            int chunks,
+            Origin origin,
+            ByteBuffer message,
+            int sentLane,
+            boolean fromStream,
+            boolean readByOffset) {
+        this(
+                partition,
+                consumerId,
+                lane,
+                sequence,
+                deliveryCount,
+                logId,
+                producer,
+                producerSequence,
+                timestampMs,
+                expirationMs,
+                deliveryTimeMs,
+                bodyBytes,
+                chunks,
+                origin,
+                message,
+                sentLane,
+                fromStream,
+                readByOffset,
+                false);
+    }
 
     /** A message that does not come from a stream. */
     public Delivery(

@@ -168,7 +168,8 @@ final class FrameDispatcher implements ServerFrame.Handler {
                 copy(frame.message()),
                 frame.sentLane(),
                 frame.fromStream(),
-                false);
+                false,
+                frame.presumed());
         registry.onDelivered(consumer, delivery);
         boolean wanted = consumer.wants() && consumer.takesDeliveries();
         consumer.onDelivered(delivery);
@@ -182,14 +183,20 @@ final class FrameDispatcher implements ServerFrame.Handler {
     @Override
     public void onDrained(ServerFrame.Drained frame) {
         if (frame.requestId() == 0) {
-            registry.consumer(frame.consumerId(), frame.partition()).ifPresent(browser -> {
-                browser.onBrowsed();
-                if (isBrowsed(registry.shares(browser.id()))) {
-                    outbox.onBrowsed(browser.id());
-                }
-            });
+            registry.consumer(frame.consumerId(), frame.partition()).ifPresent(this::onUnrequestedDrain);
         } else {
             requests.onResponse(frame.requestId(), frame);
+        }
+    }
+
+    private void onUnrequestedDrain(ConsumerState share) {
+        if (!share.isBrowser()) {
+            credits.exact.onAnnounced(share);
+            return;
+        }
+        share.onBrowsed();
+        if (isBrowsed(registry.shares(share.id()))) {
+            outbox.onBrowsed(share.id());
         }
     }
 

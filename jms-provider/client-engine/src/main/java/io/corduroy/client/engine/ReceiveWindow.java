@@ -18,6 +18,12 @@ final class ReceiveWindow {
     /** The most messages that may be buffered or on their way, whatever the size. */
     int limit = Integer.MAX_VALUE;
 
+    /** Whether {@link ExactCredit} divides it. The next two are that one's: a share's index, and a count of frames. */
+    boolean exact;
+
+    int lastServed;
+    long exchanges;
+
     private static final int FIRST_WINDOW = 32;
     private static final int UNCONFIRMED_WINDOWS = 8;
 
@@ -78,16 +84,18 @@ final class ReceiveWindow {
      * @param atOnce whether to grant even a single credit
      */
     long dueTo(long granted, boolean atOnce) {
-        if (paused || isThrottled()) {
-            return 0;
-        }
-        long wanted = prefetch == 0 ? (pulling ? 1 : 0) : Math.min(size, limit);
-        long room = wanted - buffered;
+        long room = room();
         if (room <= 0) {
             return 0;
         }
         long due = (room + shares - 1) / shares - granted;
-        return due <= 0 || (!atOnce && due < Math.max(1, wanted / shares / 2)) ? 0 : due;
+        return due <= 0 || (!atOnce && due < Math.max(1, (room + buffered) / shares / 2)) ? 0 : due;
+    }
+
+    /** How many more messages may be on their way; 0 or less for none. */
+    long room() {
+        long wanted = prefetch == 0 ? (pulling ? 1 : 0) : Math.min(size, limit);
+        return paused || isThrottled() ? 0 : wanted - buffered;
     }
 
     /**

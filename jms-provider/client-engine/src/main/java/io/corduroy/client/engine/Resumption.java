@@ -241,7 +241,9 @@ final class Resumption {
                     id -> new ClientFrame.Resumed(partition, id),
                     response -> interruptions.onSettled(partition),
                     failure -> {
-                        LOG.warn("the broker did not accept the resumption: {}", failure);
+                        if (failure.kind() != Failure.Kind.CLOSED) {
+                            LOG.warn("the broker did not accept the resumption: {}", failure);
+                        }
                         interruptions.onSettled(partition);
                     }));
         }

@@ -258,11 +258,24 @@ public sealed interface Command {
         }
     }
 
-    /** Delivers a message. Without one, it ends a pull or a browser. */
+    /**
+     * Delivers a message. Without one, it ends a pull or a browser.
+     *
+     * @param presumed whether the message's counter includes a delivery that may never have happened. It is left out of the dispatch's
+     *     own counter, by which the client dead-letters a message before the application sees it
+     */
     record MessageDispatch(
             ConsumerId consumerId,
             @Nullable Destination destination,
-            @Nullable WireMessage message) implements Command {}
+            @Nullable WireMessage message,
+            boolean presumed,
+            boolean firstOfGroup)
+            implements Command {
+        public MessageDispatch(
+                ConsumerId consumerId, @Nullable Destination destination, @Nullable WireMessage message) {
+            this(consumerId, destination, message, false, false);
+        }
+    }
 
     /** Tells an advisory consumer that a temporary destination exists or is gone; the sequence numbers the advisory message. */
     record TemporaryAdvisory(ConsumerId consumerId, Destination temporary, boolean add, long sequence)

@@ -109,8 +109,9 @@ final class CommandWriter {
         flag(message != null);
         if (message != null) {
             message(message, advisory);
+            flag(dispatch.firstOfGroup()); // the last field of the message
         }
-        out.writeInt(message == null ? 0 : message.redeliveryCounter());
+        out.writeInt(message == null ? 0 : message.redeliveryCounter() - (dispatch.presumed() ? 1 : 0));
     }
 
     private void message(WireMessage message, Command.@Nullable TemporaryAdvisory advisory) {
@@ -150,7 +151,7 @@ final class CommandWriter {
         out.writeInt(message.redeliveryCounter());
         unset(1 + Long.BYTES); // broker path, arrival
         string(message.userId());
-        unset(3 + 2 * Long.BYTES + 1); // fields of networks, broker in and out times, first of its group
+        unset(3 + 2 * Long.BYTES); // fields of networks, broker in and out times
     }
 
     private void response(int type, int correlationId) {

@@ -13,10 +13,11 @@ import io.corduroy.transport.MalformedFrameException;
  */
 final class ServerFrameReader {
 
-    /** The lane field of a delivery is {@code lane + SENT_LANE_FACTOR * (sentLane + 1)}, plus {@link #FROM_STREAM}. */
+    /** The lane field of a delivery is {@code lane + SENT_LANE_FACTOR * (sentLane + 1)}, plus these two flags. */
     static final int SENT_LANE_FACTOR = 64;
 
     static final int FROM_STREAM = 32;
+    static final int PRESUMED = 2_048;
 
     private ServerFrameReader() {}
 
@@ -147,10 +148,12 @@ final class ServerFrameReader {
     static ServerFrame deliver(FieldReader in) throws MalformedFrameException {
         int partition = in.number("partition");
         int consumerId = in.number("consumerId");
-        int lanes = in.number("lane", SENT_LANE_FACTOR * (LaneRange.LANES + 1) - 1);
+        int field = in.number("lane", 2 * PRESUMED - 1);
+        int lanes = field % PRESUMED;
         int lane = lanes % FROM_STREAM;
-        if (lane >= LaneRange.LANES) {
-            throw new MalformedFrameException("lane " + lane + " does not exist");
+        if (lane >= LaneRange.LANES || lanes / SENT_LANE_FACTOR > LaneRange.LANES) {
+            throw new MalformedFrameException(
+                    "lane " + Math.max(lane, lanes / SENT_LANE_FACTOR - 1) + " does not exist");
         }
         long sequence = in.longNumber("sequence");
         int deliveryCount = in.number("deliveryCount");
@@ -173,7 +176,8 @@ final class ServerFrameReader {
                 in.origin(),
                 in.payload(),
                 lanes / SENT_LANE_FACTOR - 1,
-                (lanes & FROM_STREAM) != 0);
+                (lanes & FROM_STREAM) != 0,
+                field >= PRESUMED);
     }
 
     static ServerFrame drained(FieldReader in) throws MalformedFrameException {

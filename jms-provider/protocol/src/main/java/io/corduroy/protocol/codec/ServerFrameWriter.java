@@ -141,7 +141,8 @@ final class ServerFrameWriter implements ServerFrame.Handler {
                         "lane",
                         frame.lane()
                                 + ServerFrameReader.SENT_LANE_FACTOR * (frame.sentLane() + 1L)
-                                + (frame.fromStream() ? ServerFrameReader.FROM_STREAM : 0))
+                                + (frame.fromStream() ? ServerFrameReader.FROM_STREAM : 0)
+                                + (frame.presumed() ? ServerFrameReader.PRESUMED : 0))
                 .number("sequence", frame.sequence())
                 .number("deliveryCount", frame.deliveryCount())
                 .number("producer", frame.producer())

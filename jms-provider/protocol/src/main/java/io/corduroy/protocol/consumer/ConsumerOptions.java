@@ -27,6 +27,7 @@ public record ConsumerOptions(Map<String, String> map) {
     private static final String KEEPS_COPIES = "consumer.keeps-copies";
     private static final String EXTENDS = "wildcard.extends";
     private static final String NEWEST_FIRST = "browse.newest-first";
+    private static final String SHOWS_HELD = "browse.held";
     private static final String ONLY_MESSAGE = "browse.only";
     private static final String ONLY_PARTITION = "browse.share";
 
@@ -151,6 +152,15 @@ public record ConsumerOptions(Map<String, String> map) {
 
     public ConsumerOptions withBrowsesNewestFirst() {
         return with(NEWEST_FIRST, "true");
+    }
+
+    /** Since version 5: a browser also gets the messages that consumers hold. An older broker ignores it. */
+    public boolean browsesHeld() {
+        return map.containsKey(SHOWS_HELD);
+    }
+
+    public ConsumerOptions withBrowsesHeld() {
+        return with(SHOWS_HELD, "true");
     }
 
     /** Since version 3: the only message that a browser gets. An older broker ignores it. */

@@ -719,7 +719,12 @@ public sealed interface ClientFrame extends Frame {
         }
     }
 
-    /** Adds to a consumer's credit. Each delivery uses one credit. No response. */
+    /**
+     * Adds to a consumer's credit. Each delivery uses one credit. No response.
+     *
+     * <p>Since protocol version 5, adding 0 makes the consumer watch until it adds more or is recalled: it loses its credit when a
+     * drain completes, and while it has none, the leader announces one message with {@link ServerFrame.Drained}.
+     */
     record Credit(int partition, int consumerId, int add) implements Command {
         @Override
         public void dispatch(CommandHandler handler) {

@@ -369,6 +369,8 @@ public sealed interface ServerFrame extends Frame {
      * @param sentLane the lane that expresses the message's priority and delivery mode, or {@link #SAME_LANE}. They
      *     differ if it was sent to a stream, which has one lane. Since protocol version 2
      * @param fromStream whether the sequence is a stream's offset. Since protocol version 2
+     * @param presumed whether the count includes a delivery that a failed node may never have made. Since protocol version 5, and only
+     *     for a consumer that keeps copies
      */
     record Deliver(
             int partition,
@@ -386,10 +388,49 @@ public sealed interface ServerFrame extends Frame {
             Origin origin,
             ByteBuffer message,
             int sentLane,
-            boolean fromStream)
+            boolean fromStream,
+            boolean presumed)
             implements ServerFrame {
         /** The {@link #sentLane} of a message whose lane expresses its priority and delivery mode. */
         public static final int SAME_LANE = -1;
+
+        /** A delivery whose count is not presumed. */
+        public Deliver(
+                int partition,
+                int consumerId,
+                int lane,
+                long sequence,
+                int deliveryCount,
+                long producer,
+                long producerSequence,
+                long timestampMs,
+                long expirationMs,
+                long deliveryTimeMs,
+                long bodyBytes,
+                int chunks,
+                Origin origin,
+                ByteBuffer message,
+                int sentLane,
+                boolean fromStream) {
+            this(
+                    partition,
+                    consumerId,
+                    lane,
+                    sequence,
+                    deliveryCount,
+                    producer,
+                    producerSequence,
+                    timestampMs,
+                    expirationMs,
+                    deliveryTimeMs,
+                    bodyBytes,
+                    chunks,
+                    origin,
+                    message,
+                    sentLane,
+                    fromStream,
+                    false);
+        }
 
         /** A delivery that does not come from a stream. */
         public Deliver(
@@ -428,6 +469,9 @@ public sealed interface ServerFrame extends Frame {
 
         @Override
         public int sinceVersion() {
+            if (presumed) {
+                return ProtocolVersion.V5;
+            }
             return origin.identity().isPresent() || sentLane != SAME_LANE || fromStream
                     ? ProtocolVersion.V2
                     : ProtocolVersion.OLDEST;
@@ -435,17 +479,21 @@ public sealed interface ServerFrame extends Frame {
 
         @Override
         public Frame forVersion(int version) {
-            return version >= sinceVersion()
-                    ? this
-                    : with(new Origin(origin.destination(), origin.reason()), message, SAME_LANE, false);
+            if (version >= sinceVersion()) {
+                return this;
+            }
+            return version >= ProtocolVersion.V2
+                    ? with(origin, message, sentLane, fromStream, false)
+                    : with(new Origin(origin.destination(), origin.reason()), message, SAME_LANE, false, false);
         }
 
         /** The same delivery with another origin and other message bytes. */
         public Deliver with(Origin newOrigin, ByteBuffer newMessage) {
-            return with(newOrigin, newMessage, sentLane, fromStream);
+            return with(newOrigin, newMessage, sentLane, fromStream, presumed);
         }
 
-        private Deliver with(Origin newOrigin, ByteBuffer newMessage, int newSentLane, boolean stream) {
+        private Deliver with(
+                Origin newOrigin, ByteBuffer newMessage, int newSentLane, boolean stream, boolean inDoubt) {
             return new Deliver(
                     partition,
                     consumerId,
@@ -462,7 +510,8 @@ public sealed interface ServerFrame extends Frame {
                     newOrigin,
                     newMessage,
                     newSentLane,
-                    stream);
+                    stream,
+                    inDoubt);
         }
 
         @Override
@@ -471,7 +520,10 @@ public sealed interface ServerFrame extends Frame {
         }
     }
 
-    /** Everything deliverable has been delivered. For browsers (request 0): the end. */
+    /**
+     * Everything deliverable has been delivered. With request 0, a browser is at its end, and a consumer that
+     * {@linkplain ClientFrame.Credit watches} could take a message.
+     */
     record Drained(int partition, long requestId, int consumerId) implements ServerFrame {
         @Override
         public void dispatch(Handler handler) {

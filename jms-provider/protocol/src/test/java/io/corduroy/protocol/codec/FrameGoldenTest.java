@@ -77,6 +77,22 @@ class FrameGoldenTest {
         assertThat(FrameVersions.fit(send, 2).fireAndForget()).isFalse();
     }
 
+    @Test
+    void aPresumedDeliverySaysSoFromVersion5() throws MalformedFrameException {
+        ByteBuffer message = MessageEncoder.encode(new MessageFields().text("hi"));
+        ServerFrame.Deliver deliver =
+                new ServerFrame.Deliver(1, 30, 0, 7, 2, 20, 21, 0, 0, 0, 0, 0, Origin.HERE, message, 19, true, true);
+        ByteBuffer encoded = BytesOutput.encode(receiverOf(deliver), deliver);
+
+        ByteBuffer golden = Golden.read("frame/Deliver-presumed", encoded);
+
+        assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
+        assertThat(receiverOf(deliver).decode(golden)).isEqualTo(deliver);
+        assertThat(deliver.forVersion(4))
+                .isEqualTo(
+                        new ServerFrame.Deliver(1, 30, 0, 7, 2, 20, 21, 0, 0, 0, 0, 0, Origin.HERE, message, 19, true));
+    }
+
     static List<Named<Frame>> transactionalFrames() {
         ByteBuffer batch = ByteBuffer.wrap(new byte[] {7});
         return List.of(
