@@ -1,9 +1,11 @@
 package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.corduroy.broker.access.Right;
 import io.corduroy.client.AdminConnection;
+import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.TokenIssuer;
 import io.corduroy.protocol.AdminRequest;
@@ -20,6 +22,9 @@ import jakarta.jms.JMSSecurityException;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XAConnectionFactory;
+import jakarta.jms.XASession;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -40,6 +45,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.transaction.xa.XAResource;
+import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.ActiveMQXAConnectionFactory;
+import org.apache.activemq.command.XATransactionId;
+import org.apache.activemq.util.IdGenerator;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -399,6 +409,106 @@ class AuthorizationMatrixTest {
         });
 
         assertThat(wrongCells).isEmpty();
+    }
+
+    /** Each user may read one consumer queue, to which the administrator sends. */
+    @Test
+    void aSendBindsAConsumerQueueOnlyForReadersOfItsTopic() throws Exception {
+        AdminConnection admin = (AdminConnection) connection("admin");
+        Map<String, Connection> senders = Map.of(
+                "jms", server.connect("admin", "?routing=true"),
+                "openwire", server.connectOpenWire("admin", SecuredNode.PASSWORD),
+                "amqp", server.connectAmqp("admin", SecuredNode.PASSWORD));
+        server.administer("acl grant role:consume consume --on topic:VirtualTopic.*");
+        for (String protocol : List.of("jms", "openwire", "amqp", "stomp")) {
+            check("bind by a send through " + protocol, "consume", user -> {
+                String queue = "Consumer." + user + ".VirtualTopic." + protocol;
+                Map<String, String> grant =
+                        Map.of("principal", "user:" + user, "rights", "consume", "on", "queue:" + queue);
+                admin.administer(AdminVerb.ACL_GRANT, grant);
+                if (senders.containsKey(protocol)) {
+                    try (Session session = senders.get(protocol).createSession()) {
+                        send(session, session.createQueue(queue));
+                    }
+                } else {
+                    assertThat(stompAs("admin", SecuredNode.PASSWORD, "SEND destination:/queue/" + queue))
+                            .isEmpty();
+                }
+                admin.administer(AdminVerb.ACL_REVOKE, grant);
+                return admin.administer(AdminVerb.SUBSCRIPTION_LIST, Map.of("pattern", queue))
+                                .isEmpty()
+                        ? DENIED
+                        : "";
+            });
+        }
+        assertThat(wrongCells).isEmpty();
+    }
+
+    @Test
+    void xaBranchesBelongToTheirUser() throws Exception {
+        xa("jms", new CorduroyXAConnectionFactory(server.url));
+        xa("openwire", new ActiveMQXAConnectionFactory(openWireUrl()));
+        assertThat(wrongCells).isEmpty();
+    }
+
+    private void xa(String protocol, XAConnectionFactory factory) throws Exception {
+        for (boolean prepared : List.of(false, true)) {
+            String operation = "roll back " + protocol + (prepared ? " prepared" : " open");
+            check(operation, prepared ? "recover" : "", user -> {
+                XATransactionId id = new XATransactionId();
+                id.setGlobalTransactionId((operation + user).getBytes(StandardCharsets.UTF_8));
+                id.setBranchQualifier(new byte[] {1});
+                try (XAConnection own = factory.createXAConnection("admin", SecuredNode.PASSWORD);
+                        XAConnection other = factory.createXAConnection(user, SecuredNode.PASSWORD)) {
+                    XASession session = own.createXASession();
+                    XAResource owner = session.getXAResource();
+                    XAResource intruder = other.createXASession().getXAResource();
+                    owner.start(id, XAResource.TMNOFLAGS);
+                    send(session, session.createQueue("app.b"));
+                    owner.end(id, XAResource.TMSUCCESS);
+                    if (prepared) {
+                        owner.prepare(id);
+                    } else if (catchThrowable(() -> intruder.start(id, XAResource.TMNOFLAGS)) == null) {
+                        intruder.end(id, XAResource.TMSUCCESS);
+                    }
+                    Throwable refusal = catchThrowable(() -> intruder.rollback(id));
+                    return catchThrowable(() -> owner.commit(id, !prepared)) == null ? DENIED + ": " + refusal : "";
+                }
+            });
+        }
+    }
+
+    /** An OpenWire client chooses its connection's ID, and with it the names of its temporary queues. */
+    @Test
+    void anEndedTemporaryQueueIsCreatedAgainOnlyByItsUser() throws Exception {
+        ActiveMQConnectionFactory sameId = new ActiveMQConnectionFactory(openWireUrl()) {
+            @Override
+            protected synchronized IdGenerator getConnectionIdGenerator() {
+                return new IdGenerator() {
+                    @Override
+                    public synchronized String generateId() {
+                        return "ID:matrix-1:1";
+                    }
+                };
+            }
+        };
+        Attempt create = user -> {
+            try (Connection connection = sameId.createConnection(user, SecuredNode.PASSWORD)) {
+                connection.createSession().createTemporaryQueue().delete();
+                return "";
+            } catch (JMSSecurityException e) {
+                return e.toString();
+            }
+        };
+        assertThat(create.by("admin")).isEmpty();
+
+        check("take a temporary name", "", create);
+
+        assertThat(wrongCells).isEmpty();
+    }
+
+    private String openWireUrl() {
+        return "tcp://" + server.node.openWireAddress().orElseThrow() + "?jms.watchTopicAdvisories=false";
     }
 
     @Test

@@ -33,6 +33,7 @@ final class BranchClaims {
 
     private static final int SEVERAL = -1;
     private static final String BRANCH = "branch";
+    private static final String USER = "user";
     private static final String NODE = "node";
     private static final Failure UNCONFIRMED = Failure.refused(
             ErrorCode.TRANSACTION_ROLLED_BACK,
@@ -53,16 +54,22 @@ final class BranchClaims {
         context.acceptor().queryHandlers().register(query, this::onQuery);
     }
 
+    /** Below the level, an older node would claim the branch without its user. */
+    OpenBranches.Key keyOf(String user, BranchId id) {
+        return new OpenBranches.Key(context.topology().keepsBranchesByUser() ? user : "", id);
+    }
+
     boolean appliesTo(BranchId id) {
         return id.formatId() == ATOMIKOS_FORMAT && context.topology().nodes().size() > 1;
     }
 
     /** Calls back once, on any thread, with the reason why the branch must not commit, if there is one. */
-    void claim(BranchId id, Consumer<Optional<Failure>> done) {
+    void claim(OpenBranches.Key key, Consumer<Optional<Failure>> done) {
         List<Topology.NodeInfo> nodes = context.topology().nodes();
         Ballot ballot = new Ballot(nodes.size(), done);
-        ballot.count(record(id, ownNode));
-        Map<String, String> arguments = Map.of(BRANCH, id.toString(), NODE, String.valueOf(ownNode));
+        ballot.count(record(key, ownNode));
+        Map<String, String> arguments =
+                Map.of(BRANCH, key.id().toString(), USER, key.user(), NODE, String.valueOf(ownNode));
         for (Topology.NodeInfo other : nodes) {
             if (other.node() == ownNode) {
                 continue;
@@ -82,8 +89,9 @@ final class BranchClaims {
     private CompletionStage<List<Map<String, String>>> onQuery(Map<String, String> arguments) {
         try {
             BranchId id = BranchId.parse(arguments.getOrDefault(BRANCH, ""));
-            Vote vote = record(id, Integer.parseInt(arguments.getOrDefault(NODE, "")));
-            List<XaBranches> here = local.workersOf(id);
+            OpenBranches.Key key = new OpenBranches.Key(arguments.getOrDefault(USER, ""), id);
+            Vote vote = record(key, Integer.parseInt(arguments.getOrDefault(NODE, "")));
+            List<XaBranches> here = local.workersOf(key);
             here.forEach(connection -> connection.abandon(id));
             return CompletableFuture.completedFuture(
                     vote == Vote.FREE && here.isEmpty() ? List.of() : List.of(arguments));
@@ -92,8 +100,8 @@ final class BranchClaims {
         }
     }
 
-    private synchronized Vote record(BranchId id, int node) {
-        UUID digest = UUID.nameUUIDFromBytes(id.toString().getBytes(StandardCharsets.UTF_8));
+    private synchronized Vote record(OpenBranches.Key key, int node) {
+        UUID digest = UUID.nameUUIDFromBytes((key.id() + " " + key.user()).getBytes(StandardCharsets.UTF_8));
         int owner = claims.merge(digest, node, (earlier, later) -> earlier.equals(later) ? earlier : SEVERAL);
         if (claims.size() > REMEMBERED) {
             claims.remove(claims.keySet().iterator().next());

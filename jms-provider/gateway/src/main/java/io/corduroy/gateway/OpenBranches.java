@@ -18,7 +18,10 @@ final class OpenBranches {
             ErrorCode.TRANSACTION_ROLLED_BACK,
             "several connections have worked in this XA branch; use one connection for it, or give each its own resource in the transaction manager");
 
-    private final Map<BranchId, Workers> open = new HashMap<>();
+    /** Another user's branch with the same ID is a different branch, which must not disturb this one. */
+    record Key(String user, BranchId id) {}
+
+    private final Map<Key, Workers> open = new HashMap<>();
 
     /** The connections in one branch. */
     static final class Workers {
@@ -31,8 +34,8 @@ final class OpenBranches {
         }
     }
 
-    synchronized Workers enter(BranchId id, XaBranches connection) {
-        Workers workers = open.computeIfAbsent(id, absent -> new Workers());
+    synchronized Workers enter(Key key, XaBranches connection) {
+        Workers workers = open.computeIfAbsent(key, absent -> new Workers());
         workers.present.add(connection);
         if (workers.present.size() > 1) {
             workers.joined = true;
@@ -40,20 +43,20 @@ final class OpenBranches {
         return workers;
     }
 
-    synchronized List<XaBranches> workersOf(BranchId id) {
-        Workers workers = open.get(id);
+    synchronized List<XaBranches> workersOf(Key key) {
+        Workers workers = open.get(key);
         return workers == null ? List.of() : List.copyOf(workers.present);
     }
 
     /** Returns the connections that remain. */
-    synchronized List<XaBranches> leave(BranchId id, XaBranches connection) {
-        Workers workers = open.get(id);
+    synchronized List<XaBranches> leave(Key key, XaBranches connection) {
+        Workers workers = open.get(key);
         if (workers == null) {
             return List.of();
         }
         workers.present.remove(connection);
         if (workers.present.isEmpty()) {
-            open.remove(id);
+            open.remove(key);
         }
         return List.copyOf(workers.present);
     }

@@ -18,7 +18,7 @@ import javax.transaction.xa.XAException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection's XA branches. Unprepared work belongs to its connection; any connection can decide a prepared branch.
+ * A connection's XA branches. Unprepared work belongs to its connection; any connection of its user can decide a prepared branch.
  *
  * <p>After a reconnect, a client may replay branches that are already prepared or decided, with their sends and without
  * waiting for responses. That copy of the work is discarded.
@@ -41,6 +41,7 @@ public final class XaBranches {
     private final class Branch {
         final Transaction work = new Transaction(host);
         final BranchCompletion completion;
+        final OpenBranches.Key key;
         final OpenBranches.Workers workers;
         final boolean mayBeReplayed = replaying;
         Map<Integer, List<LaneRange>> stillHeld = Map.of();
@@ -55,7 +56,8 @@ public final class XaBranches {
 
         Branch(BranchId id) {
             completion = new BranchCompletion(id);
-            workers = host.gateway.openBranches.enter(id, XaBranches.this);
+            key = host.gateway.claims.keyOf(host.welcome().user(), id);
+            workers = host.gateway.openBranches.enter(key, XaBranches.this);
         }
     }
 
@@ -95,7 +97,7 @@ public final class XaBranches {
         }
         branch.unansweredEnds++;
         host.gateway.claims.claim(
-                id,
+                branch.key,
                 problem -> host.socket.loop().execute(() -> {
                     branch.unansweredEnds--;
                     problem.ifPresent(branch.work::fail);
@@ -221,7 +223,7 @@ public final class XaBranches {
     }
 
     private void failIfJoined(BranchId id, Branch branch) {
-        host.gateway.openBranches.leave(id, this).forEach(other -> other.abandon(id));
+        host.gateway.openBranches.leave(branch.key, this).forEach(other -> other.abandon(id));
         if (branch.workers.isJoined()) {
             branch.work.fail(OpenBranches.JOINED);
         }
@@ -238,7 +240,7 @@ public final class XaBranches {
 
     /** The connection is closing, which rolls back its unprepared work. */
     public void close() {
-        branches.keySet().forEach(id -> host.gateway.openBranches.leave(id, this));
+        branches.values().forEach(branch -> host.gateway.openBranches.leave(branch.key, this));
     }
 
     private void leave(Branch branch) {

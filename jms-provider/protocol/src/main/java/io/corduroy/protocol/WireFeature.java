@@ -40,7 +40,9 @@ public enum WireFeature {
     /** A credit of 0 asks the leader to announce the next message. */
     WATCHES(5),
     /** A delivery says whether its count includes one that may not have happened. */
-    PRESUMED_DELIVERIES(5);
+    PRESUMED_DELIVERIES(5),
+    /** The client says when it binds a consumer queue for a reader, and not for a send. */
+    BINDING_PURPOSE(5);
 
     private final int since;
 

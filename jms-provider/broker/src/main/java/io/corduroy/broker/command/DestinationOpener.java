@@ -39,7 +39,7 @@ public record DestinationOpener(
             return;
         }
         if (TopicPattern.isWildcardTopic(name)) {
-            wildcards.onOpen(client.link, command);
+            wildcards.onOpen(client, command);
             return;
         }
         boolean mayCreate = command.create()

@@ -169,6 +169,11 @@ public final class FrameRules {
         if (command.create() && temporary && !client.access.mayName(name)) {
             return user(client).deny("the name of a temporary destination must start with the connection's ID");
         }
+        if (command.create()
+                && temporary
+                && !client.access.isOwner(state.access().temporaryOwners().of(name))) {
+            return user(client).deny("the name of " + name + " belongs to a connection of another user");
+        }
         return command.create() && (temporary || config.autoCreate())
                 ? user(client).denial(Right.CREATE, name)
                 : user(client).denialToSee(name);

@@ -1,5 +1,6 @@
 package io.corduroy.broker.consume;
 
+import io.corduroy.broker.access.BindingRules;
 import io.corduroy.broker.access.Right;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.Refused;
@@ -10,6 +11,7 @@ import io.corduroy.broker.delivery.SessionName;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.destination.DurableSelectors;
 import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.VirtualTopics;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.ReplayRecords;
@@ -101,6 +103,9 @@ public final class Subscriptions {
         boolean extending = options.extendsWildcard();
         boolean reopens = options.reopens() || !command.held().isEmpty();
         RedeliveryPolicy redelivery = parse(options);
+        if (!options.bindsForReader()) {
+            requireSafeBinding(client, spec);
+        }
         OptionalLong start = SubscriptionStart.of(command, destination);
         Consumer before = client.consumers.remove(command.consumerId());
         if (before != null) {
@@ -180,6 +185,23 @@ public final class Subscriptions {
         if (!Feature.VIRTUAL_TOPICS.isAt(journal.level())
                 && VirtualQueue.boundBy(spec).isPresent()) {
             throw new Refused(ErrorCode.UNSUPPORTED_VERSION, Feature.VIRTUAL_TOPICS.required());
+        }
+    }
+
+    /** Not NOT_AUTHORIZED: on that, a released consumer of an existing queue would continue without the topic's messages. */
+    private void requireSafeBinding(AttachedClient client, SubscriptionSpec spec) throws Refused {
+        Optional<String> refusal = VirtualQueue.boundBy(spec)
+                .filter(binding -> !client.instance.isInternal()
+                        && state.subscriptionsNamed(spec).stream()
+                                .noneMatch(
+                                        each -> VirtualTopics.boundQueue(each).isPresent()))
+                .flatMap(binding -> BindingRules.refusalOfSend(
+                        state.access().policy(),
+                        client.access.permissions(state),
+                        client.link.protocolVersion(),
+                        binding));
+        if (refusal.isPresent()) {
+            throw new Refused(ErrorCode.SUBSCRIPTION_CONFLICT, refusal.get());
         }
     }
 

@@ -72,7 +72,7 @@ public final class VirtualTopics {
         return moves > 0;
     }
 
-    static Optional<VirtualQueue> boundQueue(Subscription subscription) {
+    public static Optional<VirtualQueue> boundQueue(Subscription subscription) {
         return VirtualQueue.boundBy(subscription.spec())
                 .filter(bound ->
                         bound.topic().equals(subscription.destination().name().withShare(0))

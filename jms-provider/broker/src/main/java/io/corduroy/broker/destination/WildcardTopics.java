@@ -13,7 +13,11 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.routing.TopicPattern;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -26,6 +30,11 @@ public final class WildcardTopics {
 
     /** A message is matched against all of them, and may enter all. */
     private static final int MAX_PATTERNS = 4_096;
+
+    /** Beyond that limit there is a reserve for users with few patterns, so that one user cannot use up all. */
+    private static final int RESERVE = 2_048;
+
+    private static final int FEW_PATTERNS = 256;
 
     private static final int IDLE_MS = 600_000;
 
@@ -54,7 +63,12 @@ public final class WildcardTopics {
     /** Without a subscription at the last sweep, and not opened since. */
     private final Set<DestinationName> idle = new HashSet<>();
 
-    private int unapplied;
+    /** The user who made this leader create each pattern; for look-ups only. */
+    private final Map<DestinationName, String> creators = new HashMap<>();
+
+    /** The users of the creations that are appended and not yet applied. */
+    private final List<String> unapplied = new ArrayList<>();
+
     private long nextSweepMs;
 
     public WildcardTopics(int partition, PartitionSettings config, PartitionState state, Journal journal) {
@@ -65,7 +79,9 @@ public final class WildcardTopics {
     }
 
     /** Handles OpenDestination for a wildcard topic. */
-    public void onOpen(AttachedClient.LinkSide link, ClientFrame.OpenDestination command) {
+    public void onOpen(AttachedClient client, ClientFrame.OpenDestination command) {
+        AttachedClient.LinkSide link = client.link;
+        String user = client.info.user();
         DestinationName name = command.destination();
         long requestId = command.requestId();
         if (!Feature.WILDCARDS.isAt(journal.level())) {
@@ -78,7 +94,7 @@ public final class WildcardTopics {
         }
         idle.remove(name);
         if (state.destination(name) == null && command.create()) {
-            if (state.routes().wildcards().size() + unapplied >= MAX_PATTERNS) {
+            if (!hasRoomFor(user)) {
                 link.failed(
                         requestId,
                         ErrorCode.RESOURCE_EXHAUSTED,
@@ -88,8 +104,9 @@ public final class WildcardTopics {
             }
             journal.append(
                     journal.write.destinationCreated(name, 0, journal.withoutNewer(name, initialSettings(name))));
-            unapplied++;
-            journal.onceApplied(() -> unapplied--);
+            creators.put(name, user);
+            unapplied.add(user);
+            journal.onceApplied(() -> unapplied.remove(user));
         }
         journal.whenApplied(() -> {
             Destination topic = state.destination(name);
@@ -99,6 +116,25 @@ public final class WildcardTopics {
                 link.send(new ServerFrame.DestinationOpened(partition, requestId, topic.id(), Map.of()));
             }
         });
+    }
+
+    private boolean hasRoomFor(String user) {
+        Set<Destination> existing = state.routes().wildcards();
+        int total = existing.size() + unapplied.size();
+        return total < MAX_PATTERNS
+                || (total < MAX_PATTERNS + RESERVE
+                        && existing.stream().filter(topic -> isOf(user, topic)).count()
+                                        + Collections.frequency(unapplied, user)
+                                < FEW_PATTERNS);
+    }
+
+    /** A pattern from before this leader counts for the owner of its oldest subscription. */
+    private boolean isOf(String user, Destination topic) {
+        String creator = creators.get(topic.name());
+        return creator != null
+                ? creator.equals(user)
+                : !topic.subscriptions().isEmpty()
+                        && topic.subscriptions().get(0).user().equals(user);
     }
 
     /** Configuration rules see the pattern, so a rule for {@code orders.*} applies to {@code orders.>}. */
@@ -117,6 +153,9 @@ public final class WildcardTopics {
             return;
         }
         nextSweepMs = journal.nowMs() + IDLE_MS;
+        if (unapplied.isEmpty()) {
+            creators.keySet().removeIf(name -> state.destination(name) == null);
+        }
         Set<DestinationName> idleBefore = Set.copyOf(idle);
         idle.clear();
         for (Destination topic : state.routes().wildcards()) {

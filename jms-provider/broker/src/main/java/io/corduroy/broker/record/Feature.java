@@ -46,7 +46,9 @@ public enum Feature {
     OFFSET_REMOVAL(4, "removing a deleted stream's offsets"),
     DUPLICATE_ID_LIMIT(4, "displacing older duplicate IDs"),
     PROMISED_NUMBERS(4, "opening without waiting for the disk"),
-    PEER_PROBLEMS(4, "listing other nodes' problems");
+    PEER_PROBLEMS(4, "listing other nodes' problems"),
+    BRANCHES_BY_USER(5, "keeping the gateway's open XA branches apart by user"),
+    QUOTED_SELECTOR_NAMES(5, "a stored selector with quoted names or a prefix such as hyphenated_props:");
 
     private final int since;
     private final String description;

@@ -25,6 +25,10 @@ public final class AccessState {
         return policy;
     }
 
+    public TemporaryOwners temporaryOwners() {
+        return state.destinations.temporaryOwners;
+    }
+
     // Records and checkpoint items have the same bodies.
 
     void applyPolicy(ByteBuffer in) {

@@ -39,6 +39,7 @@ final class Destinations {
     private final DuplicateDetector duplicates;
     final Traffic traffic = new Traffic();
     final TopicHistory topicHistory = new TopicHistory(this);
+    final TemporaryOwners temporaryOwners = new TemporaryOwners();
     IntConsumer whenMovedTopicRelays = id -> {};
     long nextDestination = 1;
     long nextSubscription = 1;
@@ -143,6 +144,7 @@ final class Destinations {
         int id = (int) nextDestination++;
         Destination destination = new Destination(id, name, owner, withHomeId(settings, id), laneMemory);
         add(destination);
+        rememberOwner(destination, attachments.clients.get(owner));
         if (destination.isQueue()) {
             add(new Subscription((int) nextSubscription++, destination, SubscriptionSpec.OF_QUEUE, "", null, null));
         }
@@ -206,6 +208,7 @@ final class Destinations {
         if (destination == null) {
             return;
         }
+        rememberOwner(destination, attachments.clients.get(destination.owner()));
         byName.remove(destination.name());
         movable.remove(destination.id());
         SortedSet<Integer> owned = idsByOwner.get(destination.owner());
@@ -234,7 +237,16 @@ final class Destinations {
     void deleteOwnedBy(Client client) {
         SortedSet<Integer> owned = idsByOwner.remove(client.number());
         if (owned != null) {
-            owned.forEach(this::applyDeleted);
+            for (int id : owned) {
+                rememberOwner(all.get(id), client);
+                applyDeleted(id);
+            }
+        }
+    }
+
+    private void rememberOwner(@Nullable Destination destination, @Nullable Client owner) {
+        if (destination != null && owner != null) {
+            temporaryOwners.remember(destination.name(), owner.user);
         }
     }
 

@@ -177,7 +177,11 @@ final class SessionXAResource implements BrokerResource {
 
     @Override
     public int prepare(Xid xid) throws XAException {
-        return find(key(xid)).prepare(broker);
+        XABranch branch = find(key(xid));
+        if (!branch.isOf(user())) {
+            throw XAErrors.of(XAException.XAER_NOTA, branch.key.id() + " belongs to another user");
+        }
+        return branch.prepare(broker);
     }
 
     @Override
@@ -206,7 +210,14 @@ final class SessionXAResource implements BrokerResource {
     /** Null if only the broker is to be asked. Recovery does not wait for a call that another connection holds up. */
     private @Nullable XABranch findToDecide(XABranch.Key key) {
         XABranch branch = XABranch.find(key);
-        return branch != null && branch.awaitsBroker() && recovered.contains(key.id()) ? null : branch;
+        if (branch == null || (branch.awaitsBroker() && recovered.contains(key.id()))) {
+            return null;
+        }
+        return branch.isOf(user()) || !branch.isOpen() ? branch : null; // the broker decides who may end a prepared one
+    }
+
+    String user() {
+        return session.core().sender().user();
     }
 
     private void onTimeout(XABranch branch) {

@@ -7,6 +7,7 @@ import io.corduroy.client.engine.xa.XAOutcome;
 import io.corduroy.protocol.BranchId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Future;
@@ -30,6 +31,7 @@ final class XABranch {
     private final List<BranchWork> works = new ArrayList<>();
     private final List<CorduroyXASession> suspended = new ArrayList<>();
     private final List<SessionXAResource> associated = new ArrayList<>();
+    private final Set<String> users = ConcurrentHashMap.newKeySet(1);
     private final BranchCompletion completion;
     private boolean rollbackOnly;
     private boolean timedOut;
@@ -74,6 +76,12 @@ final class XABranch {
 
     void enter(SessionXAResource session) {
         associated.add(session);
+        users.add(session.user());
+    }
+
+    /** Whether a user has worked in it. Needs no lock. */
+    boolean isOf(String user) {
+        return users.contains(user);
     }
 
     /** Ends a session's association and keeps its work. */
@@ -169,6 +177,10 @@ final class XABranch {
 
     State state() {
         return completion.state();
+    }
+
+    synchronized boolean isOpen() {
+        return state() == State.OPEN;
     }
 
     void setRollbackOnly() {

@@ -25,6 +25,7 @@ public record ConsumerOptions(Map<String, String> map) {
     private static final String SEEN_CLAIMS = "consumer.seen-claims";
     private static final String REOPENS = "consumer.reopens";
     private static final String KEEPS_COPIES = "consumer.keeps-copies";
+    private static final String FOR_READER = OpenConsumer.FOR_READER_OPTION;
     private static final String EXTENDS = "wildcard.extends";
     private static final String NEWEST_FIRST = "browse.newest-first";
     private static final String SHOWS_HELD = "browse.held";
@@ -41,7 +42,7 @@ public record ConsumerOptions(Map<String, String> map) {
         if (rest.remove(StreamStart.OPTION) != null) {
             rest.remove(START_OFFSETS);
         }
-        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, REOPENS, EXTENDS, KEEPS_COPIES)
+        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, REOPENS, EXTENDS, FOR_READER, KEEPS_COPIES)
                 .forEach(rest::remove);
         return rest;
     }
@@ -134,6 +135,15 @@ public record ConsumerOptions(Map<String, String> map) {
 
     public ConsumerOptions withKeepsCopies() {
         return with(KEEPS_COPIES, "true");
+    }
+
+    /** Since version 5: a virtual topic's binding is opened to consume from its queue or to create it, and not to send to it. */
+    public boolean bindsForReader() {
+        return map.containsKey(FOR_READER);
+    }
+
+    public ConsumerOptions withBindsForReader() {
+        return with(FOR_READER, "true");
     }
 
     /** An open non-durable wildcard subscriber extends to an added partition, and fails if it may have missed messages. */

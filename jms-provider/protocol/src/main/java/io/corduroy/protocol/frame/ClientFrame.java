@@ -644,6 +644,9 @@ public sealed interface ClientFrame extends Frame {
         /** The key behind {@code ConsumerOptions.hasNoCreditYet}. */
         public static final String NO_CREDIT_YET_OPTION = "consumer.no-credit-yet";
 
+        /** The key behind {@code ConsumerOptions.bindsForReader}. */
+        public static final String FOR_READER_OPTION = "binding.for-reader";
+
         /** A consumer that uses the destination's redelivery settings. */
         public OpenConsumer(
                 int partition,
@@ -690,15 +693,20 @@ public sealed interface ClientFrame extends Frame {
             }
         }
 
-        /** An older server would refuse the consumer, and Classic's redelivery policy in a URL implies this setting. */
+        /** An older server would refuse the consumer for these options, which the application has not asked for. */
         @Override
         public Frame forVersion(int version) {
             String blocking = DestinationSetting.REDELIVERY_BLOCKING.key();
-            if (version >= ProtocolVersion.ofSetting(blocking) || !redelivery.containsKey(blocking)) {
+            Map<String, String> known = new LinkedHashMap<>(redelivery);
+            if (version < ProtocolVersion.ofSetting(blocking)) {
+                known.remove(blocking);
+            }
+            if (!WireFeature.BINDING_PURPOSE.isIn(version)) {
+                known.remove(FOR_READER_OPTION);
+            }
+            if (known.size() == redelivery.size()) {
                 return this;
             }
-            Map<String, String> known = new LinkedHashMap<>(redelivery);
-            known.remove(blocking);
             return new OpenConsumer(
                     partition,
                     requestId,

@@ -1,6 +1,7 @@
 package io.corduroy.server.cluster;
 
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.Feature;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
@@ -125,6 +126,11 @@ public final class Topology {
     /** The cluster level as far as this node knows it. A standalone node is always at the newest. */
     public int level() {
         return cluster.map(Cluster::level).orElse(ClusterLevel.NEWEST);
+    }
+
+    /** Whether the gateways of all nodes tell the open XA branches of different users apart. */
+    public boolean keepsBranchesByUser() {
+        return Feature.BRANCHES_BY_USER.isAt(level());
     }
 
     /** How many replicas a partition should have, if there are enough nodes. */

@@ -62,7 +62,7 @@ record ProducerNames(BrokerCatalog catalog, LiteralNames literals, QualifiedName
             }
             Iteration.forEach(
                     name.members(),
-                    (member, next) -> bindings.ensure(member, completion, next),
+                    (member, next) -> bindings.ensureForSend(member, completion, next),
                     () -> completion.onDone(name.members()));
         }));
     }

@@ -9,6 +9,7 @@ import io.corduroy.client.engine.Iteration;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.List;
@@ -25,6 +26,15 @@ record VirtualBindings(EngineCalls calls, BrokerCatalog catalog, IntSupplier ses
 
     /** Does nothing for other destinations. A queue that exists stays usable even if this user cannot bind it. */
     void ensure(DestinationName name, Completion<?> failed, Runnable next) {
+        ensure(name, ConsumerOptions.NONE.withBindsForReader(), failed, next);
+    }
+
+    /** The broker refuses this binding if a reader of the queue may not read the topic. The send proceeds without it. */
+    void ensureForSend(DestinationName name, Completion<?> failed, Runnable next) {
+        ensure(name, ConsumerOptions.NONE, failed, next);
+    }
+
+    private void ensure(DestinationName name, ConsumerOptions options, Completion<?> failed, Runnable next) {
         Optional<VirtualQueue> virtual = ForeignName.virtualQueue(name);
         if (virtual.isEmpty()) {
             next.run();
@@ -32,8 +42,9 @@ record VirtualBindings(EngineCalls calls, BrokerCatalog catalog, IntSupplier ses
         }
         catalog.exists(
                 name,
-                failed.after(existed -> bind(virtual.get(), Completion.of(bound -> next.run(), failure -> {
-                    if (!existed || !isLasting(failure)) {
+                failed.after(existed -> bind(virtual.get(), options, Completion.of(bound -> next.run(), failure -> {
+                    boolean withheld = !options.bindsForReader() && failure.code() == ErrorCode.SUBSCRIPTION_CONFLICT;
+                    if (!withheld && (!existed || !isLasting(failure))) {
                         failed.onFailed(failure);
                         return;
                     }
@@ -48,7 +59,7 @@ record VirtualBindings(EngineCalls calls, BrokerCatalog catalog, IntSupplier ses
         return LASTING_REFUSALS.contains(refusal.code());
     }
 
-    private void bind(VirtualQueue virtual, Completion<Nothing> completion) {
+    private void bind(VirtualQueue virtual, ConsumerOptions options, Completion<Nothing> completion) {
         BiConsumer<DestinationName, Runnable> create = (name, next) -> calls.<Integer>callInterruptibly(
                 (engine, reply) -> engine.openDestination(name, true, reply),
                 completion.after(partition -> next.run()));
@@ -56,15 +67,25 @@ record VirtualBindings(EngineCalls calls, BrokerCatalog catalog, IntSupplier ses
                 virtual.queue(),
                 completion,
                 () -> Iteration.forEach(
-                        List.of(virtual.topic(), virtual.queue()), create, () -> subscribe(virtual, completion)));
+                        List.of(virtual.topic(), virtual.queue()),
+                        create,
+                        () -> subscribe(virtual, options, completion)));
     }
 
     /** Opens and closes a consumer without credit, which leaves the durable subscription behind. */
-    private void subscribe(VirtualQueue virtual, Completion<Nothing> completion) {
+    private void subscribe(VirtualQueue virtual, ConsumerOptions options, Completion<Nothing> completion) {
         int sessionId = sessionIds.getAsInt();
         Consumer<Completion<Nothing>> open = opened -> {
             ConsumerSpec spec = new ConsumerSpec(
-                    consumerIds.getAsInt(), sessionId, virtual.topic(), virtual.binding(), "", Mode.SHARED, 0, 1);
+                    consumerIds.getAsInt(),
+                    sessionId,
+                    virtual.topic(),
+                    virtual.binding(),
+                    "",
+                    Mode.SHARED,
+                    0,
+                    1,
+                    options.map());
             calls.call((engine, reply) -> engine.openConsumer(spec, reply), opened);
         };
         BiConsumer<ClientEngine, Completion<Nothing>> close = (engine, reply) -> engine.closeSession(sessionId, reply);
