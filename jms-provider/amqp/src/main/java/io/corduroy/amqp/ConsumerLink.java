@@ -8,6 +8,7 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.gateway.InboundMessage;
 import io.corduroy.gateway.Outcome;
+import io.corduroy.gateway.OversizedException;
 import io.corduroy.gateway.Receiver;
 import io.corduroy.gateway.Unsettled;
 import io.corduroy.protocol.DestinationName;
@@ -200,7 +201,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         OutgoingMessage next =
                 new OutgoingMessage(ToAmqp.convert(message, connection.socket.gateway.nowMs()), held, message);
         if (next.sizeBytes > maxBytes) {
-            throw new JMSException(
+            throw new OversizedException(
                     "it has " + next.sizeBytes + " bytes, and the link's max-message-size is " + maxBytes);
         }
         if (!write(next)) {

@@ -227,4 +227,17 @@ class FlowTest extends ListenerFixture {
 
         assertThat(client.take(Disposition.class)).isEmpty();
     }
+
+    @Test
+    void aLinkThatIsTooSmallLeavesTheMessageUncountedAtItsEnd() throws Exception {
+        String large = "x".repeat(2_000);
+        send(queue, "a", large, "c");
+        AmqpClient client = attached(receiver(0, queue).setMaxMessageSize(1_000));
+
+        assertThat(drain(client, 0)).containsExactly("a", "c");
+        client.send(new Detach().setHandle(0));
+        client.next(Detach.class);
+
+        assertThat(rest(queue)).containsExactly("a", large, "c");
+    }
 }

@@ -328,4 +328,26 @@ class QpidJmsTest extends ListenerFixture {
     private static String show(Message message) throws JMSException {
         return message.getBody(String.class) + (message.getJMSRedelivered() ? "*" : "");
     }
+
+    /** The policy would reject a prefetched message that had been counted. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "jms.prefetchPolicy.all=1",
+                "jms.prefetchPolicy.all=0&jms.presettlePolicy.presettleConsumers=true",
+                "jms.localMessagePriority=true",
+                "jms.localMessageExpiry=false",
+                "jms.receiveLocalOnly=true&jms.forceAsyncAcks=true"
+            })
+    void noOptionChargesThePrefetchOfShortConnections(String options) throws JMSException {
+        send(queue(), "a", "b", "c", "d");
+
+        for (String text : List.of("a", "b", "c", "d")) {
+            try (JMSContext own =
+                    connect(options + "&jms.redeliveryPolicy.maxRedeliveries=0", JMSContext.CLIENT_ACKNOWLEDGE)) {
+                assertThat(next(own.createConsumer(queue()))).isEqualTo(text);
+                own.acknowledge();
+            }
+        }
+    }
 }

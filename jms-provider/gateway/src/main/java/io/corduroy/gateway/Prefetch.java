@@ -172,8 +172,8 @@ final class Prefetch {
 
     private int limited(long bytes) throws JMSException {
         if (bytes > host.gateway.maxMessageBytes()) {
-            throw new JMSException("its body has " + bytes + " bytes, and gateway.max-message-size and the heap allow "
-                    + host.gateway.maxMessageBytes());
+            throw new OversizedException("its body has " + bytes
+                    + " bytes, and gateway.max-message-size and the heap allow " + host.gateway.maxMessageBytes());
         }
         return (int) bytes;
     }

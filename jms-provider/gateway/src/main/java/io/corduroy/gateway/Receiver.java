@@ -48,7 +48,8 @@ public final class Receiver {
         /**
          * Writes a message to the socket, which uses one credit. A browser's messages need no settlement.
          *
-         * @throws JMSException if the protocol cannot carry it; it is then settled as failed
+         * @throws JMSException if the protocol cannot carry it. It is then settled as failed, or left to other consumers after an
+         *     {@link OversizedException}
          */
         void onMessage(InboundMessage message, Unsettled handle) throws JMSException;
 
@@ -67,6 +68,7 @@ public final class Receiver {
     private final boolean browses;
     private final Listener listener;
     private final Prefetch prefetch;
+    private final OversizedMessages oversized;
     private final Set<Unsettled> unsettled = new LinkedHashSet<>();
 
     private SessionPool.@Nullable Session session;
@@ -83,6 +85,11 @@ public final class Receiver {
     private boolean opening = true;
     private boolean returnsSurplus;
     private boolean competes;
+
+    /** Whether its subscription can have another consumer, now or later. */
+    private boolean hasSuccessors;
+
+    private boolean blamesOldest = true;
     private boolean awaitsGapReport;
     private boolean awake;
     private boolean closed;
@@ -100,6 +107,7 @@ public final class Receiver {
         this.listener = listener;
         this.prefetch = new Prefetch(host, this::wake);
         this.returns = new Returns(host, this, prefetch);
+        this.oversized = new OversizedMessages(host, returns);
         host.addHandles(HANDLES);
     }
 
@@ -150,6 +158,8 @@ public final class Receiver {
         host.receivers.remove(id);
         id = host.nextConsumerId();
         host.receivers.put(id, this);
+        hasSuccessors = target.subscription().kind().isShared()
+                || target.subscription().kind().isDurable();
         Mode mode = browses
                 ? Mode.BROWSE
                 : target.exclusive() && target.name().kind().isQueue() ? Mode.EXCLUSIVE : Mode.SHARED;
@@ -308,22 +318,29 @@ public final class Receiver {
             }
             pass(new InboundMessage(first, head, body, destinationOf(first, from)));
         } catch (JMSException | IOException | MalformedMessageException e) {
-            if (!BodyDownload.isLost(e)) {
-                LOG.warn(
-                        "a message cannot be delivered over {}: destination={} reason={}",
-                        host.gateway.protocol,
-                        Printable.line(from.toString()),
-                        Printable.line(String.valueOf(e.getMessage())));
-            }
-            if (!browses && !first.readByOffset()) {
-                host.engine.release(id, true, List.of(first.range()), Completion.ignored());
-            }
+            onUndeliverable(first, from, e);
         }
         window = Math.min(
                 Math.min(window + 2, MAX_IN_TRANSIT), 2 + MAX_IN_TRANSIT_BYTES / Math.max(1, first.sizeBytes()));
         prefetch.removeFirst();
         taken++;
         return true;
+    }
+
+    private void onUndeliverable(Delivery delivery, DestinationName from, Exception why) {
+        boolean held = !browses && !delivery.readByOffset();
+        boolean keeps = held && hasSuccessors && why instanceof OversizedException;
+        if (keeps ? oversized.keep(delivery.range()) : !BodyDownload.isLost(why)) {
+            LOG.warn(
+                    "a message cannot be delivered over {}: destination={} leftToOthers={} reason={}",
+                    host.gateway.protocol,
+                    Printable.line(from.toString()),
+                    keeps,
+                    Printable.line(String.valueOf(why.getMessage())));
+        }
+        if (held && !keeps) {
+            host.engine.release(id, true, List.of(delivery.range()), Completion.ignored());
+        }
     }
 
     private void pass(InboundMessage message) throws JMSException {
@@ -353,10 +370,16 @@ public final class Receiver {
                 : new DestinationName(DestinationName.Kind.TOPIC, topic.substring("topic://".length()));
     }
 
+    /** Sets whether later messages can become dead letters through the loss of the connection; at first they can. */
+    public void blameOldest(boolean blames) {
+        blamesOldest = blames;
+    }
+
     /** If the client crashes, the broker blames this message and not the rest of the prefetch. */
     private void reportOldest() {
         Unsettled oldest = unsettled.isEmpty() ? null : unsettled.iterator().next();
         if (oldest != null
+                && blamesOldest
                 && oldest != reported
                 && oldest.delivery.deliveryCount() > 1
                 && host.engine.processing(oldest.delivery)) {
@@ -489,6 +512,7 @@ public final class Receiver {
                 .toList());
         LaneRangeSet unseen = new LaneRangeSet();
         unseen.addAll(take(List.copyOf(unsettled)));
+        unseen.addAll(oversized.takeAll());
         host.steps.await(this::closesLate, completion, (done, stepAside) -> {
             unseen.addAll(prefetch.remove(each -> true));
             host.engine.closeConsumer(
@@ -516,6 +540,7 @@ public final class Receiver {
     void discard() {
         closed = true;
         prefetch.remove(each -> true);
+        oversized.takeAll();
         List.copyOf(unsettled).forEach(this::forget);
     }
 }

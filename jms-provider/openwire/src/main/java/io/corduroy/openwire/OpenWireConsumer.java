@@ -130,7 +130,8 @@ final class OpenWireConsumer implements Receiver.Listener {
                 Destinations.toWire(inbound.destination()),
                 sequence,
                 replies.negotiation().version());
-        replies.requireFits(message);
+        replies.requireFits(
+                new Command.MessageDispatch(id, message.destination(), message, true, true)); // its largest form
         announcements.announce(message.replyTo());
         dispatches.add(message.messageId(), message.priority(), message.expirationMs(), handle);
         handle.whenSettled(() -> dispatches.onSettled(sequence));

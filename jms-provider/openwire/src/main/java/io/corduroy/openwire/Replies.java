@@ -4,9 +4,10 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.gateway.OversizedException;
 import io.corduroy.openwire.wire.Command;
+import io.corduroy.openwire.wire.FrameSize;
 import io.corduroy.openwire.wire.Negotiation;
-import io.corduroy.openwire.wire.WireMessage;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.Link;
@@ -19,9 +20,6 @@ import org.slf4j.LoggerFactory;
 record Replies(Link<Command> link, Negotiation negotiation, long maxFrameBytes, RefusalLog refusals) {
     private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
 
-    /** Room for a message's headers. */
-    private static final int HEADER_BYTES = 32 << 10;
-
     static JMSException unsupported(String feature, String alternative) {
         return new JMSException(feature + " is not supported by Corduroy; " + alternative);
     }
@@ -32,10 +30,12 @@ record Replies(Link<Command> link, Negotiation negotiation, long maxFrameBytes, 
     }
 
     /** A client closes its connection when it gets a frame that is too large. */
-    void requireFits(WireMessage message) throws JMSException {
-        if (message.sizeBytes() > maxFrameBytes - HEADER_BYTES) {
-            throw new JMSException(
-                    "it has " + message.sizeBytes() + " bytes in OpenWire, and frames may have " + maxFrameBytes);
+    void requireFits(Command.MessageDispatch dispatch) throws OversizedException {
+        long limit = Math.min(maxFrameBytes, negotiation.clientFrameBytes());
+        long bytes = FrameSize.of(dispatch, limit);
+        if (bytes > limit) {
+            throw new OversizedException(
+                    "it has " + bytes + " bytes in OpenWire, and the client's frames may have " + limit);
         }
     }
 

@@ -2,6 +2,7 @@ package io.corduroy.stomp;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.corduroy.gateway.OversizedException;
 import io.corduroy.protocol.message.ValueReader;
 import jakarta.jms.JMSException;
 import java.io.ByteArrayOutputStream;
@@ -39,7 +40,7 @@ final class JsonBody {
                 out.writeObject(value instanceof Character ? value.toString() : value);
             }
         } catch (IOException | UncheckedIOException e) {
-            throw new JMSException("its body cannot be written as JSON: " + e.getMessage());
+            throw new OversizedException("its body cannot be written as JSON: " + e.getMessage());
         }
         return ByteBuffer.wrap(bytes.toByteArray());
     }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.StompClient.Frame;
+import io.corduroy.protocol.AdminVerb;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -154,5 +156,33 @@ class SubscriptionTest extends EveryVersion {
                 .map(each -> each.header("subscription"))
                 .containsExactlyInAnyOrder(topic + ".>", group);
         assertThat(rest()).containsExactly("a");
+    }
+
+    @Test
+    void aLostConnectionBuriesOnlyAMessageThatItsClientGotStuckOn() throws Exception {
+        administer(
+                AdminVerb.QUEUE_CREATE,
+                Map.of("name", name, "max-deliveries", "2", "dead-letter-queue", name + "dead"));
+        afterSending("a", "b", "c", "d");
+
+        for (String text : List.of("a", "b")) { // scripts that exit without DISCONNECT
+            StompClient run = connect();
+            run.subscribe(queue, "ack:client-individual");
+            Frame first = receive(run, 'e' - text.charAt(0)).get(0);
+            assertThat(first.text()).isEqualTo(text);
+            run.settle("ACK", first);
+            closeClients();
+        }
+        StompClient crashing = connect();
+        crashing.subscribe(queue, "ack:client-individual");
+        assertThat(crashing.receive().text()).isEqualTo("c");
+        crashing.send(queue + "other", "a round trip");
+        closeClients();
+
+        StompClient last = connect();
+        last.subscribe(queue + "dead");
+        assertThat(last.receive().text()).isEqualTo("c");
+        last.subscribe(queue);
+        assertThat(last.receive().text()).isEqualTo("d");
     }
 }

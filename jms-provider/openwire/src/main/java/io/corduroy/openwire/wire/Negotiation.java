@@ -10,8 +10,10 @@ import javax.transaction.xa.XAException;
  * @param maxInactivityMs the silence after which a side may close the connection; 0 if heartbeats are off
  * @param initialDelayMs how long the client waits before it starts its heartbeats
  * @param jakartaExceptions whether the client understands only {@code jakarta.jms} class names
+ * @param clientFrameBytes the client's own limit for the frames that it receives
  */
-public record Negotiation(int version, int maxInactivityMs, int initialDelayMs, boolean jakartaExceptions) {
+public record Negotiation(
+        int version, int maxInactivityMs, int initialDelayMs, boolean jakartaExceptions, long clientFrameBytes) {
     public static final int MIN_VERSION = 10;
     public static final int MAX_VERSION = 12;
 
@@ -48,7 +50,8 @@ public record Negotiation(int version, int maxInactivityMs, int initialDelayMs, 
                 version,
                 shorter(offer.maxInactivityMs(), client.maxInactivityMs()),
                 shorter(offer.initialDelayMs(), client.initialDelayMs()),
-                jakarta);
+                jakarta,
+                client.maxFrameBytes() > 0 ? client.maxFrameBytes() : Long.MAX_VALUE);
     }
 
     /** The silence after which the broker closes the connection; 0 for never. */

@@ -15,6 +15,7 @@ final class WireFormats {
     private static final String INACTIVITY = "MaxInactivityDuration";
     private static final String INITIAL_DELAY = "MaxInactivityDurationInitalDelay"; // misspelled in the protocol
     private static final String FRAME_SIZE = "MaxFrameSize";
+    private static final String CHECKS_FRAME_SIZE = "MaxFrameSizeEnabled";
     private static final String PROVIDER = "ProviderName";
     private static final String PROVIDER_VERSION = "ProviderVersion";
 
@@ -35,7 +36,7 @@ final class WireFormats {
                 version,
                 number(options.get(INACTIVITY)),
                 number(options.get(INITIAL_DELAY)),
-                number(options.get(FRAME_SIZE)),
+                Boolean.FALSE.equals(options.get(CHECKS_FRAME_SIZE)) ? 0 : number(options.get(FRAME_SIZE)),
                 text(options.get(PROVIDER)),
                 text(options.get(PROVIDER_VERSION)));
     }

@@ -91,8 +91,8 @@ class ClassicComparisonTest {
 
     @Test
     void negotiatesVersionHeartbeatsAndExceptionNames() throws Exception {
-        assertThat(new Classic(12).negotiation).isEqualTo(new Negotiation(12, 20_000, 10_000, false));
-        assertThat(negotiate(13, 900, "6.0.1")).isEqualTo(new Negotiation(12, 900, 100, true));
+        assertThat(new Classic(12).negotiation).isEqualTo(new Negotiation(12, 20_000, 10_000, false, Long.MAX_VALUE));
+        assertThat(negotiate(13, 900, "6.0.1")).isEqualTo(new Negotiation(12, 900, 100, true, Long.MAX_VALUE));
         assertThat(negotiate(10, 900, "5.15.16").failure(new JMSException("x")))
                 .isEqualTo(new Failure("javax.jms.JMSException", "x"));
         assertThat(negotiate(12, 900, ""))

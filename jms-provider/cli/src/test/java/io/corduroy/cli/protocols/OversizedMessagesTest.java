@@ -1,0 +1,114 @@
+package io.corduroy.cli.protocols;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.AmqpClient;
+import io.corduroy.harness.StompClient;
+import io.corduroy.server.EmbeddedBroker;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.Message;
+import jakarta.jms.Queue;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import org.apache.activemq.ActiveMQConnectionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A consumer goes on past a message that is too large for it, and a competitor gets that as a first delivery. */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class OversizedMessagesTest {
+    private static final int WAIT_MS = 20_000;
+
+    private final EmbeddedBroker broker;
+    private final JMSContext ours;
+    private String name = "";
+
+    OversizedMessagesTest() throws IOException {
+        broker = EmbeddedBroker.inMemory(Map.of(
+                "openwire.address", "127.0.0.1:0",
+                "amqp.address", "127.0.0.1:0",
+                "stomp.address", "127.0.0.1:0",
+                "gateway.max-message-size", "64KiB"));
+        ours = new CorduroyConnectionFactory(broker.url()).createContext();
+    }
+
+    @BeforeEach
+    void nameQueue() {
+        name = "q" + UUID.randomUUID();
+    }
+
+    @AfterAll
+    void stop() {
+        try (broker) {
+            ours.close();
+        }
+    }
+
+    private static int portOf(Optional<String> address) {
+        return URI.create("tcp://" + address.orElseThrow()).getPort();
+    }
+
+    private void assertLeftToOthers(int fittingBytes, int largeBytes, Callable<String> small) throws Exception {
+        Queue queue = ours.createQueue(name);
+        ours.createProducer().send(queue, "x".repeat(largeBytes)).send(queue, "x".repeat(fittingBytes));
+
+        assertThat(small.call()).hasSize(fittingBytes);
+
+        try (JMSConsumer other = ours.createConsumer(queue)) {
+            Message large = other.receive(WAIT_MS);
+            assertThat(large).as("the large message").isNotNull();
+            assertThat(large.getBody(String.class)).hasSize(largeBytes);
+            assertThat(large.getJMSRedelivered()).isFalse();
+        }
+    }
+
+    @Test
+    void stomp() throws Exception {
+        try (StompClient client = new StompClient(portOf(broker.stompAddress())).connect("1.2")) {
+            client.subscribe("/queue/" + name);
+
+            assertLeftToOthers(1, 2 << 20, () -> client.receive().text());
+        }
+    }
+
+    @Test
+    void amqp() throws Exception {
+        try (AmqpClient client = new AmqpClient(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), portOf(broker.amqpAddress())))
+                .logIn()) {
+            client.attach(AmqpClient.receiver(0, name).setMaxMessageSize(1_000));
+            client.send(client.flow(0, 5));
+
+            assertLeftToOthers(1, 1_000, () -> client.receive().show());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "wireFormat.maxFrameSize=10000,9000,10000",
+        "wireFormat.maxFrameSize=10000&wireFormat.maxFrameSizeEnabled=false&jms.prefetchPolicy.all=0,20000,70000"
+    })
+    void openWire(String options, int fittingBytes, int largeBytes) throws Exception {
+        String url = "tcp://" + broker.openWireAddress().orElseThrow() + "?" + options;
+        try (JMSContext classic = new ActiveMQConnectionFactory(url).createContext()) {
+            JMSConsumer small = classic.createConsumer(classic.createQueue(name));
+
+            assertLeftToOthers(
+                    fittingBytes, largeBytes, () -> small.receive(WAIT_MS).getBody(String.class));
+        }
+    }
+}
