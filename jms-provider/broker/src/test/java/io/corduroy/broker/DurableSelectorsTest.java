@@ -75,6 +75,23 @@ class DurableSelectorsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"\"a-b\" = 1", "hyphenated_props:a-b = 1", "no_convert_string_expressions:a = 1"})
+    void foreignNamesStayOutOfALevel4Log(String selector) {
+        TestPartition partition = TestPartition.atLevel(4);
+        TestClient client = TestClient.attached(partition);
+        int topic = client.open(TestClient.NEWS);
+
+        assertThat(client.failed(client.consumer(1, 1, topic, DURABLE, selector, 10, List.of()))
+                        .text())
+                .contains("cluster level 5");
+
+        partition.level = 5;
+        partition.settle();
+        client.subscribe(1, topic, DURABLE, selector);
+        partition.assertRebuilt();
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "3, JMSCorrelationID = 'a', 0",
         "4, JMSCorrelationID = 'a', 1",

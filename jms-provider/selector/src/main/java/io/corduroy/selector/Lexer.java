@@ -6,15 +6,19 @@ import java.util.List;
 /** Splits a selector into tokens, one at a time. */
 final class Lexer {
     private static final String EXPECTED_ANYTHING = "expected a literal, an identifier or an operator";
+    static final String EXPECTED_UNQUOTED = EXPECTED_ANYTHING + " (a string is written in single quotes)";
     private static final List<String> KEYWORDS_AFTER_NUMBER = List.of("AND", "OR", "NOT", "BETWEEN", "LIKE", "IS");
 
     private final String text;
     private final int lastLineBreak;
+    private final boolean allowsHyphens;
+    private boolean hasQuotedName;
     private boolean hasDoubleMinus;
     private boolean hasActiveMqSyntax;
     private int at;
 
-    Lexer(String text) {
+    Lexer(String text, boolean allowsHyphens) {
+        this.allowsHyphens = allowsHyphens;
         this.text = text;
         this.lastLineBreak = Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r'));
     }
@@ -26,7 +30,10 @@ final class Lexer {
         }
         int character = text.codePointAt(at);
         if (character == '\'') {
-            return string();
+            return quoted(Kind.STRING, '\'', "string");
+        }
+        if (character == '"') {
+            return quotedName();
         }
         if (isDigit(character) || (character == '.' && at + 1 < text.length() && isDigit(text.charAt(at + 1)))) {
             return number();
@@ -69,30 +76,44 @@ final class Lexer {
     private Token word() {
         int start = at;
         int end = at;
-        while (end < text.length() && Character.isJavaIdentifierPart(text.codePointAt(end))) {
+        while (end < text.length()
+                && (Character.isJavaIdentifierPart(text.codePointAt(end))
+                        || (allowsHyphens && text.charAt(end) == '-'))) {
             end += Character.charCount(text.codePointAt(end));
         }
         at = end;
         return Token.ofWord(text.substring(start, end), start + 1);
     }
 
-    private Token string() throws SelectorException {
+    /** As in SQL, Artemis and Qpid, any name can be written in double quotes. */
+    private Token quotedName() throws SelectorException {
+        Token name = quoted(Kind.IDENTIFIER, '"', "name");
+        if ("".equals(name.value())) {
+            throw new SelectorException(name.column(), "found an empty name, " + EXPECTED_UNQUOTED);
+        }
+        hasQuotedName = true;
+        return name;
+    }
+
+    private Token quoted(Kind kind, char mark, String what) throws SelectorException {
         int start = at;
         StringBuilder value = new StringBuilder();
         int from = start + 1;
         while (true) {
-            int quote = text.indexOf('\'', from);
+            int quote = text.indexOf(mark, from);
             if (quote < 0) {
                 throw new SelectorException(
-                        start + 1, "found an unterminated string, expected a closing ' (a quote inside is written '')");
+                        start + 1,
+                        "found an unterminated " + what + ", expected a closing " + mark
+                                + " (a quote inside is written " + mark + mark + ")");
             }
             value.append(text, from, quote);
-            boolean isDoubled = quote + 1 < text.length() && text.charAt(quote + 1) == '\'';
+            boolean isDoubled = quote + 1 < text.length() && text.charAt(quote + 1) == mark;
             if (!isDoubled) {
                 at = quote + 1;
-                return new Token(Kind.STRING, text.substring(start, at), start + 1, value.toString());
+                return new Token(kind, text.substring(start, at), start + 1, value.toString());
             }
-            value.append('\'');
+            value.append(mark);
             from = quote + 2;
         }
     }
@@ -165,7 +186,6 @@ final class Lexer {
             case ')' -> symbol(Kind.CLOSE, 1);
             case ',' -> symbol(Kind.COMMA, 1);
             case '!' -> throw unexpected(character, "expected an operator (unequal is written <>)");
-            case '"' -> throw unexpected(character, EXPECTED_ANYTHING + " (a string is written in single quotes)");
             default -> throw unexpected(character, EXPECTED_ANYTHING);
         };
     }
@@ -173,6 +193,10 @@ final class Lexer {
     /** Whether the text so far has {@code --} outside of strings. */
     boolean hasDoubleMinus() {
         return hasDoubleMinus;
+    }
+
+    boolean hasQuotedName() {
+        return hasQuotedName;
     }
 
     boolean hasActiveMqSyntax() {

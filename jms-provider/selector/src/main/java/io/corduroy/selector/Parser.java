@@ -58,6 +58,7 @@ final class Parser {
     private static final int NUMBER_CHARS = 24;
 
     private final Lexer lexer;
+    private final Prefixes prefixes;
     private final boolean converts;
     private final Set<String> identifiers = new LinkedHashSet<>();
     private Token token;
@@ -69,14 +70,16 @@ final class Parser {
     private int remainders;
     private int pluses;
     private int chained;
+    private boolean lastNameWasQuoted;
     private boolean joins;
     private boolean searches;
     private boolean hasActiveMqSyntax;
 
     Parser(String text) throws SelectorException {
-        converts = text.startsWith(Selector.CONVERT_STRINGS);
+        prefixes = Prefixes.of(text);
+        converts = prefixes.convertsStrings();
         hasActiveMqSyntax = converts;
-        lexer = new Lexer(converts ? text.substring(Selector.CONVERT_STRINGS.length()) : text);
+        lexer = new Lexer(text.substring(prefixes.length()), prefixes.allowsHyphens());
         token = lexer.next();
     }
 
@@ -106,6 +109,10 @@ final class Parser {
 
     boolean usesActiveMqSyntax() {
         return hasActiveMqSyntax || joins || chained > 0 || remainders > 0 || lexer.hasActiveMqSyntax();
+    }
+
+    boolean usesForeignNames() {
+        return lexer.hasQuotedName() || prefixes.areNewerThanRelease4();
     }
 
     /** Whether {@code +} joins strings. It does not in selectors that earlier releases may have stored. */
@@ -246,6 +253,10 @@ final class Parser {
     private Condition equalTo(Operand left) throws SelectorException {
         Relation relation = advance().is(Kind.EQUAL) ? Relation.EQUAL : Relation.UNEQUAL;
         int column = token.column();
+        if (token.isQuotedName() && left instanceof Operand.Identifier && !lastNameWasQuoted) {
+            // color = "blue" is nearly always meant as a string, and would silently match nothing
+            throw new SelectorException(column, "found \", " + Lexer.EXPECTED_UNQUOTED);
+        }
         Expression first = sum();
         if (startsPredicate()) {
             countChained();
@@ -478,7 +489,8 @@ final class Parser {
     }
 
     private Operand identifier() throws SelectorException {
-        String name = token.text();
+        lastNameWasQuoted = token.isQuotedName();
+        String name = lastNameWasQuoted ? String.valueOf(token.value()) : token.text();
         boolean isReserved = name.startsWith("JMS") && !name.startsWith("JMSX") && !name.startsWith("JMS_");
         hasActiveMqSyntax |= isReserved && !HEADERS.contains(name);
         if (OTHER_HEADERS.contains(name)) {

@@ -39,6 +39,7 @@ public final class Selector {
     private final boolean joins;
     private final boolean usesExtensions;
     private final boolean usesActiveMqSyntax;
+    private final boolean usesForeignNames;
     private final @Nullable RequiredValue requiredValue;
 
     /** The state of the last finished evaluation, reused so that nothing is allocated per message. */
@@ -56,6 +57,7 @@ public final class Selector {
         this.needsState = accumulatorCount > 0 || parser.searches();
         this.usesExtensions = parser.usesExtensions();
         this.usesActiveMqSyntax = parser.usesActiveMqSyntax();
+        this.usesForeignNames = parser.usesForeignNames();
         this.requiredValue = RequiredValue.of(condition);
     }
 
@@ -144,6 +146,14 @@ public final class Selector {
      */
     public boolean usesActiveMqSyntax() {
         return usesActiveMqSyntax;
+    }
+
+    /**
+     * Returns whether the selector has a quoted name, or a prefix other than one {@link #CONVERT_STRINGS}, which releases
+     * before cluster level 5 cannot parse.
+     */
+    public boolean usesForeignNames() {
+        return usesForeignNames;
     }
 
     /** Returns the first equality with a string or a small integer that all matches satisfy, or null. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text the source text
  * @param column where it begins, counted from 1
- * @param value a literal's value; null for other tokens
+ * @param value a literal's value, or a quoted name without its quotes; null for other tokens
  */
 record Token(Kind kind, String text, int column, @Nullable Object value) {
     enum Kind {
@@ -72,12 +72,16 @@ record Token(Kind kind, String text, int column, @Nullable Object value) {
         return kind == other;
     }
 
+    boolean isQuotedName() {
+        return kind == Kind.IDENTIFIER && value != null;
+    }
+
     /** Describes this token for an error message. */
     String description() {
         if (kind == Kind.END) {
             return "the end";
         }
         String quoted = SelectorException.shorten(text);
-        return kind == Kind.STRING ? "the string " + quoted : "\"" + quoted + "\"";
+        return kind == Kind.STRING ? "the string " + quoted : isQuotedName() ? quoted : "\"" + quoted + "\"";
     }
 }

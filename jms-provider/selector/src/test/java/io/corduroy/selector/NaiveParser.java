@@ -145,7 +145,12 @@ final class NaiveParser {
     private NaiveSelector predicate(int from, int operator, int end) throws Refused {
         String symbol = at(operator);
         if (symbol.equals("=") || symbol.equals("<>")) {
-            return comparison(equality(from, operator), symbol, equality(operator + 1, end));
+            NaiveSelector left = equality(from, operator);
+            NaiveSelector right = equality(operator + 1, end);
+            boolean isPlainName = left instanceof Name
+                    && tokens.subList(from, operator).stream().noneMatch(NaiveToken::isQuoted);
+            require("", !isPlainName || !tokens.get(operator + 1).isQuoted());
+            return comparison(left, symbol, right);
         }
         if (COMPARISONS.contains(symbol)) {
             return comparison(value(from, operator), symbol, value(operator + 1, end));
@@ -287,7 +292,7 @@ final class NaiveParser {
         if (value.isPresent()) {
             return new Literal("", require(value.get(), value.get() != NaiveToken.ONE_TOO_MANY));
         }
-        require("", token.isOperand() && !UNSELECTABLE.contains(token.word()));
-        return new Name(token.word());
+        require("", token.isOperand() && !UNSELECTABLE.contains(token.name()));
+        return new Name(token.name());
     }
 }

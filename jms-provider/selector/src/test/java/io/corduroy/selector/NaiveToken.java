@@ -26,6 +26,7 @@ record NaiveToken(String word, @Nullable Object value, boolean isOperand) {
     private static final Pattern TOKEN = Pattern.compile("[ \\t\\f\\n\\r]+"
             + "|--[^\\n\\r]*+[\\n\\r]|/\\*(?s:.*?)\\*/"
             + "|(?<string>'(?:[^']|'')*+')"
+            + "|(?<name>\"(?:[^\"]|\"\")++\")"
             + "|(?<number>(?=[0-9]|\\.[0-9])(?:0[xX](?:[pP][+-]|[0-9a-zA-Z._])*+|(?:[eE][+-]|[0-9a-zA-Z._])++))"
             + "|(?<word>\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*+)"
             + "|(?<symbol><>|<=|>=|[=<>+*%/(),]|-(?!-[ \\t\\f]))");
@@ -48,6 +49,8 @@ record NaiveToken(String word, @Nullable Object value, boolean isOperand) {
                 tokens.add(new NaiveToken("", number(literal), true));
                 at += literal.length();
                 continue;
+            } else if (matcher.group("name") != null) {
+                tokens.add(new NaiveToken(matcher.group("name"), null, true));
             } else if (matcher.group("word") != null) {
                 tokens.add(ofWord(matcher.group("word")));
             } else if (matcher.group("symbol") != null) {
@@ -56,6 +59,14 @@ record NaiveToken(String word, @Nullable Object value, boolean isOperand) {
             at = matcher.end();
         }
         return tokens;
+    }
+
+    boolean isQuoted() {
+        return word.startsWith("\"");
+    }
+
+    String name() {
+        return isQuoted() ? word.substring(1, word.length() - 1).replace("\"\"", "\"") : word;
     }
 
     private static NaiveToken ofWord(String word) {

@@ -11,6 +11,9 @@ public final class DurableSelectors {
 
     /** Why the selector cannot be stored at this cluster level; empty if it can. */
     public static Optional<String> problemAt(int level, @Nullable Selector selector) {
+        if (selector != null && selector.usesForeignNames() && !Feature.QUOTED_SELECTOR_NAMES.isAt(level)) {
+            return Optional.of(Feature.QUOTED_SELECTOR_NAMES.required());
+        }
         if (selector != null && selector.usesActiveMqSyntax() && !Feature.VENDOR_SELECTORS.isAt(level)) {
             return Optional.of(Feature.VENDOR_SELECTORS.required());
         }

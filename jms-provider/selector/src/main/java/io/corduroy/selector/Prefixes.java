@@ -1,0 +1,39 @@
+package io.corduroy.selector;
+
+import java.util.List;
+
+/**
+ * The options that Classic and Artemis read before a selector. Each is turned off again by itself with {@code no_} in front.
+ *
+ * @param length of all prefixes, in chars
+ */
+record Prefixes(boolean convertsStrings, boolean allowsHyphens, int length) {
+    private static final String HYPHENS = "hyphenated_props:";
+    private static final String OFF = "no_";
+    private static final List<String> ALL =
+            List.of(Selector.CONVERT_STRINGS, HYPHENS, OFF + Selector.CONVERT_STRINGS, OFF + HYPHENS);
+
+    static Prefixes of(String text) {
+        Prefixes found = new Prefixes(false, false, 0);
+        for (String next = at(text, 0); !next.isEmpty(); next = at(text, found.length)) {
+            boolean on = !next.startsWith(OFF);
+            int end = found.length + next.length();
+            found = next.endsWith(HYPHENS)
+                    ? new Prefixes(found.convertsStrings, on, end)
+                    : new Prefixes(on, found.allowsHyphens, end);
+        }
+        return found;
+    }
+
+    private static String at(String text, int index) {
+        return ALL.stream()
+                .filter(each -> text.startsWith(each, index))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Whether there is more than the single {@link Selector#CONVERT_STRINGS} that release 4 reads. */
+    boolean areNewerThanRelease4() {
+        return length > (convertsStrings ? Selector.CONVERT_STRINGS.length() : 0);
+    }
+}
