@@ -128,6 +128,29 @@ abstract class AmqpLink {
         }
     }
 
+    /** Continues with the destination of a terminus, after a lookup if the address may be a topic without saying so. */
+    final void withKind(DestinationName name, boolean bare, Completion<Nothing> completion, Opening next)
+            throws AmqpException {
+        if (!bare || !name.kind().isQueue() || !connection.socket.gateway.hasBareTopics()) {
+            next.open(name);
+            return;
+        }
+        connection.calls.resolveBare(name, completion.after(found -> {
+            try {
+                if (isOpen()) {
+                    next.open(found);
+                }
+            } catch (AmqpException e) {
+                releaseInput();
+                fail(e.error);
+            }
+        }));
+    }
+
+    interface Opening {
+        void open(DestinationName name) throws AmqpException;
+    }
+
     /** The name for a dynamic terminus. */
     static DestinationName newTemporary(Kind suggested) {
         return new DestinationName(

@@ -95,6 +95,13 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
                 ? DestinationName.Kind.TOPIC
                 : Addresses.kindOf(source.getCapabilities());
         DestinationName name = source.isDynamic() ? newTemporary(kind) : destinationOf(source.getAddress(), kind);
+        boolean bare = !source.isDynamic() && Addresses.isBare(source.getAddress(), source.getCapabilities());
+        withKind(name, bare, completion, found -> open(source, found, request, response, completion));
+    }
+
+    private void open(
+            Source source, DestinationName name, Attach request, Attach response, Completion<Nothing> completion)
+            throws AmqpException {
         ConsumerTarget target = Sources.toTarget(source, name, request.getName(), connection);
         browses = name.kind().isQueue() && "copy".equals(String.valueOf(source.getDistributionMode()));
         if (source.isDynamic()) {

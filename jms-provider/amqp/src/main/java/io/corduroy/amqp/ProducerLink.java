@@ -45,8 +45,11 @@ final class ProducerLink extends IncomingLink {
         } else if (target.getAddress() == null || target.getAddress().isEmpty()) {
             completion.onDone(Nothing.NOTHING);
         } else {
-            destination = destinationOf(target.getAddress(), kind);
-            connection.calls.resolve(destination, completion);
+            boolean bare = Addresses.isBare(target.getAddress(), target.getCapabilities());
+            withKind(destinationOf(target.getAddress(), kind), bare, completion, name -> {
+                destination = name;
+                connection.calls.resolve(name, completion);
+            });
         }
     }
 

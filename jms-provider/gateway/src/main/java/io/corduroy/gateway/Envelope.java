@@ -17,6 +17,7 @@ import java.util.Optional;
 /** A checked and encoded message, with the headers that a send carries beside it. */
 record Envelope(
         DestinationName destination,
+        boolean bare,
         ByteBuffer encoded,
         String groupId,
         boolean persistent,
@@ -56,6 +57,7 @@ record Envelope(
         }
         return new Envelope(
                 message.destination,
+                message.bare,
                 encoded,
                 groupId,
                 message.persistent,

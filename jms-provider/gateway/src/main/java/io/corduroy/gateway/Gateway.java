@@ -1,5 +1,6 @@
 package io.corduroy.gateway;
 
+import io.corduroy.client.engine.routing.NameSyntax;
 import io.corduroy.server.config.GatewaySettings;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.listener.ListenerContext;
@@ -74,6 +75,15 @@ public final class Gateway {
     /** The largest uncompressed message in either direction. */
     public int maxMessageBytes() {
         return maxMessageBytes;
+    }
+
+    NameSyntax nameSyntax() {
+        return context.config().get(GatewaySettings.NAME_SYNTAX);
+    }
+
+    /** Whether an address that does not state its kind needs {@link GatewayConnection#resolveBare}. */
+    public boolean hasBareTopics() {
+        return nameSyntax() == NameSyntax.ARTEMIS;
     }
 
     /** Spreads the senders of a protocol without producer IDs over the queue partitions. */

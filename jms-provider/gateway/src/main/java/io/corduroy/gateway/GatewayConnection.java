@@ -122,6 +122,11 @@ public final class GatewayConnection {
         return new Sender(host, key);
     }
 
+    /** Yields the queue, or the topic of its name, for an address that does not state its kind. It waits for no earlier call. */
+    public void resolveBare(DestinationName queue, Completion<DestinationName> completion) {
+        host.run(() -> host.names.resolveBare(queue, host.steps.outside(completion)));
+    }
+
     /** Checks that a destination exists, and creates it if that is allowed. */
     public void resolve(DestinationName written, Completion<Nothing> completion) {
         host.steps.await(

@@ -90,7 +90,7 @@ final class GatewayEngine extends EngineHost {
         backlog = new Backlog(socket, gateway.context.buffers(), listener);
         steps = new Steps(this, backlog);
         IntSupplier sessionIds = () -> ++lastSessionId;
-        names = Names.interpreting(engine, sessionIds, this::nextConsumerId);
+        names = Names.interpreting(engine, gateway.nameSyntax(), sessionIds, this::nextConsumerId);
         sendingSessions = new SessionPool(engine, this::nextPooledSession);
         receivingSessions = new SessionPool(engine, this::nextPooledSession);
     }

@@ -22,6 +22,9 @@ public final class OutboundMessage {
     /** As the client wrote it; it may be a composite. */
     public final DestinationName destination;
 
+    /** Whether the client has not stated the destination's kind, which then reads as a queue. */
+    public boolean bare;
+
     public boolean persistent;
     public int priority = 4;
 

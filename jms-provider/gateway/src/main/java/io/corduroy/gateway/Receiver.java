@@ -118,7 +118,7 @@ public final class Receiver {
             if (gathering != null) {
                 stepAside.run();
             }
-            openResolved(target, opened);
+            SelectorCheck.run(host.names, target, opened, () -> openResolved(target, opened));
         };
         if (browses) {
             host.names.forBrowser(requested, completion.after(target -> opener.accept(target, completion)));

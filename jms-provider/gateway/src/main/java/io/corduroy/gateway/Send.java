@@ -85,10 +85,15 @@ final class Send implements SendCompletion, Steps.Caller {
             sender.routes.remove(envelope.destination());
             host.engine.invalidateDestination(envelope.destination());
         }
-        host.names.targetsOf(envelope.destination(), host.steps.outside(whole.after(found -> {
+        Completion<List<DestinationName>> resolved = host.steps.outside(whole.after(found -> {
             members = found;
             submit(session, whole);
-        })));
+        }));
+        if (envelope.bare()) {
+            host.names.resolveBare(envelope.destination(), resolved.after(to -> host.names.targetsOf(to, resolved)));
+        } else {
+            host.names.targetsOf(envelope.destination(), resolved);
+        }
     }
 
     /** Its caller may have left. A new lookup finds that out without failing the transaction, as the broker's rejection would. */

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 
 /** Converts Classic's names. A connection creates {@code /temp-queue/x} by using it; others see {@code /remote-temp-queue/...}. */
 final class Destinations {
+    private static final Pattern STATED_KIND = Pattern.compile("/((remote-)?temp-)?(queue|topic)/|(queue|topic)://");
     private static final Pattern MEMBER = Pattern.compile(",\\s*/(queue|topic)/");
 
     private final GatewayConnection connection;
@@ -35,6 +36,12 @@ final class Destinations {
             throw new MalformedFrameException("the header " + typeHeader + " must be ANYCAST or MULTICAST");
         }
         return of(frame.required("destination").trim(), type.equals("MULTICAST"));
+    }
+
+    /** Whether neither a prefix nor that header states the kind. */
+    static boolean isBare(StompFrame frame, String typeHeader) {
+        return frame.text(typeHeader).isEmpty()
+                && !STATED_KIND.matcher(frame.text("destination").trim()).lookingAt();
     }
 
     DestinationName of(String text, boolean multicast) throws MalformedFrameException {

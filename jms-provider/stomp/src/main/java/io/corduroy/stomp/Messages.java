@@ -4,6 +4,7 @@ import io.corduroy.client.engine.Delivery;
 import io.corduroy.gateway.InboundMessage;
 import io.corduroy.gateway.OutboundMessage;
 import io.corduroy.gateway.Utf8;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.transport.MalformedFrameException;
@@ -44,6 +45,8 @@ final class Messages {
             refuseTransformation(frame);
         }
         OutboundMessage out = new OutboundMessage(destinations.of(frame, "destination-type"));
+        out.bare =
+                out.destination.kind() == DestinationName.Kind.QUEUE && Destinations.isBare(frame, "destination-type");
         out.persistent = frame.flag("persistent");
         out.priority = (int) frame.number("priority", Integer.MIN_VALUE, Integer.MAX_VALUE, out.priority);
         out.expirationMs = frame.number("expires", 0, Long.MAX_VALUE, 0);

@@ -1,9 +1,11 @@
 package io.corduroy.stomp;
 
 import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.selector.Selector;
 import io.corduroy.transport.MalformedFrameException;
@@ -55,9 +57,30 @@ final class Subscriptions {
     }
 
     void subscribe(StompFrame frame) throws MalformedFrameException {
+        DestinationName name = destinations.of(frame, "subscription-type");
+        if (name.kind() != DestinationName.Kind.QUEUE
+                || !socket.gateway.hasBareTopics()
+                || !Destinations.isBare(frame, "subscription-type")) {
+            subscribe(frame, name);
+            return;
+        }
+        connection.resolveBare(
+                name,
+                socket.holding(Completion.of(
+                        found -> {
+                            try {
+                                subscribe(frame, found);
+                            } catch (MalformedFrameException e) {
+                                socket.onFailed(Failure.refused(ErrorCode.PROTOCOL, String.valueOf(e.getMessage())));
+                            }
+                        },
+                        socket::onFailed)));
+    }
+
+    private void subscribe(StompFrame frame, DestinationName name) throws MalformedFrameException {
         String id = idOf(frame);
         Subscription subscription = new Subscription(socket, destinations, id, frame);
-        ConsumerTarget source = sourceOf(frame);
+        ConsumerTarget source = sourceOf(frame, name);
         open.computeIfAbsent(id, first -> new ArrayList<>(1)).add(0, subscription);
         receipts.submitSlow(frame, receipt -> subscription.open(connection, source, receipt));
         subscription.receiver().precede(senderKey);
@@ -72,7 +95,7 @@ final class Subscriptions {
         return id;
     }
 
-    private ConsumerTarget sourceOf(StompFrame frame) throws MalformedFrameException {
+    private ConsumerTarget sourceOf(StompFrame frame, DestinationName name) throws MalformedFrameException {
         Messages.refuseTransformation(frame);
         for (String header :
                 List.of("activemq.retroactive", "activemq.priority", "activemq.maximumPendingMessageLimit")) {
@@ -81,7 +104,6 @@ final class Subscriptions {
                         "the header " + header + " is not supported; docs/migration.md has the alternatives");
             }
         }
-        DestinationName name = destinations.of(frame, "subscription-type");
         boolean noLocal = frame.flag("activemq.noLocal") || frame.flag("no-local");
         Optional<SubscriptionSpec> durable = durableOf(frame, noLocal);
         if (name.kind().isQueue() ? durable.isPresent() : frame.flag("browser")) {

@@ -11,6 +11,7 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Iteration;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.routing.ConsumerTarget;
+import io.corduroy.client.engine.routing.NameSyntax;
 import io.corduroy.client.engine.routing.NameText;
 import io.corduroy.client.engine.routing.Names;
 import io.corduroy.client.engine.xa.BranchCompletion;
@@ -177,7 +178,7 @@ class NonBlockingStepsTest extends BrokerFixture {
 
     private Names names() throws JMSException {
         return ask((engine, reply) ->
-                reply.onDone(Names.interpreting(engine, ids::incrementAndGet, ids::incrementAndGet)));
+                reply.onDone(Names.interpreting(engine, NameSyntax.MIXED, ids::incrementAndGet, ids::incrementAndGet)));
     }
 
     private DestinationName queue(String name) {

@@ -36,6 +36,13 @@ public final class Addresses {
         return new DestinationName(kind, name);
     }
 
+    /** Whether neither a prefix nor one of the capabilities states the kind. */
+    public static boolean isBare(@Nullable String address, Symbol @Nullable [] capabilities) {
+        return address != null
+                && PREFIXES.stream().noneMatch(address::startsWith)
+                && CAPABILITIES.stream().noneMatch(name -> has(capabilities, name));
+    }
+
     public static String text(DestinationName name) {
         boolean plain = name.kind() == Kind.QUEUE && PREFIXES.stream().noneMatch(name.name()::startsWith);
         return plain ? name.name() : PREFIXES.get(KINDS.indexOf(name.kind())) + name.name();

@@ -57,6 +57,9 @@ public final class FromAmqp {
                 "a link without a target address needs the field \"to\" in each message");
         OutboundMessage out = new OutboundMessage(
                 target != null ? target : addressOf(properties.getTo(), annotations.get(DESTINATION_KIND)));
+        out.bare = target == null
+                && annotations.get(DESTINATION_KIND) == null
+                && Addresses.isBare(properties.getTo(), null);
         out.persistent = header.isDurable();
         out.priority = header.getPriority() & 0xff;
         out.timestampMs = properties.getCreationTime();

@@ -7,6 +7,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.client.engine.routing.NameRules;
+import io.corduroy.client.engine.routing.NameSyntax;
 import io.corduroy.client.engine.routing.Names;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.ConnectionCore;
@@ -39,7 +40,8 @@ public final class NameResolver {
                 options.routing() == RoutingMode.OFF,
                 options.sharedLink(),
                 options.redelivery(),
-                true);
+                true,
+                NameSyntax.MIXED);
         this.names = new Names(new BlockingCalls(core), rules, sessionIds, consumerIds);
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.server.config;
 
+import io.corduroy.client.engine.routing.NameSyntax;
 import java.util.Optional;
 
 /** The settings of the listeners whose clients the gateway serves. */
@@ -60,6 +61,12 @@ public final class GatewaySettings {
             ValueType.bytes(MIB / 16, 1024 * MIB),
             100 * MIB,
             "Maximum size of an OpenWire, AMQP or STOMP message, also after decompression. The node holds each one in memory.");
+
+    public static final Setting<NameSyntax> NAME_SYNTAX = Setting.of(
+            "gateway.name-syntax",
+            ValueType.oneOf(NameSyntax.class),
+            NameSyntax.MIXED,
+            "How OpenWire, AMQP and STOMP names are read. classic: :: and # are ordinary characters. artemis: an address without a kind can be a topic. Use the same on all nodes.");
 
     private GatewaySettings() {}
 }

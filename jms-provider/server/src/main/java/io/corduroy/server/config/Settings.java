@@ -488,6 +488,7 @@ public final class Settings {
             GatewaySettings.STOMP_FORCE_PERSISTENT,
             GatewaySettings.STOMP_IDLE_TIMEOUT,
             GatewaySettings.MAX_MESSAGE_SIZE,
+            GatewaySettings.NAME_SYNTAX,
             MirrorSettings.KEEP,
             MirrorSettings.INTERVAL,
             MirrorSettings.METRICS_ADDRESS,

@@ -42,6 +42,12 @@ final class BrokerCatalog {
                         completion.after(rows -> completion.onDone(!rows.isEmpty())))));
     }
 
+    /** The rows of {@code queue list}, over all partitions. */
+    void queuesStartingWith(String prefix, Completion<List<Map<String, String>>> completion) {
+        Map<String, String> arguments = Map.of(AdminArgument.PATTERN.key(), prefix + "*");
+        repeating((engine, reply) -> AdminClient.execute(engine, AdminVerb.QUEUE_LIST, arguments, reply), completion);
+    }
+
     /** Fails if a topic is missing or the user has no right on it, which a listing cannot tell apart. */
     void requireTopic(DestinationName topic, Completion<List<Map<String, String>>> completion) {
         Map<String, String> arguments = Map.of(AdminArgument.NAME.key(), topic.name());
@@ -160,7 +166,7 @@ final class BrokerCatalog {
         })));
     }
 
-    private static String cell(Map<String, String> row, AdminColumn column) {
+    static String cell(Map<String, String> row, AdminColumn column) {
         return row.getOrDefault(column.key(), "");
     }
 }

@@ -61,7 +61,7 @@ record ConsumerNames(BrokerCatalog catalog, LiteralNames literals, QualifiedName
             completion.onDone(requested);
             return;
         }
-        Optional<DestinationName> source = ForeignName.sourceOf(name);
+        Optional<DestinationName> source = ForeignName.sourceOf(name, rules.syntax());
         boolean createdInterpreted = stored.stream().anyMatch(each -> source.equals(Optional.of(each.topic())));
         boolean coversLiteral = source.flatMap(TopicPattern::of)
                 .filter(pattern -> pattern.matches(name.name()))
@@ -107,7 +107,7 @@ record ConsumerNames(BrokerCatalog catalog, LiteralNames literals, QualifiedName
 
     private void interpret(ConsumerTarget requested, Completion<ConsumerTarget> completion)
             throws InvalidNameException {
-        ForeignName name = ForeignName.parse(requested.name());
+        ForeignName name = ForeignName.parse(requested.name(), rules.syntax());
         ConsumerTarget target = name.options().applyTo(requested);
         if (target.subscription().noLocal()
                 && rules.sharedLink()

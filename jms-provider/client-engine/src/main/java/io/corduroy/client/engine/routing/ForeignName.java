@@ -18,7 +18,12 @@ import java.util.stream.Collectors;
  * @param members distinct, at least one; the queue part of {@code address::queue}
  * @param address empty unless the name has {@code ::}
  */
-record ForeignName(DestinationName written, List<DestinationName> members, String address, NameOptions options) {
+record ForeignName(
+        DestinationName written,
+        List<DestinationName> members,
+        String address,
+        NameOptions options,
+        NameSyntax syntax) {
     /** Whether a name needs parsing. Called for every send. */
     static boolean isForeign(DestinationName destination) {
         String name = destination.name();
@@ -45,16 +50,16 @@ record ForeignName(DestinationName written, List<DestinationName> members, Strin
         return name.kind() == DestinationName.Kind.QUEUE ? VirtualQueue.of(name.name()) : Optional.empty();
     }
 
-    static ForeignName parse(DestinationName written) throws InvalidNameException {
+    static ForeignName parse(DestinationName written, NameSyntax syntax) throws InvalidNameException {
         String[] parts = written.name().trim().split("\\?", 2);
         NameOptions options = NameOptions.parse(written, parts.length == 2 ? parts[1] : "");
-        if (parts[0].contains("::")) {
+        if (syntax != NameSyntax.CLASSIC && parts[0].contains("::")) {
             String[] qualified = parts[0].split("::", -1);
             if (qualified.length != 2 || qualified[0].isEmpty() || qualified[1].isEmpty() || parts[0].contains(",")) {
                 throw NameProblems.unsupported(written, "expected a single address::queue");
             }
             return new ForeignName(
-                    written, List.of(new DestinationName(written.kind(), qualified[1])), qualified[0], options);
+                    written, List.of(new DestinationName(written.kind(), qualified[1])), qualified[0], options, syntax);
         }
         Set<DestinationName> members = new LinkedHashSet<>();
         for (String member : parts[0].split(",", -1)) {
@@ -65,7 +70,24 @@ record ForeignName(DestinationName written, List<DestinationName> members, Strin
         if (members.isEmpty()) {
             throw NameProblems.unsupported(written, "it names no destination");
         }
-        return new ForeignName(written, List.copyOf(members), "", options);
+        for (DestinationName member : members) {
+            if (syntax == NameSyntax.CLASSIC
+                    && hasHash(member)
+                    && (isPattern(member, syntax) || virtualQueue(member).isPresent())) {
+                throw hashInPattern(written);
+            }
+        }
+        return new ForeignName(written, List.copyOf(members), "", options, syntax);
+    }
+
+    private static boolean hasHash(DestinationName name) {
+        return ("." + name.name() + ".").contains(".#.");
+    }
+
+    /** The broker would read the word as a wildcard. */
+    private static InvalidNameException hashInPattern(DestinationName written) {
+        return NameProblems.unsupported(
+                written, "a literal # cannot be a word of a pattern, a subscriber's list or a consumer queue");
     }
 
     private static DestinationName member(DestinationName written, String text) throws InvalidNameException {
@@ -76,9 +98,9 @@ record ForeignName(DestinationName written, List<DestinationName> members, Strin
         return queue ? NameText.queue(text) : NameText.topic(text);
     }
 
-    static Optional<DestinationName> sourceOf(DestinationName name) {
+    static Optional<DestinationName> sourceOf(DestinationName name, NameSyntax syntax) {
         try {
-            ForeignName parsed = parse(name);
+            ForeignName parsed = parse(name, syntax);
             return Optional.of(parsed.address().isEmpty() ? parsed.source() : parsed.addressTopic());
         } catch (InvalidNameException e) {
             return Optional.empty(); // it can only be literal
@@ -96,8 +118,11 @@ record ForeignName(DestinationName written, List<DestinationName> members, Strin
             throw NameProblems.unsupported(
                     written, "a consumer cannot mix queues and topics; create one consumer for each");
         }
-        if (members.size() == 1 && !isPattern(first())) {
+        if (members.size() == 1 && !isPattern(first(), syntax)) {
             return first();
+        }
+        if (syntax == NameSyntax.CLASSIC && members.stream().anyMatch(ForeignName::hasHash)) {
+            throw hashInPattern(written);
         }
         if (members.stream().anyMatch(member -> member.kind() != DestinationName.Kind.TOPIC)) {
             throw NameProblems.unsupported(
@@ -122,7 +147,8 @@ record ForeignName(DestinationName written, List<DestinationName> members, Strin
     }
 
     /** {@code Consumer.A.VirtualTopic.>} is one queue, despite its wildcard. */
-    static boolean isPattern(DestinationName name) {
-        return TopicPattern.hasWildcard(name.name()) && virtualQueue(name).isEmpty();
+    static boolean isPattern(DestinationName name, NameSyntax syntax) {
+        String text = syntax == NameSyntax.CLASSIC ? name.name().replace('#', '_') : name.name();
+        return TopicPattern.hasWildcard(text) && virtualQueue(name).isEmpty();
     }
 }

@@ -35,7 +35,8 @@ record LiteralNames(BrokerCatalog catalog, NameRules rules) {
     }
 
     void isStored(DestinationName name, Completion<Boolean> completion) {
-        if (!StreamOptions.areIn(name) && ForeignName.sourceOf(name).equals(Optional.of(name))) {
+        if (!StreamOptions.areIn(name)
+                && ForeignName.sourceOf(name, rules.syntax()).equals(Optional.of(name))) {
             completion.onDone(false);
             return;
         }

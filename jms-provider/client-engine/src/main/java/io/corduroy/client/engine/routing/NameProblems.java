@@ -32,8 +32,7 @@ final class NameProblems {
     }
 
     static InvalidNameException unsupported(DestinationName name, String reason) {
-        return new InvalidNameException(
-                name + " is not supported: " + reason + " (the URL option routing=false makes names literal)");
+        return new InvalidNameException(name + " is not supported: " + reason);
     }
 
     /** Logs once per JVM, because frameworks open a connection for each message. */

@@ -1,5 +1,6 @@
 package io.corduroy.client.engine.routing;
 
+import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
 import java.util.Map;
@@ -14,10 +15,29 @@ import java.util.Map;
  * @param trusted false for a server's remote clients, whose names are validated and get less memory
  */
 public record NameRules(
-        boolean interprets, boolean silent, boolean sharedLink, Map<String, String> redelivery, boolean trusted) {
-    static final NameRules OF_GATEWAY = new NameRules(true, false, false, Map.of(), false);
-
+        boolean interprets,
+        boolean silent,
+        boolean sharedLink,
+        Map<String, String> redelivery,
+        boolean trusted,
+        NameSyntax syntax) {
     private static final int MAX_MEMBERS = 100;
+
+    static NameRules ofGateway(NameSyntax syntax) {
+        return new NameRules(true, false, false, Map.of(), false, syntax);
+    }
+
+    /** Adds to the refusal of a name the option that would make it literal, if this client has one. */
+    Failure withAdvice(DestinationName name, Failure failure) {
+        String advice = "";
+        if (trusted) {
+            advice = " (the URL option routing=false makes names literal)";
+        } else if (syntax != NameSyntax.CLASSIC
+                && (name.name().contains("::") || name.name().contains("#"))) {
+            advice = " (the server setting gateway.name-syntax=classic makes :: and # ordinary characters)";
+        }
+        return failure.isInvalidName() ? Failure.invalidName(failure.text() + advice) : failure;
+    }
 
     int maxCached() {
         return trusted ? 1_000 : 100;

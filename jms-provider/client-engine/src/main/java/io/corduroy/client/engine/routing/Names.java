@@ -38,6 +38,7 @@ public final class Names {
     private final ServiceNames services;
     private final ProducerNames producers;
     private final ConsumerNames consumers;
+    private final BareNames bare;
     private final NameCache<DestinationName, List<DestinationName>> producerTargets;
 
     /** The suppliers give unused IDs, for binding the queues of virtual topics. */
@@ -51,12 +52,14 @@ public final class Names {
         QualifiedNames qualified = new QualifiedNames(catalog);
         this.producers = new ProducerNames(catalog, literals, qualified, bindings);
         this.consumers = new ConsumerNames(catalog, literals, qualified, rules);
+        this.bare = new BareNames(catalog, rules);
         this.producerTargets = new NameCache<>(rules.maxCached());
     }
 
     /** Validates and interprets the names of a server's remote client, on the engine's thread. */
-    public static Names interpreting(ClientEngine engine, IntSupplier sessionIds, IntSupplier consumerIds) {
-        return new Names(EngineCalls.direct(engine), NameRules.OF_GATEWAY, sessionIds, consumerIds);
+    public static Names interpreting(
+            ClientEngine engine, NameSyntax syntax, IntSupplier sessionIds, IntSupplier consumerIds) {
+        return new Names(EngineCalls.direct(engine), NameRules.ofGateway(syntax), sessionIds, consumerIds);
     }
 
     /** Yields what reopens the durable subscription with this client ID and name unchanged. */
@@ -72,6 +75,11 @@ public final class Names {
                         completion);
             }
         }));
+    }
+
+    /** Yields the queue, or the topic of its name, for an address that does not state its kind. */
+    public void resolveBare(DestinationName queue, Completion<DestinationName> completion) {
+        bare.resolve(queue, completion);
     }
 
     /** Whether a send to a valid name goes to that name, with nothing to look up. */
@@ -91,17 +99,22 @@ public final class Names {
             completion.onFailed(e.failure());
             return;
         }
-        services.check(written, completion, () -> {
+        Completion<List<DestinationName>> advised = advising(written, completion);
+        services.check(written, advised, () -> {
             List<DestinationName> known = needsResolving(written) ? producerTargets.get(written) : List.of(written);
             if (known != null) {
                 completion.onDone(known);
                 return;
             }
-            producers.resolve(written, completion.after(targets -> {
+            producers.resolve(written, advised.after(targets -> {
                 producerTargets.add(written, targets);
                 completion.onDone(targets);
             }));
         });
+    }
+
+    private <T> Completion<T> advising(DestinationName name, Completion<T> completion) {
+        return Completion.of(completion::onDone, failure -> completion.onFailed(rules.withAdvice(name, failure)));
     }
 
     /** The partition that a producer's destination names, given a target that {@link #targetsOf} yielded for it. */
@@ -122,14 +135,16 @@ public final class Names {
      */
     public <T> void openConsumer(
             ConsumerTarget requested, BiConsumer<ConsumerTarget, Completion<T>> opener, Completion<T> completion) {
-        Completion<ConsumerTarget> resolved = completion.after(
+        Completion<T> advised = advising(requested.name(), completion);
+        Completion<ConsumerTarget> resolved = advised.after(
                 target -> checkOrder(requested.name(), completion, () -> open(requested, target, opener, completion)));
-        checkSource(requested, completion, () -> consumers.forConsumer(requested, resolved));
+        checkSource(requested, advised, () -> consumers.forConsumer(requested, resolved));
     }
 
     /** Resolves a browser's destination and selector. */
     public void forBrowser(ConsumerTarget requested, Completion<ConsumerTarget> completion) {
-        checkSource(requested, completion, () -> consumers.forBrowser(requested, completion));
+        Completion<ConsumerTarget> advised = advising(requested.name(), completion);
+        checkSource(requested, advised, () -> consumers.forBrowser(requested, advised));
     }
 
     private void checkSource(ConsumerTarget requested, Completion<?> failed, Runnable next) {
@@ -169,7 +184,8 @@ public final class Names {
             Completion<T> opened = orLiterally(requested, reopener, completion);
             catalog.requireRouting(requested.name(), opened, () -> reopener.accept(target, opened));
         } else if (rules.interprets()) {
-            bindings.ensure(target.name(), completion, () -> reopener.accept(target, completion));
+            Runnable bind = () -> bindings.ensure(target.name(), completion, () -> reopener.accept(target, completion));
+            new CoveredQueues(catalog, rules).check(target.name(), completion, bind);
         } else {
             reopener.accept(target, completion);
         }
@@ -211,7 +227,7 @@ public final class Names {
         Map<String, String> arguments = new LinkedHashMap<>(given);
         literals.isLiteral(topic, completion.after(literal -> {
             if (!literal) {
-                ForeignName.sourceOf(topic)
+                ForeignName.sourceOf(topic, rules.syntax())
                         .filter(TopicPattern::isWildcardTopic)
                         .ifPresent(wildcard -> arguments.put(key, wildcard.name()));
             }

@@ -19,7 +19,7 @@ record ProducerNames(BrokerCatalog catalog, LiteralNames literals, QualifiedName
             } else if (StreamOptions.areIn(written)) {
                 requireStream(StreamOptions.forProducer(written), completion);
             } else {
-                interpret(ForeignName.parse(written), completion);
+                interpret(ForeignName.parse(written, literals.rules().syntax()), completion);
             }
         }));
     }
@@ -44,7 +44,7 @@ record ProducerNames(BrokerCatalog catalog, LiteralNames literals, QualifiedName
             qualified.forProducer(name, completion);
             return;
         }
-        if (name.members().stream().anyMatch(ForeignName::isPattern)) {
+        if (name.members().stream().anyMatch(member -> ForeignName.isPattern(member, name.syntax()))) {
             throw NameProblems.unsupported(
                     name.written(), "wildcards are for subscribers; send to a destination without one");
         }

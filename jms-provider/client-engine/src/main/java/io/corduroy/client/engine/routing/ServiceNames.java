@@ -108,9 +108,11 @@ final class ServiceNames {
         }
     }
 
-    private static List<DestinationName> membersOf(DestinationName name) {
+    private List<DestinationName> membersOf(DestinationName name) {
         try {
-            return ForeignName.isForeign(name) ? ForeignName.parse(name).members() : List.of(name);
+            return ForeignName.isForeign(name)
+                    ? ForeignName.parse(name, rules.syntax()).members()
+                    : List.of(name);
         } catch (InvalidNameException e) {
             return List.of(); // reported when the name is interpreted
         }

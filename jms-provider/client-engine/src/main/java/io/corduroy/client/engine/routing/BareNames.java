@@ -1,0 +1,37 @@
+package io.corduroy.client.engine.routing;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.protocol.DestinationName;
+
+/** Decides whether an AMQP or STOMP address that does not state its kind is a queue or a topic. */
+final class BareNames {
+    private final BrokerCatalog catalog;
+    private final NameSyntax syntax;
+    private final NameCache<DestinationName, DestinationName> known;
+
+    BareNames(BrokerCatalog catalog, NameRules rules) {
+        this.catalog = catalog;
+        this.syntax = rules.syntax();
+        this.known = new NameCache<>(rules.maxCached());
+    }
+
+    void resolve(DestinationName queue, Completion<DestinationName> completion) {
+        DestinationName cached = syntax == NameSyntax.ARTEMIS ? known.get(queue) : queue;
+        if (cached != null) {
+            completion.onDone(cached);
+            return;
+        }
+        DestinationName topic = new DestinationName(DestinationName.Kind.TOPIC, queue.name());
+        Completion<Boolean> isTopic = completion.after(found -> {
+            known.add(queue, found ? topic : queue);
+            completion.onDone(found ? topic : queue);
+        });
+        catalog.exists(queue, completion.after(isQueue -> {
+            if (isQueue || ForeignName.isPattern(queue, syntax)) {
+                isTopic.onDone(!isQueue);
+            } else {
+                catalog.exists(topic, isTopic);
+            }
+        }));
+    }
+}

@@ -1,0 +1,52 @@
+package io.corduroy.client.engine.routing;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.routing.VirtualQueue;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * On Classic, a consumer of {@code Consumer.A.VirtualTopic.>} reads all queues that match. Here that is one further queue, so
+ * before it is created, this looks for matching queues that would be left without a consumer.
+ */
+record CoveredQueues(BrokerCatalog catalog, NameRules rules) {
+    /** Waiting messages refuse a server's remote client. Programs of released clients only get a warning. */
+    void check(DestinationName name, Completion<?> failed, Runnable next) {
+        Optional<TopicPattern> pattern = ForeignName.virtualQueue(name).flatMap(own -> TopicPattern.of(own.topic()));
+        if (pattern.isEmpty()) {
+            next.run();
+            return;
+        }
+        String consumer = name.name().substring(0, name.name().indexOf('.', VirtualQueue.QUEUE_PREFIX.length()) + 1);
+        Completion<Boolean> exists = failed.after(found -> {
+            if (found) {
+                next.run();
+                return;
+            }
+            catalog.queuesStartingWith(consumer + VirtualQueue.TOPIC_PREFIX, NameProblems.checking(failed, rows -> {
+                for (Map<String, String> row : rows) {
+                    String other = BrokerCatalog.cell(row, AdminColumn.NAME);
+                    if (other.startsWith(consumer)
+                            && pattern.get().matches(other.substring(consumer.length()))
+                            && BrokerCatalog.cell(row, AdminColumn.CONSUMERS).equals("0")) {
+                        report(name, other, BrokerCatalog.cell(row, AdminColumn.MESSAGES));
+                    }
+                }
+                next.run();
+            }));
+        });
+        catalog.exists(name, exists);
+    }
+
+    private void report(DestinationName name, String other, String messages) throws InvalidNameException {
+        String problem = "is a queue of its own, and does not read queue \"" + other + "\", which has " + messages
+                + " messages and no consumer; consume them, and run \"corduroy queue delete\" on that queue";
+        if (!rules.trusted() && !messages.equals("0")) {
+            throw new InvalidNameException(name + " " + problem);
+        }
+        NameProblems.warn(name, problem);
+    }
+}
