@@ -20,7 +20,7 @@ class BareAddressTest extends ListenerFixture {
     void linksAndAnonymousSendsFindAnExistingTopic() throws Exception {
         AmqpClient stated = attached(receiver(0, "topic://" + queue));
         AmqpClient bare = attached(receiver(0, queue));
-        AmqpClient anonymous = attached(AmqpClient.sender(0, null));
+        AmqpClient anonymous = attached(AmqpClient.sender(0, ""));
 
         assertThat(anonymous.ask(
                         anonymous.transfer(0), AmqpClient.encode(new Properties().setTo(queue), new AmqpValue<>("a"))))
