@@ -124,7 +124,8 @@ class GatewayNamesTest {
             Session session = classic(server);
             Queue narrow = session.createQueue("Consumer.ci.VirtualTopic.build.done");
             Queue wide = session.createQueue("Consumer.ci.VirtualTopic.build.>");
-            send(session, narrow, "waiting");
+            session.createConsumer(narrow).close();
+            send(session, session.createTopic("VirtualTopic.build.done"), "waiting");
 
             assertThatThrownBy(() -> session.createConsumer(wide))
                     .isInstanceOf(InvalidDestinationException.class)

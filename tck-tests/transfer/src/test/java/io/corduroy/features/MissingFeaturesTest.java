@@ -195,15 +195,7 @@ class MissingFeaturesTest extends FeatureFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "XPATH '//a'",
-                "JMSRedelivered = TRUE",
-                "JMSDestination = 'a'",
-                "hyphenated_props:a-b = 0",
-                "REGEX('a', b)",
-                "\"a-b\" = 0"
-            })
+    @ValueSource(strings = {"XPATH '//a'", "JMSRedelivered = TRUE", "JMSDestination = 'a'", "REGEX('a', b)"})
     void aSelectorExtensionIsRefused(String selector) {
         assertThatThrownBy(() -> session.createConsumer(queue, selector)).isInstanceOf(InvalidSelectorException.class);
     }

@@ -13,7 +13,10 @@ import java.util.Optional;
  * before it is created, this looks for matching queues that would be left without a consumer.
  */
 record CoveredQueues(BrokerCatalog catalog, NameRules rules) {
-    /** Waiting messages refuse a server's remote client. Programs of released clients only get a warning. */
+    /**
+     * A server's remote client is refused, even if the queue is empty: messages may be on their way, and it keeps filling. Programs
+     * of Corduroy's client only get a warning.
+     */
     void check(DestinationName name, Completion<?> failed, Runnable next) {
         Optional<TopicPattern> pattern = ForeignName.virtualQueue(name).flatMap(own -> TopicPattern.of(own.topic()));
         if (pattern.isEmpty()) {
@@ -44,7 +47,7 @@ record CoveredQueues(BrokerCatalog catalog, NameRules rules) {
     private void report(DestinationName name, String other, String messages) throws InvalidNameException {
         String problem = "is a queue of its own, and does not read queue \"" + other + "\", which has " + messages
                 + " messages and no consumer; consume them, and run \"corduroy queue delete\" on that queue";
-        if (!rules.trusted() && !messages.equals("0")) {
+        if (!rules.trusted()) {
             throw new InvalidNameException(name + " " + problem);
         }
         NameProblems.warn(name, problem);
