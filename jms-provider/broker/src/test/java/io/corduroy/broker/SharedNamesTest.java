@@ -90,7 +90,7 @@ class SharedNamesTest {
 
         for (String name : List.of("service", "root")) {
             TestClient sender = user(name, version);
-            assertThat(sender.failed(binding(sender, Map.of())).text()).contains("corduroy queue create");
+            assertThat(sender.failed(binding(sender, Map.of())).text()).contains("corduroy subscription create");
         }
         assertThat(partition.engine.state().subscription(INBOX.binding())).isNull();
 

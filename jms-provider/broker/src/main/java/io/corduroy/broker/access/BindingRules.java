@@ -29,7 +29,9 @@ public final class BindingRules {
         return leaks
                 ? Optional.of(binding.queue()
                         + " has a reader who may not read its topic, so a sender or a client of release 4 or older"
-                        + " cannot bind it; run \"corduroy queue create\" with routing=true in the URL")
+                        + " cannot bind it; to allow that reader, run: corduroy subscription create '"
+                        + binding.topic().name() + "' '" + binding.queue().name() + "' --shared --client-id "
+                        + VirtualQueue.CLIENT_ID)
                 : Optional.empty();
     }
 
