@@ -71,6 +71,9 @@ public final class Receiver {
     private final OversizedMessages oversized;
     private final Set<Unsettled> unsettled = new LinkedHashSet<>();
 
+    /** What arrived while the socket was closing. */
+    private final LaneRangeSet unsent = new LaneRangeSet();
+
     private SessionPool.@Nullable Session session;
 
     /** Null until the receiver is open. */
@@ -236,9 +239,11 @@ public final class Receiver {
                             "a prepared branch of this connection was rolled back elsewhere, so its copies of the messages are void; reconnect"));
         } else if (returnsSurplus && prefetch.size() >= credit) {
             return false;
-        } else if (host.socket.isOpen() || closed) { // otherwise it returns when the connection ends
+        } else if (host.socket.isOpen() || closed) {
             drain.onChange();
             prefetch.add(delivery);
+        } else {
+            unsent.add(delivery.range());
         }
         wake();
         return true;
@@ -513,6 +518,7 @@ public final class Receiver {
         LaneRangeSet unseen = new LaneRangeSet();
         unseen.addAll(take(List.copyOf(unsettled)));
         unseen.addAll(oversized.takeAll());
+        unseen.addAll(unsent.toList());
         host.steps.await(this::closesLate, completion, (done, stepAside) -> {
             unseen.addAll(prefetch.remove(each -> true));
             host.engine.closeConsumer(

@@ -180,7 +180,13 @@ final class Dispatches<H> {
                 arrived = Math.max(arrived, Math.max(oldest.sequence, last.sequence));
             }
             buffered.remove(oldest.sequence);
-            returnCredit(ack, single, first != null, last.sequence, last.priority);
+            buffered.remove(last.sequence);
+            // In a transaction, the client reports a message as delivered even if it has expired on arrival, behind
+            // others.
+            boolean mayBeExpired = last.expirationMs > 0 && ack.transactionId() != null && ack.kind() != Kind.STANDARD;
+            if (isCurrent(ack, last, last) && !mayBeExpired) {
+                returnCredit(ack, single, first != null, last.sequence, last.priority);
+            }
         } else if (lastId != null) {
             long sequence = lastId.brokerSequenceId();
             returnCredit(ack, single, false, sequence, buffered.getOrDefault(sequence, Integer.MAX_VALUE));
@@ -296,7 +302,7 @@ final class Dispatches<H> {
 
     private void returnCredit(MessageAck ack, boolean single, boolean isKnown, long last, int priority) {
         buffered.remove(last);
-        if (ack.kind() == Kind.EXPIRED || (single && ack.kind() == Kind.POISON)) {
+        if (ack.kind() == Kind.EXPIRED || ack.isLoneDelivery() || (single && ack.kind() == Kind.POISON)) {
             return; // the client also rejects messages as they arrive, behind others
         }
         NavigableMap<Long, Integer> earlier = buffered.headMap(last, false);

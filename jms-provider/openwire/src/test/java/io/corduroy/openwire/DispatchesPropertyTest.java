@@ -16,6 +16,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs {@link Dispatches} against a twin of a client's buffer. {@code -Dseeds} and {@code -Dfirst} choose the histories. */
 class DispatchesPropertyTest {
@@ -72,6 +74,33 @@ class DispatchesPropertyTest {
 
         assertThat(meaning.named()).containsExactlyInAnyOrder(1, 3);
         assertThat(meaning.again()).isEmpty();
+    }
+
+    @Test
+    void duplicatesAndStaleAcknowledgmentsSayNothingOfTheMessagesBetweenThem() {
+        Dispatches<Integer> dispatches = new Dispatches<>(true);
+        for (int i = 1; i <= 3; i++) {
+            dispatches.add(id(i), 4, 0, i);
+        }
+        Id.MessageId stale = new Id.MessageId(null, PRODUCER, 3, -9);
+
+        dispatches.acknowledge(new MessageAck(0, false, null, CONSUMER, Kind.DELIVERED, null, id(3), 1, null));
+        dispatches.acknowledge(new MessageAck(0, false, null, CONSUMER, Kind.REDELIVERED, id(1), stale, 2, null));
+
+        assertThat(dispatches.seen(-1)).containsExactly(1, 3);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DELIVERED", "INDIVIDUAL"})
+    void aMessageThatExpiredOnArrivalSaysNothingOfEarlierOnes(Kind kind) {
+        Dispatches<Integer> dispatches = new Dispatches<>(true);
+        dispatches.add(id(1), 4, 0, 1);
+        dispatches.add(id(2), 4, 1_000, 2);
+
+        dispatches.acknowledge(ack(kind, 2, 2, 2, new Id.LocalTransactionId(1)));
+        dispatches.acknowledge(ack(Kind.EXPIRED, 2, 2, 1, null));
+
+        assertThat(dispatches.seen(2)).isEmpty();
     }
 
     private static Id.MessageId id(int sequence) {
