@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,9 +40,6 @@ final class Backlog {
         int count;
         /** How many of its deliveries only the client knows of. */
         int unreported;
-
-        /** How many sessions with several consumers have closed since its last delivery. */
-        int jointCloses;
 
         @Nullable
         Session holder;
@@ -163,9 +161,6 @@ final class Backlog {
     /** Returns whether it was the last consumer. */
     boolean close(Consumer consumer) {
         consumers.remove(consumer);
-        if (consumer.closesWithOthers) {
-            waiting.forEach(copy -> copy.jointCloses++);
-        }
         releasePrefetch(consumer);
         if (deviates(Deviation.CLOSE_FORGETS) || delaysPrefetch()) {
             forgetOrder(deviates(Deviation.CLOSE_FORGETS));
@@ -254,11 +249,9 @@ final class Backlog {
         boolean counted = model.overcounts ? count > copy.count : count == copy.count + 1; // 3.4.7, 3.5.11
         // A rollback whose response is lost with the connection is repeated, and may count twice (3.5.11).
         counted |= model.precedesFault(copy.sentAt) && copy.returnedBy != null && count == copy.count + 2;
-        if (deviates(Deviation.CLOSE_FORGETS_ROLLBACKS)) {
-            long unseen = copy.jointCloses
-                    + consumers.stream().filter(any -> any.closesWithOthers).count();
-            counted |= count > (forgotten ? 1 : copy.count) && count <= copy.count + 1 + unseen;
-        }
+        counted |= forgotten
+                && count > (Objects.requireNonNull(copy.receiver).closesWithOthers ? 0 : 1)
+                && count <= copy.count + 1;
         counted |= count <= copy.count
                 && count > copy.count - copy.unreported
                 && (copy.receiver != consumer || copy.delayed);
@@ -278,7 +271,6 @@ final class Backlog {
         copy.holder = session;
         copy.receiver = consumer;
         copy.count = count;
-        copy.jointCloses = 0;
         return copy.sent;
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.model;
 
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,7 +29,7 @@ enum Deviation {
     CLOSE_FORGETS,
     /**
      * The part of that which Classic's client causes. It counts and delays its rollbacks itself, so a close forgets them. A
-     * closing session does not say which of its consumers has seen what, so an unseen message may count once.
+     * closing session names only one consumer's last message, so what the others hold unacknowledged may not count.
      */
     CLOSE_FORGETS_ROLLBACKS,
     /** A listener's rollback races with the connection's stop and start. The driver keeps the two apart. */
@@ -48,12 +49,24 @@ enum Deviation {
     /** A closed consumer stays subscribed until its messages are settled. The driver settles them after the close. */
     CLOSE_DEFERRED,
     /** A rollback starts the consumers of a stopped connection. The driver stops receivers again, and spares listeners. */
-    ROLLBACK_STARTS;
+    ROLLBACK_STARTS,
+    /** A reordered batch with the count of a range is taken for that range. As many messages may be lost as were out of order. */
+    RANGE_FITS_BY_CHANCE,
+    /** With priorities, a close outside a transaction counts the messages that an unacknowledged one has passed. */
+    CLOSE_CHARGES_PASSED,
+    /** With individual acknowledgments in a transaction, the next transaction may take what a rollback during a failover returns. */
+    FAILOVER_ROLLBACK_CONSUMES,
+    /** An individually acknowledging listener that recovers stops reporting deliveries. With a small prefetch, it does not fail. */
+    INDIVIDUAL_RECOVER_STALLS;
 
-    /** The given deviations, without the one that {@code model.strict} names, which shows that a provider needs it. */
+    /** The given deviations, without those that {@code model.strict} names, which shows that a provider needs them. */
     static Set<Deviation> unlessStrict(Deviation... deviations) {
         String strict = System.getProperty("model.strict");
-        Deviation judged = strict == null ? null : valueOf(strict);
-        return Stream.of(deviations).filter(deviation -> deviation != judged).collect(Collectors.toSet());
+        List<Deviation> judged = strict == null
+                ? List.of()
+                : Stream.of(strict.split(",")).map(Deviation::valueOf).toList();
+        return Stream.of(deviations)
+                .filter(deviation -> !judged.contains(deviation))
+                .collect(Collectors.toSet());
     }
 }

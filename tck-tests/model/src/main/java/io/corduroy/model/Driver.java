@@ -13,44 +13,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import javax.transaction.xa.XAException;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one history on a provider. It waits only while the model says that a message is due. */
-final class Driver {
-    /** How long a due message may take while nothing else arrives. */
-    static final long TIMEOUT_MS = 1000 * Long.getLong("model.patience", 60);
-
+final class Driver extends Run {
     private static final long RECONNECT_BACKOFF_MS = 100;
-    private static final AtomicInteger RUNS = new AtomicInteger();
 
-    /** Why a run failed, and the events until then. */
-    record Failure(Throwable cause, String events) {}
-
-    final History history;
-    final Provider provider;
     final Model model;
-    final Names names;
-    final Trace trace = new Trace();
     private final List<Connection> connections = new ArrayList<>();
     private final List<Sender> senders = new ArrayList<>();
     private final Map<Integer, Receiver> receivers = new ConcurrentSkipListMap<>();
-    private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
-    private volatile boolean disrupted;
     private volatile boolean reconnected;
     private int nextId;
 
     Driver(History history, Provider provider) {
-        this.history = history;
-        this.provider = provider;
+        super(history, provider, provider.options(history));
         model = new Model(history, provider.partitions(), provider.deviations(), provider::elections);
-        String prefix = "h" + Long.toUnsignedString(history.seed()) + "r" + RUNS.incrementAndGet();
-        names = new Names(prefix, history.layout(), provider.anyWords());
     }
 
-    /** Runs the history, and calls {@code atFault} at its fault step. */
+    @Override
+    Run with(History other) {
+        return new Driver(other, provider);
+    }
+
+    @Override
     void run(Runnable atFault) {
         try {
             trace.add("destinations: " + names.prefix());
@@ -264,12 +251,12 @@ final class Driver {
                 connections.add(connection);
                 if (clientId != null) {
                     setClientId(connection, clientId);
-                } else if (disrupted && provider.logsInLazily()) {
+                } else if (isDisrupted() && provider.logsInLazily()) {
                     setClientId(connection, names.prefix() + "-" + connections.size());
                 }
                 return connection;
             } catch (JMSException e) {
-                if (!disrupted || trace.idleMs() > TIMEOUT_MS) {
+                if (!isDisrupted() || trace.idleMs() > TIMEOUT_MS) {
                     throw e;
                 }
                 Thread.sleep(RECONNECT_BACKOFF_MS);
@@ -286,41 +273,19 @@ final class Driver {
         }
     }
 
-    /** Announces that a broker is about to be stopped or killed. */
+    @Override
     void onFault(boolean crash) {
-        disrupted = true;
+        super.onFault(crash);
         model.fault(crash);
-        trace.add(crash ? "a broker may crash from now on" : "the broker restarts");
     }
 
-    /** Announces that a call can fail at any time, because a leader can step down. */
-    void onUnsteady() {
-        disrupted = true;
-    }
-
-    /** Announces that the broker has gone. */
+    @Override
     void onFaultEnded() {
         model.faultEnded();
-        trace.add("the fault is over");
-    }
-
-    boolean isDisrupted() {
-        return disrupted;
+        super.onFaultEnded();
     }
 
     boolean deviates(Deviation deviation) {
         return model.deviations.contains(deviation);
-    }
-
-    void fail(Throwable cause) {
-        failure.compareAndSet(null, new Failure(cause, trace.toString()));
-    }
-
-    boolean hasFailed() {
-        return failure.get() != null;
-    }
-
-    Optional<Failure> failure() {
-        return Optional.ofNullable(failure.get());
     }
 }

@@ -38,6 +38,62 @@ final class Generator {
         return new Generator(seed).draw(seed);
     }
 
+    /** A short history for the {@link Ledger}: persistent messages, several consumers per session, and many closes. */
+    static History forLedger(long seed) {
+        return new Generator(seed).drawForLedger(seed);
+    }
+
+    private History drawForLedger(long seed) {
+        for (int count = any(1, 2, 2, 3); count > 0; count--) {
+            boolean topic = oneIn(4);
+            String name = (topic ? "t" : "q") + sources.size();
+            sources.add(
+                    new Source(sources.size(), topic ? Kind.DURABLE : Kind.QUEUE, name, List.of(name), Selector.NONE));
+        }
+        List<Source> queues =
+                sources.stream().filter(each -> each.kind().isQueue()).toList();
+        addLedgerClient(sources);
+        if (!queues.isEmpty() && oneIn(3)) {
+            addLedgerClient(queues.subList(random.nextInt(queues.size()), queues.size()));
+        }
+        step(Action.SEND, 0, 4 + random.nextInt(12));
+        for (int count = 6 + random.nextInt(8); count > 0; count--) {
+            int client = random.nextInt(clients.size());
+            switch (random.nextInt(8)) {
+                case 0, 1 -> step(Action.SEND, 0, near(0));
+                case 2, 3, 4, 5 -> {
+                    step(Action.RECEIVE, client, 1 + random.nextInt(oneIn(4) ? 8 : 3));
+                    if (!oneIn(4)) {
+                        step(any(Action.COMMIT, Action.COMMIT, Action.ROLL_BACK), client, 0);
+                    }
+                }
+                default -> {
+                    step(any(Action.CLOSE, Action.CLOSE_CONSUMERS, Action.CLOSE_CONSUMERS), client, 0);
+                    step(Action.OPEN, client, 0);
+                }
+            }
+        }
+        steps.add(1 + random.nextInt(steps.size() - 1), new Step(Action.FAULT, 0, 0, 0));
+        return new History(
+                seed,
+                Layout.COMPOSITE,
+                false,
+                Redelivery.IMMEDIATE,
+                0,
+                oneIn(4) ? List.of() : List.of(Trait.PRIORITIES),
+                sources.stream().map(Source::addresses).toList(),
+                List.copyOf(sources),
+                List.of(any(Mode.AUTO, Mode.TRANSACTED)),
+                List.copyOf(clients),
+                List.copyOf(steps));
+    }
+
+    private void addLedgerClient(List<Source> of) {
+        Mode mode = any(
+                Mode.AUTO, Mode.DUPS_OK, Mode.CLIENT, Mode.CLIENT, Mode.INDIVIDUAL, Mode.TRANSACTED, Mode.TRANSACTED);
+        clients.add(new Client(mode, oneIn(4), List.copyOf(of), Selector.NONE));
+    }
+
     private History draw(long seed) {
         Layout layout = oneIn(4) ? Layout.QUEUE : any(Layout.values());
         List<List<String>> targets = drawSources(layout);

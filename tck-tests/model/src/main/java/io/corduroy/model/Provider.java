@@ -10,6 +10,15 @@ interface Provider extends AutoCloseable {
     /** Opens a connection with the history's redelivery policy; an XAConnection if asked for. */
     Connection connect(History history, boolean xa) throws JMSException;
 
+    /** The options that {@link #connect} uses for a history. */
+    default Options options(History history) {
+        return Options.NONE;
+    }
+
+    default String deadLetterQueue() {
+        return "DLQ";
+    }
+
     /** Creates and configures the destinations that need it. Their names start with the prefix. */
     default void prepare(History history, String prefix) throws JMSException {}
 

@@ -23,7 +23,7 @@ import javax.transaction.xa.XAException;
 /** A consuming connection, from its creation to its close. It reports each call and each delivery to the model. */
 final class Receiver {
     /** What a listener throws on purpose. */
-    private static final class ListenerFailure extends RuntimeException {
+    static final class ListenerFailure extends RuntimeException {
         ListenerFailure() {
             super("a listener fails on purpose", null, false, false);
         }
@@ -190,6 +190,7 @@ final class Receiver {
                 && !(driver.deviates(Deviation.RECOVER_COUNTS_PREFETCH)
                         && client.mode().isAutomatic()
                         && driver.history.traits().contains(History.Trait.PRIORITIES))
+                && !driver.stallsAfterRecovery(client.mode())
                 && failing.tryAcquire();
     }
 

@@ -10,30 +10,37 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Runs histories concurrently on one provider, each on a thread of its own. */
 final class Runner {
     /** A restart or failover. */
     interface Fault {
-        boolean isCrash();
+        default boolean isCrash() {
+            return false;
+        }
 
         void inject() throws Exception;
     }
 
-    private final Provider provider;
-    private final Map<Driver, Thread> running = new HashMap<>();
-    private final LinkedBlockingQueue<Driver> ended = new LinkedBlockingQueue<>();
-    private final Consumer<Driver> results;
+    private final Function<History, Run> runs;
+    private final Map<Run, Thread> running = new HashMap<>();
+    private final LinkedBlockingQueue<Run> ended = new LinkedBlockingQueue<>();
+    private final Consumer<Run> results;
 
-    Runner(Provider provider, Consumer<Driver> results) {
-        this.provider = provider;
+    Runner(Provider provider, Consumer<Run> results) {
+        this(history -> new Driver(history, provider), results);
+    }
+
+    Runner(Function<History, Run> runs, Consumer<Run> results) {
+        this.runs = runs;
         this.results = results;
     }
 
     void run(List<History> histories, int concurrency) throws InterruptedException {
         for (History history : histories) {
             awaitAtMost(concurrency - 1);
-            start(new Driver(history, provider), () -> {}, () -> {});
+            start(runs.apply(history), () -> {}, () -> {});
         }
         awaitAtMost(0);
     }
@@ -45,68 +52,67 @@ final class Runner {
      * @param unsteady whether brokers can fail at other times too, as the leaders of a busy cluster can
      */
     void run(List<History> histories, Fault fault, boolean unsteady) throws Exception {
-        List<Driver> drivers =
-                histories.stream().map(history -> new Driver(history, provider)).toList();
-        CountDownLatch waiting = new CountDownLatch((drivers.size() + 1) / 2);
+        List<Run> all = histories.stream().map(history -> runs.apply(history)).toList();
+        CountDownLatch waiting = new CountDownLatch((all.size() + 1) / 2);
         CompletableFuture<Boolean> injected = new CompletableFuture<>();
-        for (Driver driver : drivers) {
+        for (Run run : all) {
             if (unsteady) {
-                driver.onUnsteady();
+                run.onUnsteady();
             }
             Runnable atFault = () -> {
                 waiting.countDown();
                 injected.join();
             };
-            start(driver, atFault, waiting::countDown);
+            start(run, atFault, waiting::countDown);
         }
         try {
-            if (!waiting.await(3 * Driver.TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-                drivers.forEach(driver -> driver.trace.add("the fault comes although few histories wait for it"));
+            if (!waiting.await(3 * Run.TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                all.forEach(run -> run.trace.add("the fault comes although few histories wait for it"));
             }
-            drivers.forEach(driver -> driver.onFault(fault.isCrash()));
+            all.forEach(run -> run.onFault(fault.isCrash()));
             fault.inject();
-            drivers.forEach(Driver::onFaultEnded);
+            all.forEach(Run::onFaultEnded);
         } finally {
             injected.complete(true);
         }
         awaitAtMost(0);
     }
 
-    private void start(Driver driver, Runnable atFault, Runnable atEnd) {
-        Runnable run = () -> {
-            driver.run(atFault);
+    private void start(Run run, Runnable atFault, Runnable atEnd) {
+        Runnable task = () -> {
+            run.run(atFault);
             atEnd.run();
-            ended.add(driver);
+            ended.add(run);
         };
-        Thread thread = new Thread(run, driver.names.prefix());
+        Thread thread = new Thread(task, run.names.prefix());
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler((dead, e) -> {
-            driver.fail(e);
-            ended.add(driver);
+            run.fail(e);
+            ended.add(run);
         });
-        running.put(driver, thread);
+        running.put(run, thread);
         thread.start();
     }
 
     private void awaitAtMost(int count) throws InterruptedException {
         while (running.size() > count) {
-            Driver done = ended.poll(1, TimeUnit.SECONDS);
+            Run done = ended.poll(1, TimeUnit.SECONDS);
             if (done != null && running.remove(done) != null) {
                 results.accept(done);
             }
-            running.forEach((driver, thread) -> {
-                if (driver.trace.idleMs() > 2 * Driver.TIMEOUT_MS) {
+            running.forEach((run, thread) -> {
+                if (run.trace.idleMs() > 2 * Run.TIMEOUT_MS) {
                     Violation blocked = new Violation("blocked", "a call does not return");
                     blocked.setStackTrace(thread.getStackTrace());
-                    driver.fail(blocked);
-                    ended.add(driver);
+                    run.fail(blocked);
+                    ended.add(run);
                 }
             });
         }
     }
 
     /** Removes steps and halves counts for as long as the history still fails, and returns its last failed run. */
-    static Driver shrink(Driver failed, Provider provider) throws InterruptedException {
+    static Run shrink(Run failed) throws InterruptedException {
         List<Step> steps = failed.history.steps();
         List<History> smaller = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {
@@ -122,13 +128,13 @@ final class Runner {
                 smaller.add(failed.history.with(halved));
             }
         }
-        List<Driver> runs = new ArrayList<>();
-        new Runner(provider, runs::add).run(smaller, 16);
-        Driver best = failed;
-        for (Driver run : runs) {
+        List<Run> runs = new ArrayList<>();
+        new Runner(failed::with, runs::add).run(smaller, 16);
+        Run best = failed;
+        for (Run run : runs) {
             best = run.hasFailed() && size(run.history) < size(best.history) ? run : best;
         }
-        return best == failed ? failed : shrink(best, provider);
+        return best == failed ? failed : shrink(best);
     }
 
     private static long size(History history) {

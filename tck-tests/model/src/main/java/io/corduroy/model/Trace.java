@@ -11,7 +11,7 @@ final class Trace {
     private static final int LINE_LENGTH = 160;
 
     private final Deque<StringBuilder> lines = new ArrayDeque<>();
-    private Model.@Nullable Consumer receiving;
+    private @Nullable Object receiving;
     private volatile long touchedNs = System.nanoTime();
     private final long startedNs = touchedNs;
     private int deliveries;
@@ -25,8 +25,8 @@ final class Trace {
         touch();
     }
 
-    synchronized void delivered(Model.Consumer consumer, int id, int count) {
-        if (consumer != receiving || lines.getLast().length() > LINE_LENGTH) {
+    synchronized void delivered(Object consumer, int id, int count) {
+        if (!consumer.equals(receiving) || lines.getLast().length() > LINE_LENGTH) {
             add("  " + consumer + " gets");
             receiving = consumer;
         }

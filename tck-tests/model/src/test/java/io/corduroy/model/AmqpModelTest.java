@@ -10,8 +10,8 @@ class AmqpModelTest extends ListenerModel {
     }
 
     @Override
-    Provider client(Corduroy servers, String address) {
-        return new QpidClient(servers, address, "");
+    ForeignClient client(Corduroy servers, List<String> addresses) {
+        return new QpidClient(servers, addresses, "");
     }
 
     @Override

@@ -8,11 +8,16 @@ import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.apache.activemq.artemis.api.core.QueueConfiguration;
+import org.apache.activemq.artemis.api.core.RoutingType;
+import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.api.jms.ActiveMQJMSConstants;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.server.JournalType;
 import org.apache.activemq.artemis.core.server.ServerConsumer;
 import org.apache.activemq.artemis.core.server.ServerSession;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
@@ -20,22 +25,29 @@ import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.activemq.artemis.protocol.amqp.proton.ProtonServerSenderContext;
 
-/** An embedded Artemis without persistence, and clients with default settings. */
+/** An embedded Artemis, and clients with default settings. */
 final class Artemis implements Provider {
     private static final int FRAME_BYTES = 2 << 20;
 
     private final EmbeddedActiveMQ server;
     private final ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory("vm://0");
+    private String address = "";
 
-    Artemis(Path directory) throws Exception {
+    /** Only a broker that {@code stores} can restart. */
+    Artemis(Path directory, boolean stores) throws Exception {
         ConfigurationImpl configuration = new ConfigurationImpl();
         configuration.setBrokerInstance(directory.toFile());
         configuration
                 .setSecurityEnabled(false)
-                .setPersistenceEnabled(false)
+                .setPersistenceEnabled(stores)
+                .setJournalType(JournalType.NIO)
+                .setJournalDatasync(false)
                 .setJMXManagementEnabled(false)
                 .addAcceptorConfiguration("vm", "vm://0")
-                .addAddressSetting("#", new AddressSettings().setMaxDeliveryAttempts(-1));
+                .addAddressSetting(
+                        "#",
+                        new AddressSettings().setMaxDeliveryAttempts(-1).setDeadLetterAddress(SimpleString.of("DLQ")))
+                .addQueueConfiguration(QueueConfiguration.of("DLQ").setRoutingType(RoutingType.ANYCAST));
         server = new EmbeddedActiveMQ().setConfiguration(configuration).start();
     }
 
@@ -44,7 +56,18 @@ final class Artemis implements Provider {
      * two frames of a message and then never sends the rest (seed 65).
      */
     QpidClient withQpidClient() throws Exception {
-        String address = "127.0.0.1:" + LocalPorts.reserve();
+        address = "127.0.0.1:" + LocalPorts.reserve();
+        listen();
+        return new QpidClient(this, List.of(address), "&amqp.maxFrameSize=" + FRAME_BYTES);
+    }
+
+    void restart() throws Exception {
+        server.getActiveMQServer().stop();
+        server.getActiveMQServer().start();
+        listen();
+    }
+
+    private void listen() throws Exception {
         server.getActiveMQServer()
                 .getRemotingService()
                 .createAcceptor(
@@ -54,7 +77,6 @@ final class Artemis implements Provider {
         Future<?> unused = server.getActiveMQServer() // ends with the server
                 .getScheduledPool()
                 .scheduleWithFixedDelay(this::repeatDrains, 100, 100, TimeUnit.MILLISECONDS);
-        return new QpidClient(this, address, "&amqp.maxFrameSize=" + FRAME_BYTES);
     }
 
     /** Artemis ignores a drain that arrives just after its response to the previous one, until the next flow frame. */

@@ -14,25 +14,51 @@ import org.apache.activemq.broker.BrokerService;
 import org.apache.activemq.broker.region.policy.PolicyEntry;
 import org.apache.activemq.broker.region.policy.PolicyMap;
 
-/** An embedded ActiveMQ Classic without persistence, for its destination syntax and its blocking redelivery delay. */
+/** An embedded ActiveMQ Classic, for its destination syntax and its blocking redelivery delay. */
 final class Classic implements Provider {
     private static final String URL = "vm://model?create=false";
 
-    private final BrokerService broker = new BrokerService();
+    private final Path directory;
 
-    Classic(Path directory) throws Exception {
+    /** Empty without a listener. With one, messages are stored, so that the broker can restart. */
+    private final String address;
+
+    private BrokerService broker;
+
+    Classic(Path directory, String address) throws Exception {
+        this.directory = directory;
+        this.address = address;
+        broker = start(directory, address);
+    }
+
+    private static BrokerService start(Path directory, String address) throws Exception {
+        BrokerService broker = new BrokerService();
         PolicyEntry policy = new PolicyEntry();
         policy.setMaxPageSize(100_000); // by default, selectors and groups see only the first 200 messages
-        policy.setPrioritizedMessages(true);
+        policy.setPrioritizedMessages(address.isEmpty());
         PolicyMap policies = new PolicyMap();
         policies.setDefaultEntry(policy);
         broker.setDestinationPolicy(policies);
         broker.setBrokerName("model");
-        broker.setPersistent(false);
+        broker.setPersistent(!address.isEmpty());
         broker.setUseJmx(false);
         broker.setUseShutdownHook(false);
         broker.setDataDirectoryFile(directory.toFile());
+        if (!address.isEmpty()) {
+            broker.addConnector("tcp://" + address + "?transport.reuseAddress=true");
+        }
         broker.start();
+        return broker;
+    }
+
+    void restart() throws Exception {
+        broker.stop();
+        broker = start(directory, address);
+    }
+
+    @Override
+    public String deadLetterQueue() {
+        return "ActiveMQ.DLQ";
     }
 
     static boolean runs(History history) {

@@ -2,6 +2,7 @@ package io.corduroy.model;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.model.History.Layout;
 import io.corduroy.model.History.Redelivery;
@@ -113,6 +114,31 @@ final class Corduroy implements Provider {
                 }
             }
         };
+    }
+
+    /** Moves a node's leaders away, and may then stop it. */
+    Runner.Fault drain(int node, boolean stops) {
+        return () -> {
+            String number = String.valueOf(node);
+            create(AdminVerb.CLUSTER_DRAIN, Map.of("node", number));
+            Await.until("node " + node + " leads no partition", () -> !leads(number));
+            if (stops) {
+                nodes.get(node - 1).terminate(Driver.TIMEOUT_MS);
+            }
+        };
+    }
+
+    private boolean leads(String node) {
+        try {
+            return admin.administer(AdminVerb.CLUSTER_PARTITIONS, Map.of()).stream()
+                    .anyMatch(row -> node.equals(row.get("leader")));
+        } catch (JMSException e) {
+            return true; // asked again
+        }
+    }
+
+    void undrain(int node) throws JMSException {
+        create(AdminVerb.CLUSTER_DRAIN, Map.of("node", String.valueOf(node), "undo", "true"));
     }
 
     @Override

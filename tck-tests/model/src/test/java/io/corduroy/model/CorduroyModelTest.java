@@ -49,7 +49,7 @@ class CorduroyModelTest {
         for (List<History> histories : split(all, PER_SERVER)) {
             try (Corduroy corduroy = new Corduroy(folder(histories), 1, partitions, histories.size() == PER_SERVER)) {
                 new Runner(corduroy, findings).run(histories, Findings.CONCURRENCY);
-                findings.shrinkIfAsked(corduroy);
+                findings.shrinkIfAsked();
             }
         }
         findings.assertNone();

@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import javax.transaction.xa.XAException;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** Chooses the seeds of a test, and reports the runs that failed. */
-final class Findings implements Consumer<Driver> {
+final class Findings implements Consumer<Run> {
     static final int CONCURRENCY = Integer.getInteger("model.concurrency", 16);
 
     private static final @Nullable Long SEED = Long.getLong("model.seed");
@@ -31,7 +32,7 @@ final class Findings implements Consumer<Driver> {
 
     private final String test;
     private final String options;
-    private final List<Driver> failed = new ArrayList<>();
+    private final List<Run> failed = new ArrayList<>();
     private final long startedNs = System.nanoTime();
     private int histories;
     private long deliveries;
@@ -44,10 +45,19 @@ final class Findings implements Consumer<Driver> {
 
     /** The histories from an offset to the first seed on; or, for a replay, one history several times. */
     static List<History> histories(long offset, int count, Predicate<History> supported) {
+        return histories(offset, count, Generator::history, supported);
+    }
+
+    static List<History> forLedger(long offset, int count) {
+        return histories(offset, count, Generator::forLedger, any -> true);
+    }
+
+    private static List<History> histories(
+            long offset, int count, LongFunction<History> draw, Predicate<History> supported) {
         LongStream seeds = SEED == null
                 ? LongStream.iterate(Long.getLong("model.first", 1) + offset, seed -> seed + 1)
                 : LongStream.generate(() -> SEED).limit(Integer.getInteger("model.repeats", 10));
-        return seeds.mapToObj(Generator::history)
+        return seeds.mapToObj(draw)
                 .filter(supported)
                 .limit(SEED == null ? count : Long.MAX_VALUE)
                 .toList();
@@ -58,7 +68,7 @@ final class Findings implements Consumer<Driver> {
     }
 
     @Override
-    public void accept(Driver run) {
+    public void accept(Run run) {
         histories++;
         if (run.trace.durationMs() > SLOW_MS) {
             System.out.println(
@@ -67,13 +77,16 @@ final class Findings implements Consumer<Driver> {
         deliveries += run.trace.deliveries();
         if (run.hasFailed()) {
             failed.add(run);
-            System.out.println(failed.size() <= DETAILED ? report(run) : summary(run));
+            System.out.println(
+                    failed.size() <= DETAILED
+                            ? report(run)
+                            : summary(run) + " " + run.history.clients() + " " + run.options);
         }
     }
 
-    void shrinkIfAsked(Provider provider) throws InterruptedException {
+    void shrinkIfAsked() throws InterruptedException {
         if (Boolean.getBoolean("model.shrink") && !failed.isEmpty()) {
-            System.out.println("shrunk: " + report(Runner.shrink(failed.get(0), provider)));
+            System.out.println("shrunk: " + report(Runner.shrink(failed.get(0))));
         }
     }
 
@@ -87,20 +100,21 @@ final class Findings implements Consumer<Driver> {
         assertThat(histories).as("histories that the provider supports").isPositive();
     }
 
-    static String summary(Driver run) {
+    static String summary(Run run) {
         Throwable cause = run.failure().orElseThrow().cause();
         return "seed " + run.history.seed() + " " + run.history.layout() + ": "
                 + (cause instanceof Violation ? cause.getMessage() : cause.toString())
                 + (cause instanceof XAException xa ? " (XA error " + xa.errorCode + ")" : "");
     }
 
-    private String report(Driver run) {
-        Driver.Failure failure = run.failure().orElseThrow();
+    private String report(Run run) {
+        Run.Failure failure = run.failure().orElseThrow();
         StringWriter stack = new StringWriter();
         if (!(failure.cause() instanceof Violation) || summary(run).contains("blocked:")) {
             failure.cause().printStackTrace(new PrintWriter(stack));
         }
-        return summary(run) + "\n" + run.history + "\nevents (7x2 is message 7 with JMSXDeliveryCount 2):\n"
+        return summary(run) + "\n" + run.history + "\n  options: " + run.options
+                + "\nevents (7x2 is message 7 with JMSXDeliveryCount 2):\n"
                 + failure.events() + "\n" + stack
                 + "replay: mvn -pl tck-tests/model -am test -Dsurefire.failIfNoSpecifiedTests=false -Dtest='" + test
                 + "' -Dmodel.seed=" + run.history.seed() + options + "\n";

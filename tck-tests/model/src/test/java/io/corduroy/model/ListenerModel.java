@@ -6,6 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -16,6 +19,7 @@ abstract class ListenerModel {
     private static final int HISTORIES = Integer.getInteger("model.histories", Sizes.of(60, 500));
     private static final int PER_SERVER = 2000;
     private static final int PER_FAULT = 50;
+    private static final int WITH_OPTIONS = Integer.getInteger("model.histories", Sizes.of(50, 400));
     private static final int NODES = 3;
 
     private final List<String> addresses = new ArrayList<>();
@@ -26,7 +30,7 @@ abstract class ListenerModel {
     /** The setting with the listener's address. */
     abstract String setting();
 
-    abstract Provider client(Corduroy servers, String address);
+    abstract ForeignClient client(Corduroy servers, List<String> addresses);
 
     abstract List<History> histories(long offset, int count);
 
@@ -53,9 +57,52 @@ abstract class ListenerModel {
                 for (List<History> wave : CorduroyModelTest.split(histories, PER_FAULT)) {
                     servers.startMissing();
                     round++;
-                    Provider client = client(servers, addresses.get((round + 1) % NODES));
+                    Provider client = client(servers, List.of(addresses.get((round + 1) % NODES)));
                     new Runner(client, findings).run(wave, servers.fault(round, round % 4 != 2), true);
                 }
+            }
+        }
+        findings.assertNone();
+    }
+
+    /** Any of the client's options, on one node. It restarts in good order for every other wave of histories. */
+    @Test
+    void anyOptions() throws Exception {
+        Findings findings = findings("anyOptions", "");
+        List<History> all = Findings.forLedger(3_000_000, WITH_OPTIONS * 4 / 5);
+        try (Corduroy server = start(1, 4)) {
+            runWithRestarts(all, client(server, addresses), server.fault(0, false), findings);
+        }
+        findings.assertNone();
+    }
+
+    /** Histories with odd seeds meet a restart, and reconnect. */
+    static void runWithRestarts(List<History> all, ForeignClient client, Runner.Fault restart, Consumer<Run> results)
+            throws Exception {
+        Map<Boolean, List<History>> byRestart =
+                all.stream().collect(Collectors.partitioningBy(history -> history.seed() % 2 != 0));
+        new Runner(history -> new LedgerDriver(history, client, false), results)
+                .run(byRestart.getOrDefault(false, List.of()), Findings.CONCURRENCY);
+        for (List<History> wave : CorduroyModelTest.split(byRestart.getOrDefault(true, List.of()), PER_FAULT)) {
+            new Runner(history -> new LedgerDriver(history, client, true), results).run(wave, restart, false);
+        }
+    }
+
+    /** The same on three nodes, which all have clients. One is drained, and in every other wave also stopped. */
+    @Test
+    @Tag("full")
+    void drains() throws Exception {
+        Findings findings = findings("drains", " -Pfull");
+        List<History> all = Findings.forLedger(4_000_000, WITH_OPTIONS / 5);
+        int round = 0;
+        try (Corduroy servers = start(NODES, 4)) {
+            ForeignClient client = client(servers, addresses);
+            for (List<History> wave : CorduroyModelTest.split(all, PER_FAULT / 2)) {
+                servers.startMissing();
+                int node = 1 + round % NODES;
+                new Runner(history -> new LedgerDriver(history, client, true), findings)
+                        .run(wave, servers.drain(node, round++ % 2 == 0), false);
+                servers.undrain(node);
             }
         }
         findings.assertNone();
@@ -72,9 +119,9 @@ abstract class ListenerModel {
     final void steady(Findings findings, List<History> all, int partitions) throws Exception {
         for (List<History> histories : CorduroyModelTest.split(all, PER_SERVER)) {
             try (Corduroy server = start(1, partitions)) {
-                Provider client = client(server, addresses.get(0));
+                Provider client = client(server, addresses);
                 new Runner(client, findings).run(histories, Findings.CONCURRENCY);
-                findings.shrinkIfAsked(client);
+                findings.shrinkIfAsked();
             }
         }
         findings.assertNone();

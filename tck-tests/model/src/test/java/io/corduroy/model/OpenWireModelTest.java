@@ -23,8 +23,8 @@ class OpenWireModelTest extends ListenerModel {
     }
 
     @Override
-    Provider client(Corduroy servers, String address) {
-        return new ClassicClient(servers, address);
+    ForeignClient client(Corduroy servers, List<String> addresses) {
+        return new ClassicClient(servers, addresses);
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.corduroy.model;
 import io.corduroy.model.History.Client;
 import io.corduroy.model.History.Mode;
 import io.corduroy.model.History.Redelivery;
+import io.corduroy.model.Options.Effect;
+import io.corduroy.model.Options.Group;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.util.HashSet;
@@ -12,9 +14,43 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.qpid.jms.JmsConnectionFactory;
 
-/** Qpid JMS on the AMQP listener of a broker. */
-record QpidClient(Provider broker, String address, String urlOptions) implements Provider {
+/** Qpid JMS on a broker's AMQP listeners. Without failover it uses the first. */
+record QpidClient(Provider broker, List<String> addresses, String amqpOptions) implements ForeignClient {
     private static final int INDIVIDUAL_ACKNOWLEDGE = 101;
+
+    /** From JmsConnectionFactory and its policies. Presettled messages and the outcome ACCEPTED discard on purpose. */
+    private static final List<Group> OPTIONS = List.of(
+            Group.of(3, Effect.PRIORITIES, "jms.localMessagePriority=true"),
+            Group.of(
+                    2,
+                    Effect.NONE,
+                    "jms.prefetchPolicy.all=0",
+                    "jms.prefetchPolicy.all=1",
+                    "jms.prefetchPolicy.all=2",
+                    "jms.prefetchPolicy.all=7",
+                    "jms.prefetchPolicy.all=32766"),
+            Group.of(
+                    2,
+                    Effect.LIMITED_DELIVERIES,
+                    "jms.redeliveryPolicy.maxRedeliveries=0&jms.redeliveryPolicy.outcome=REJECTED",
+                    "jms.redeliveryPolicy.maxRedeliveries=0",
+                    "jms.redeliveryPolicy.maxRedeliveries=1&jms.redeliveryPolicy.outcome=REJECTED"),
+            Group.of(
+                            4,
+                            Effect.ASYNCHRONOUS_SEND,
+                            "jms.forceAsyncSend=true",
+                            "jms.presettlePolicy.presettleProducers=true")
+                    .or(Effect.NONE, "jms.forceSyncSend=true", "jms.presettlePolicy.presettleTransactedProducers=true"),
+            Group.of(4, Effect.NONE, "jms.forceAsyncAcks=true"),
+            Group.of(4, Effect.NONE, "jms.localMessageExpiry=false"),
+            Group.of(4, Effect.TIMING, "jms.receiveLocalOnly=true&jms.receiveNoWaitLocalOnly=true"),
+            Group.of(
+                    4,
+                    Effect.NONE,
+                    "jms.messageIDPolicy.messageIDType=UUID",
+                    "jms.messageIDPolicy.messageIDType=UUID_STRING",
+                    "jms.messageIDPolicy.messageIDType=PREFIXED_UUID_STRING"),
+            Group.of(4, Effect.FAILOVER, "failover.randomize=true"));
 
     /** What the client causes on any broker. */
     private static final Set<Deviation> OWN = Deviation.unlessStrict(
@@ -58,13 +94,31 @@ record QpidClient(Provider broker, String address, String urlOptions) implements
         return mode == Mode.XA ? Mode.TRANSACTED : mode;
     }
 
-    /** One history in three has a prefetch of 0 to 9, so that messages also wait for credit. */
+    @Override
+    public List<Group> optionGroups() {
+        return OPTIONS;
+    }
+
     @Override
     public Connection connect(History history, boolean xa) throws JMSException {
-        String prefetch = history.seed() % 3 == 0 ? "&jms.prefetchPolicy.all=" + Math.floorMod(history.seed(), 10) : "";
-        return new JmsConnectionFactory(
-                        "amqp://" + address + "?jms.connectTimeout=" + Driver.TIMEOUT_MS + prefetch + urlOptions)
+        return connect(options(history));
+    }
+
+    @Override
+    public Connection connect(Options options) throws JMSException {
+        List<String> urls = addresses.stream()
+                .map(address -> "amqp://" + address + "?amqp.drainTimeout=" + Run.TIMEOUT_MS + amqpOptions)
+                .toList();
+        String start = options.has(Effect.FAILOVER)
+                ? "failover:(" + String.join(",", urls) + ")?failover.maxReconnectDelay=500"
+                : urls.get(0);
+        return new JmsConnectionFactory(start + "&jms.connectTimeout=" + Run.TIMEOUT_MS + options.query())
                 .createConnection();
+    }
+
+    @Override
+    public boolean serializesListeners() {
+        return false;
     }
 
     @Override

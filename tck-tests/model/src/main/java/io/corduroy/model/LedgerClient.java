@@ -1,0 +1,240 @@
+package io.corduroy.model;
+
+import io.corduroy.model.History.Kind;
+import io.corduroy.model.History.Mode;
+import io.corduroy.model.History.Selector;
+import io.corduroy.model.History.Source;
+import io.corduroy.model.Options.Effect;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import javax.transaction.xa.XAException;
+import org.jspecify.annotations.Nullable;
+
+/** A consuming connection of a {@link LedgerDriver}. Its session has a consumer on each source. */
+final class LedgerClient {
+    private record Held(int id, Message message) {}
+
+    /** @param batch the dispatch order of what it has delivered since its last acknowledgment */
+    private record Consumer(Source source, MessageConsumer jms, TreeSet<Long> batch) {}
+
+    final @Nullable String clientId;
+    private final LedgerDriver driver;
+    private final Ledger ledger;
+    private final String name;
+    private final Mode mode;
+    private final List<Source> sources;
+    private final boolean listens;
+    private final SplittableRandom script;
+    private final List<Consumer> consumers = new ArrayList<>();
+    private final List<Held> held = new ArrayList<>();
+    private @Nullable Connection connection;
+    private @Nullable Work work;
+    private int turn;
+
+    LedgerClient(LedgerDriver driver, String name, History.Client client) {
+        this.driver = driver;
+        this.name = name;
+        ledger = driver.ledger;
+        mode = client.mode();
+        sources = client.sources();
+        listens = client.listens()
+                && !driver.options.has(Effect.NO_LISTENERS)
+                && (sources.size() == 1 || driver.client.serializesListeners());
+        script = new SplittableRandom(driver.history.seed() + name.hashCode());
+        boolean named = sources.stream().anyMatch(source -> source.kind() == Kind.DURABLE);
+        clientId = named ? driver.names.prefix() + "-" + name : null;
+        if (driver.options.has(Effect.PRIORITIES)
+                && (mode == Mode.CLIENT || mode == Mode.INDIVIDUAL)
+                && deviates(Deviation.CLOSE_CHARGES_PASSED)) {
+            sources.forEach(source -> ledger.waiveCharges(source.name()));
+        }
+    }
+
+    /** Opens what is not open. */
+    void open() throws JMSException {
+        if (!consumers.isEmpty()) {
+            return;
+        }
+        connection = connection == null ? driver.connect(driver.options, clientId) : connection;
+        work = work == null ? new Work(connection, mode, driver.provider.individualMode(driver.history)) : work;
+        if (listens) {
+            connection.stop(); // 6.2.5: a running listener's session belongs to its thread
+        }
+        for (Source source : sources) {
+            Consumer consumer = new Consumer(
+                    source, driver.names.consumer(work.session, source, Selector.NONE, 0), new TreeSet<>());
+            consumers.add(consumer);
+            if (listens) {
+                consumer.jms().setMessageListener(message -> onMessage(consumer, message));
+            }
+        }
+        connection.start();
+    }
+
+    /** Closes the consumers or their session. The clients disagree on what only the former does to unacknowledged messages. */
+    void closeConsumers(boolean withSession) throws JMSException {
+        Work open = work;
+        if (open == null || consumers.isEmpty()) {
+            return;
+        }
+        if (listens) {
+            open.connection.stop();
+        }
+        try {
+            if (withSession || mode == Mode.CLIENT || mode == Mode.INDIVIDUAL) {
+                work = null;
+                open.session.close();
+            } else {
+                for (Consumer consumer : consumers) {
+                    consumer.jms().close();
+                }
+                if (mode == Mode.TRANSACTED) {
+                    settle(script.nextBoolean());
+                }
+                open.connection.createSession().close(); // a deferred close does not wait for the broker
+            }
+        } catch (JMSException e) {
+            driver.tolerate(e);
+        }
+        consumers.clear();
+        held.clear();
+    }
+
+    void closeConnection() {
+        try {
+            if (connection != null && listens) {
+                connection.stop();
+            }
+            if (connection != null) {
+                connection.close();
+            }
+        } catch (JMSException e) {
+            driver.tolerate(e);
+        }
+        connection = null;
+        work = null;
+        consumers.clear();
+        held.clear();
+    }
+
+    boolean mayGetUnseen() {
+        return !listens
+                && consumers.stream()
+                        .anyMatch(each -> !ledger.unseen(each.source().name()).isEmpty());
+    }
+
+    /** Asks each consumer in turn until one has a message, and returns whether one had. */
+    boolean receive(int timeoutMs) {
+        try {
+            for (int tries = listens ? 0 : consumers.size(); tries > 0; tries--) {
+                turn = (turn + 1) % consumers.size();
+                Consumer consumer = consumers.get(turn);
+                Message message = timeoutMs == 0
+                        ? consumer.jms().receiveNoWait()
+                        : consumer.jms().receive(Math.max(1, timeoutMs / consumers.size()));
+                if (message != null) {
+                    take(consumer, message);
+                    if (mode.isAutomatic() || (driver.finishing && script.nextInt(3) == 0)) {
+                        settle(true);
+                    }
+                    return true;
+                }
+            }
+        } catch (JMSException e) {
+            driver.tolerate(e);
+        }
+        return false;
+    }
+
+    private void take(Consumer consumer, Message message) throws JMSException {
+        held.add(new Held(driver.judge(name, message), message));
+        Objects.requireNonNull(work).received(message);
+        boolean inBatches = mode == Mode.CLIENT
+                || (mode == Mode.DUPS_OK && !consumer.source().kind().isQueue())
+                || (mode == Mode.AUTO && driver.options.has(Effect.LAZY_ACKNOWLEDGMENT));
+        boolean reorders = driver.options.has(Effect.PRIORITIES) || driver.options.has(Effect.LATE_REDELIVERY);
+        if (inBatches && reorders && deviates(Deviation.RANGE_FITS_BY_CHANCE)) {
+            // Each message outside the range of its batch can stand for one inside it.
+            long order = driver.client.dispatchOrder(message);
+            int later = consumer.batch().tailSet(order, false).size();
+            ledger.waiveLosses(consumer.source().name(), later);
+            consumer.batch().add(order);
+        }
+    }
+
+    void settleFromOutside(boolean commit) {
+        if (!listens && !mode.isAutomatic() && work != null) {
+            settle(commit);
+        }
+    }
+
+    private void settle(boolean commit) {
+        Work open = Objects.requireNonNull(work);
+        List<Held> settled = commit && mode == Mode.INDIVIDUAL
+                ? held.stream().filter(any -> script.nextInt(4) > 0).toList()
+                : List.copyOf(held);
+        List<Integer> ids = settled.stream().map(Held::id).toList();
+        held.removeIf(settled::contains);
+        if (!mode.isAutomatic()) {
+            driver.trace.add(name + (commit ? " acknowledges " : " returns ") + ids);
+            consumers.forEach(each -> each.batch().clear());
+        }
+        try {
+            if (!commit) {
+                if (mode == Mode.TRANSACTED && driver.isDisrupted() && transactsIndividually()) {
+                    ledger.acknowledging(ids);
+                }
+                open.rollBack();
+                return;
+            }
+            ledger.acknowledging(ids);
+            for (Held each : mode == Mode.INDIVIDUAL ? settled : List.<Held>of()) {
+                each.message().acknowledge();
+            }
+            open.commit();
+            if (mode == Mode.TRANSACTED) {
+                ledger.committed(ids);
+            }
+        } catch (JMSException e) {
+            driver.tolerate(e);
+        } catch (XAException e) {
+            throw new IllegalStateException("these histories have no XA", e);
+        }
+    }
+
+    private boolean transactsIndividually() {
+        return deviates(Deviation.FAILOVER_ROLLBACK_CONSUMES)
+                && Stream.of(Effect.TRANSACTED_INDIVIDUALLY, Effect.PRIORITIES, Effect.LATE_REDELIVERY)
+                        .anyMatch(driver.options::has);
+    }
+
+    private void onMessage(Consumer consumer, Message message) {
+        boolean fails = !driver.finishing && script.nextInt(6) == 0 && !driver.stallsAfterRecovery(mode);
+        try {
+            take(consumer, message);
+            if (fails && mode.isAutomatic()) {
+                driver.trace.add(name + " throws");
+                held.clear();
+            } else if (fails || mode.isAutomatic() || script.nextInt(3) == 0) {
+                settle(!fails);
+            }
+        } catch (JMSException | RuntimeException | Violation e) {
+            driver.fail(e);
+        }
+        if (fails && mode.isAutomatic()) {
+            throw new Receiver.ListenerFailure();
+        }
+    }
+
+    private boolean deviates(Deviation deviation) {
+        return driver.provider.deviations().contains(deviation);
+    }
+}
