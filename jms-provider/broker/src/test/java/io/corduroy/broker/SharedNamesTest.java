@@ -90,7 +90,8 @@ class SharedNamesTest {
 
         for (String name : List.of("service", "root")) {
             TestClient sender = user(name, version);
-            assertThat(sender.failed(binding(sender, Map.of())).text()).contains("corduroy subscription create");
+            assertThat(sender.failed(binding(sender, Map.of())).text())
+                    .contains("corduroy subscription create 'VirtualTopic.pay' 'Consumer.guest.");
         }
         assertThat(partition.engine.state().subscription(INBOX.binding())).isNull();
 

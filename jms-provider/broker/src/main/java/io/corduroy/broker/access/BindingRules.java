@@ -29,10 +29,15 @@ public final class BindingRules {
         return leaks
                 ? Optional.of(binding.queue()
                         + " has a reader who may not read its topic, so a sender or a client of release 4 or older"
-                        + " cannot bind it; to allow that reader, run: corduroy subscription create '"
-                        + binding.topic().name() + "' '" + binding.queue().name() + "' --shared --client-id "
+                        + " cannot bind it; to allow that reader, run: corduroy subscription create "
+                        + quoted(binding.topic()) + " " + quoted(binding.queue()) + " --shared --client-id "
                         + VirtualQueue.CLIENT_ID)
                 : Optional.empty();
+    }
+
+    /** For a shell, because any requester can choose the name. */
+    private static String quoted(DestinationName destination) {
+        return "'" + destination.name().replace("'", "'\\''") + "'";
     }
 
     /** An older client binds alike to consume and to send. This one cannot send there, and is no reader of every consumer queue. */
