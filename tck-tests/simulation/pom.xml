@@ -38,6 +38,10 @@
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-server</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-openwire</artifactId>
+        </dependency>
     </dependencies>
 
     <build>

@@ -28,6 +28,6 @@ public final class AmqpListener implements ListenerService {
         boolean forceDurable = context.config().get(GatewaySettings.AMQP_FORCE_DURABLE);
         int idleTimeoutMs = Math.toIntExact(context.config().get(GatewaySettings.AMQP_IDLE_TIMEOUT));
         return StreamSocket.listen(
-                gateway, address, link -> new AmqpSocket(gateway, link, forceDurable, idleTimeoutMs));
+                gateway, context, address, link -> new AmqpSocket(gateway, link, forceDurable, idleTimeoutMs));
     }
 }

@@ -4,8 +4,6 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.server.cluster.Topology;
-import io.corduroy.server.listener.ListenerContext;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,44 +37,41 @@ final class BranchClaims {
             ErrorCode.TRANSACTION_ROLLED_BACK,
             "too few nodes confirmed that no other connection works in this XA branch; all nodes need the listener");
 
-    private final ListenerContext context;
+    private final GatewayNode context;
     private final OpenBranches local;
     private final String query;
     private final int ownNode;
     private final Map<UUID, Integer> claims = new LinkedHashMap<>();
     private final Map<Integer, Semaphore> pending = new ConcurrentHashMap<>();
 
-    BranchClaims(ListenerContext context, String protocol, OpenBranches local) {
+    BranchClaims(GatewayNode context, String protocol, OpenBranches local) {
         this.context = context;
         this.local = local;
         query = protocol + ".claim-branch";
-        ownNode = context.userLinks().node();
-        context.acceptor().queryHandlers().register(query, this::onQuery);
+        ownNode = context.number();
+        context.serve(query, this::onQuery);
     }
 
     /** Below the level, an older node would claim the branch without its user. */
     OpenBranches.Key keyOf(String user, BranchId id) {
-        return new OpenBranches.Key(context.topology().keepsBranchesByUser() ? user : "", id);
+        return new OpenBranches.Key(context.keepsBranchesByUser() ? user : "", id);
     }
 
     boolean appliesTo(BranchId id) {
-        return id.formatId() == ATOMIKOS_FORMAT && context.topology().nodes().size() > 1;
+        return id.formatId() == ATOMIKOS_FORMAT && !context.otherNodes().isEmpty();
     }
 
     /** Calls back once, on any thread, with the reason why the branch must not commit, if there is one. */
     void claim(OpenBranches.Key key, Consumer<Optional<Failure>> done) {
-        List<Topology.NodeInfo> nodes = context.topology().nodes();
-        Ballot ballot = new Ballot(nodes.size(), done);
+        Map<Integer, Boolean> others = context.otherNodes();
+        Ballot ballot = new Ballot(others.size() + 1, done);
         ballot.count(record(key, ownNode));
         Map<String, String> arguments =
                 Map.of(BRANCH, key.id().toString(), USER, key.user(), NODE, String.valueOf(ownNode));
-        for (Topology.NodeInfo other : nodes) {
-            if (other.node() == ownNode) {
-                continue;
-            }
-            Semaphore slots = pending.computeIfAbsent(other.node(), node -> new Semaphore(PENDING_PER_NODE));
-            if (other.online() && slots.tryAcquire()) {
-                context.queries().ask(other.node(), query, arguments).whenComplete((conflicts, failure) -> {
+        for (Map.Entry<Integer, Boolean> other : others.entrySet()) {
+            Semaphore slots = pending.computeIfAbsent(other.getKey(), node -> new Semaphore(PENDING_PER_NODE));
+            if (other.getValue() && slots.tryAcquire()) {
+                context.ask(other.getKey(), query, arguments).whenComplete((conflicts, failure) -> {
                     slots.release();
                     ballot.count(failure != null ? Vote.NONE : conflicts.isEmpty() ? Vote.FREE : Vote.TAKEN);
                 });

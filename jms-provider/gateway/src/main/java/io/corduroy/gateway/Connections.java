@@ -1,6 +1,5 @@
 package io.corduroy.gateway;
 
-import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.OrderlyStop;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,13 +37,13 @@ final class Connections implements OrderlyStop {
         CompletableFuture<?> stop();
     }
 
-    private final ListenerContext context;
+    private final GatewayNode context;
     private final Map<String, Set<Member>> byName = new HashMap<>();
     private boolean stopping;
 
-    Connections(ListenerContext context) {
+    Connections(GatewayNode context) {
         this.context = context;
-        context.acceptor().queryHandlers().register(VACATE, this::onVacate);
+        context.serve(VACATE, this::onVacate);
     }
 
     /** Completes when no earlier connection of this node is about to free the name. Empty if the node is stopping. */
@@ -69,19 +68,14 @@ final class Connections implements OrderlyStop {
 
     /** The other nodes, whether or not they are online. */
     List<Integer> otherNodes() {
-        return context.topology().nodes().stream()
-                .map(each -> each.node())
-                .filter(node -> node != context.userLinks().node())
-                .toList();
+        return List.copyOf(context.otherNodes().keySet());
     }
 
     /** Like {@link #enter}, for the connections of the other nodes. Fails if one of those does not respond. */
     CompletionStage<?> vacateElsewhere(Claim claim) {
         Map<String, String> arguments =
                 Map.of("client-id", claim.clientId(), "instance", claim.instance(), "user", claim.user());
-        return all(
-                otherNodes(),
-                node -> context.queries().ask(node, VACATE, arguments).toCompletableFuture());
+        return all(otherNodes(), node -> context.ask(node, VACATE, arguments).toCompletableFuture());
     }
 
     private CompletionStage<List<Map<String, String>>> onVacate(Map<String, String> arguments) {

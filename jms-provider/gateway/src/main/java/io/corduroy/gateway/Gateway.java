@@ -2,6 +2,7 @@ package io.corduroy.gateway;
 
 import io.corduroy.client.engine.routing.NameSyntax;
 import io.corduroy.server.config.GatewaySettings;
+import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.transport.RefusalLog;
@@ -39,7 +40,7 @@ public final class Gateway {
 
     public final AwaitedLogins awaitedLogins;
 
-    final ListenerContext context;
+    final GatewayNode context;
     final String protocol;
     final OpenBranches openBranches = new OpenBranches();
     final BranchClaims claims;
@@ -47,29 +48,36 @@ public final class Gateway {
     final RefusalLog refusals = new RefusalLog();
     final Upload.Pool uploads;
     final AtomicLong compressedBytes = new AtomicLong();
-    private final long heapBytes = Runtime.getRuntime().maxMemory();
+    private final long heapBytes;
     private final int maxMessageBytes;
     private final Memory memory;
 
     public Gateway(ListenerContext context, String protocol) {
+        this(new RunningNode(context), protocol);
+    }
+
+    public Gateway(GatewayNode context, String protocol) {
+        this.heapBytes = context.heapBytes();
         this.context = context;
         this.protocol = protocol;
         this.awaitedLogins = new AwaitedLogins(context.config().get(Settings.LISTEN_MAX_CONNECTIONS));
         this.claims = new BranchClaims(context, protocol, openBranches);
-        this.memory = (Memory) context.shared()
-                .computeIfAbsent(
-                        Memory.class,
-                        type -> new Memory(
-                                new Upload.Pool(heapBytes / HEAP_PER_MESSAGE, context.buffers()),
-                                new AtomicLong(),
-                                new AtomicLong(),
-                                new AtomicLong(),
-                                new AtomicLong()));
-        this.connections =
-                (Connections) context.shared().computeIfAbsent(Connections.class, type -> new Connections(context));
+        this.memory = context.shared(
+                Memory.class,
+                () -> new Memory(
+                        new Upload.Pool(heapBytes / HEAP_PER_MESSAGE, context.buffers()),
+                        new AtomicLong(),
+                        new AtomicLong(),
+                        new AtomicLong(),
+                        new AtomicLong()));
+        this.connections = context.shared(Connections.class, () -> new Connections(context));
         this.uploads = memory.uploads;
         this.maxMessageBytes =
                 (int) Math.min(context.config().get(GatewaySettings.MAX_MESSAGE_SIZE), heapBytes / HEAP_PER_MESSAGE);
+    }
+
+    public NodeConfig config() {
+        return context.config();
     }
 
     /** The largest uncompressed message in either direction. */
@@ -103,7 +111,7 @@ public final class Gateway {
 
     /** The node's wall clock. */
     public long nowMs() {
-        return context.clockMs().getAsLong();
+        return context.nowMs();
     }
 
     /** How long the cluster keeps the resources of a connection whose node has failed. */

@@ -6,7 +6,6 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Gap;
 import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.client.engine.routing.Names;
-import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
@@ -78,12 +76,7 @@ final class GatewayEngine extends EngineHost {
     boolean ended;
 
     GatewayEngine(Gateway gateway, Link<?> socket, Login login, GatewayConnection.Listener listener) {
-        super(
-                configOf(gateway, login),
-                socket.loop(),
-                gateway.context
-                        .userLinks()
-                        .dialerFor(socket, login.credentials().client, login.credentials()::onLocalLink));
+        super(configOf(gateway, login), socket.loop(), login.credentials().account);
         this.gateway = gateway;
         this.socket = socket;
         this.listener = listener;
@@ -96,10 +89,10 @@ final class GatewayEngine extends EngineHost {
     }
 
     private static EngineConfig configOf(Gateway gateway, Login login) {
-        UUID random = UUID.randomUUID();
+
         return new EngineConfig(
-                new ClientInstanceId(random.getMostSignificantBits(), random.getLeastSignificantBits()),
-                List.of(String.valueOf(gateway.context.userLinks().node())),
+                gateway.context.newInstance(),
+                List.of(String.valueOf(gateway.context.number())),
                 login.clientId(),
                 "",
                 "",
@@ -177,8 +170,7 @@ final class GatewayEngine extends EngineHost {
     /** Sockets that are still writable may exceed the budget, but one message for each of many could fill the heap. */
     private boolean isOutputOverdrawn() {
         BufferBudget buffers = gateway.context.buffers();
-        return buffers.isOutputExhausted()
-                && buffers.usedBytes() > Runtime.getRuntime().maxMemory() * 2 / 5;
+        return buffers.isOutputExhausted() && buffers.usedBytes() > gateway.context.heapBytes() * 2 / 5;
     }
 
     /** What was written to the socket cannot be taken back. */

@@ -98,9 +98,12 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
 
     /** Starts a listener. Its sockets must log in within the handshake timeout, and have no heartbeats until they set them. */
     public static TcpListener listen(
-            Gateway gateway, InetSocketAddress address, Function<Link<ByteBuffer>, LinkHandler<ByteBuffer>> sockets)
+            Gateway gateway,
+            ListenerContext context,
+            InetSocketAddress address,
+            Function<Link<ByteBuffer>, LinkHandler<ByteBuffer>> sockets)
             throws IOException {
-        ListenerContext context = gateway.context;
+
         return new TcpTransport<>(
                         new Bytes(gateway.maxMessageBytes()),
                         context.linkOptions().withIdle(0, 0))

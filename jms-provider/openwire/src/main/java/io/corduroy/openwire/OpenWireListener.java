@@ -8,12 +8,15 @@ import io.corduroy.openwire.wire.OpenWireCodec;
 import io.corduroy.server.config.GatewaySettings;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.ListenerService;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.RefusalLog;
 import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.TcpTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.function.Function;
 
 /** Serves {@code openwire.address}. */
 public final class OpenWireListener implements ListenerService {
@@ -38,22 +41,28 @@ public final class OpenWireListener implements ListenerService {
     }
 
     static TcpListener start(Gateway gateway, ListenerContext context, InetSocketAddress address) throws IOException {
-        int maxFrameBytes = gateway.maxMessageBytes() + HEADER_BYTES;
 
-        int idleTimeoutMs = Math.toIntExact(context.config().get(GatewaySettings.OPENWIRE_IDLE_TIMEOUT));
-        Command.WireFormatInfo offer = Negotiation.offer(idleTimeoutMs, maxFrameBytes, CorduroyMetaData.product());
-
-        Siblings siblings = new Siblings();
-        RefusalLog refusals = new RefusalLog();
         LinkOptions options = context.linkOptions()
                 .withHandshake(0, LOGIN_FRAME_BYTES)
-                .withIdle(context.linkOptions().handshakeTimeoutMs(), idleTimeoutMs / 3);
-        return new TcpTransport<>(new OpenWireCodec(maxFrameBytes), options)
-                .listen(
-                        context.loops(),
-                        address,
-                        context.buffers(),
-                        context.sockets(),
-                        link -> new OpenWireSocket(gateway, offer, siblings, refusals, link));
+                .withIdle(context.linkOptions().handshakeTimeoutMs(), idleTimeoutMs(gateway) / 3);
+        return new TcpTransport<>(new OpenWireCodec(maxFrameBytes(gateway)), options)
+                .listen(context.loops(), address, context.buffers(), context.sockets(), acceptor(gateway));
+    }
+
+    /** Makes the handlers of a listener's sockets. */
+    public static Function<Link<Command>, LinkHandler<Command>> acceptor(Gateway gateway) {
+        Command.WireFormatInfo offer =
+                Negotiation.offer(idleTimeoutMs(gateway), maxFrameBytes(gateway), CorduroyMetaData.product());
+        Siblings siblings = new Siblings();
+        RefusalLog refusals = new RefusalLog();
+        return link -> new OpenWireSocket(gateway, offer, siblings, refusals, link);
+    }
+
+    private static int maxFrameBytes(Gateway gateway) {
+        return gateway.maxMessageBytes() + HEADER_BYTES;
+    }
+
+    private static int idleTimeoutMs(Gateway gateway) {
+        return Math.toIntExact(gateway.config().get(GatewaySettings.OPENWIRE_IDLE_TIMEOUT));
     }
 }

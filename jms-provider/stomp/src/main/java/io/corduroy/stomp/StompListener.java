@@ -29,6 +29,9 @@ public final class StompListener implements ListenerService {
         int idleTimeoutMs = Math.toIntExact(context.config().get(GatewaySettings.STOMP_IDLE_TIMEOUT));
         ForeignHeaders foreign = new ForeignHeaders();
         return StreamSocket.listen(
-                gateway, address, link -> new StompSocket(gateway, link, forcePersistent, idleTimeoutMs, foreign));
+                gateway,
+                context,
+                address,
+                link -> new StompSocket(gateway, link, forcePersistent, idleTimeoutMs, foreign));
     }
 }

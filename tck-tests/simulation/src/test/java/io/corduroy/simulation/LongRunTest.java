@@ -24,7 +24,10 @@ class LongRunTest {
     }
 
     @Test
-    @DisabledIfSystemProperty(named = "mix", matches = "lasting|zones", disabledReason = "these mixes need clusters")
+    @DisabledIfSystemProperty(
+            named = "mix",
+            matches = "lasting|zones|gateway",
+            disabledReason = "these mixes fix their nodes")
     void clustersAFifthOfTheSeeds() {
         assertThat(LongStream.range(7, 107).mapToObj(Shape::mixed).filter(shape -> shape.nodes() > 1))
                 .hasSize(20);

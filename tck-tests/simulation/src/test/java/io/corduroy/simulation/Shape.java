@@ -1,6 +1,7 @@
 package io.corduroy.simulation;
 
 import io.corduroy.simulation.cluster.ClusterMutant;
+import io.corduroy.simulation.gateway.GatewayMutant;
 import io.corduroy.simulation.mirror.MirrorMutant;
 import io.corduroy.simulation.node.Mutant;
 import io.corduroy.simulation.script.Mix;
@@ -30,6 +31,9 @@ record Shape(int nodes, int partitions, Mix mix) {
     /** One seed in five is clustered, and three in five of either kind have several partitions; with a mirror, four. */
     static Shape mixed(long seed, Mix mix) {
         Chance chance = new World(seed, false).chance("shape");
+        if (mix == Mix.GATEWAY) {
+            return new Shape(1, chance.pick(List.of(1, 2, 4, 4)), mix);
+        }
         if (mix == Mix.LASTING) {
             return new Shape(chance.oneIn(10) ? 5 : 3, chance.pick(List.of(1, 1, 2, 3)), mix);
         }
@@ -40,6 +44,9 @@ record Shape(int nodes, int partitions, Mix mix) {
     Run prepare(long seed, boolean keepsTrace) {
         if (mix == Mix.LASTING) {
             return new LastingFaultSimulation(seed, nodes, partitions, keepsTrace, ClusterMutant.NONE);
+        }
+        if (mix == Mix.GATEWAY) {
+            return new GatewaySimulation(seed, partitions, keepsTrace, GatewayMutant.NONE);
         }
         if (mix == Mix.MIRROR) {
             return new MirrorSimulation(seed, nodes, partitions, keepsTrace, MirrorMutant.NONE);

@@ -63,6 +63,8 @@ public final class DispatchChecker {
     private final Map<RequestKey, Runnable> whenFailed = new HashMap<>();
     private final Map<ClientInstanceId, Set<SubscriptionMessage>> claims = new HashMap<>();
 
+    private final Map<String, ClientInstanceId> byClientId = new HashMap<>();
+
     /** Clients that cannot resume: their deliveries end with their link. */
     private final Set<ClientInstanceId> withoutGracePeriod = new HashSet<>();
 
@@ -131,6 +133,14 @@ public final class DispatchChecker {
         claims.put(client, new HashSet<>());
         if (node.mayHaveExpired(client)) { // or is about to; the client claims what it keeps
             endClients(client::equals);
+        }
+    }
+
+    /** A client replaces the disconnected one that had its client ID. */
+    public void onIdentified(ClientInstanceId client, String clientId) {
+        ClientInstanceId before = clientId.isEmpty() ? null : byClientId.put(clientId, client);
+        if (before != null && !before.equals(client)) {
+            endClients(before::equals);
         }
     }
 

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedNode implements NodeView, PolicyOrigin {
 
     private static final long LONGEST_DOWN_US = 2_000_000;
+    private static final long ORDERLY_STOP_US = 500_000;
     private static final int MOST_OPERATIONS = 40;
     /** A recovery changes little on the disk. */
     private static final int MOST_OPERATIONS_OF_RECOVERY = 5;
@@ -103,6 +104,19 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
             stopping.guarded(() -> stopping.partitions().forEach(SimulatedPartition::prepareStop));
             stopping.after(chance.between(1_000L, 200_000L), () -> crash(false));
         }
+    }
+
+    /** Stops the process once its last records are durable, and runs an action when its clients have had time to resume. */
+    public void restartInOrder(Runnable then) {
+        NodeProcess stopping = process;
+        if (stopping == null) {
+            then.run();
+            return;
+        }
+        totals.count("orderly restarts");
+        stopping.guarded(() -> stopping.partitions().forEach(SimulatedPartition::prepareStop));
+        stopping.after(ORDERLY_STOP_US, () -> crash(false));
+        world.after(ORDERLY_STOP_US + 2 * LONGEST_DOWN_US, then);
     }
 
     /** Kills the process or cuts the power, and schedules a restart. */

@@ -131,6 +131,7 @@ public final class SimulatedPartition {
     void onConnected(ClientInstanceId client, ClientInfo info) {
         engine().onConnected(client, info);
         watch.onConnected(client, info.resumable());
+        watch.onIdentified(client, info.clientId());
         endTurnSoon();
     }
 

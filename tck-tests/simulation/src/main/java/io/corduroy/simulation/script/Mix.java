@@ -11,7 +11,9 @@ public enum Mix {
     /** A cluster with one partial fault that lasts, and a sender and a receiver for each partition. */
     LASTING,
     /** A mirror, and transactions of a workload of its own. */
-    MIRROR;
+    MIRROR,
+    /** OpenWire clients on two gateways. */
+    GATEWAY;
 
     /** How much longer than usual faults go on. Compaction leaves records alone for five seconds. */
     public long extraTroubleUs() {

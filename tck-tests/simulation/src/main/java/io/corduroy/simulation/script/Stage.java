@@ -76,6 +76,11 @@ public final class Stage {
         return clocks.applyAsLong(address);
     }
 
+    /** Tells the checkers that a client of its own engine has attached to a partition. */
+    public void onAttached(ClientInstanceId instance, int partition) {
+        attached.accept(instance, partition);
+    }
+
     /** The identity of another client of a user, empty for anonymous. */
     public ClientInstanceId newInstance(String user) {
         return new ClientInstanceId(world.seed(), (user.isEmpty() ? FIRST_ANONYMOUS : FIRST_NAMED) + ++connections);

@@ -1,0 +1,47 @@
+package io.corduroy.simulation.gateway;
+
+import io.corduroy.openwire.wire.Command.TransactionInfo.Operation;
+import io.corduroy.openwire.wire.Destination;
+import io.corduroy.openwire.wire.Id;
+
+/** Subscribes by wildcard to the topics of its own open transaction. The subscription waits for the commit, which must not wait for it. */
+final class Publisher extends ClassicClient {
+    private static final int TOPICS = 5;
+
+    private int round;
+
+    Publisher(GatewayWorkload run) {
+        super(run, "publisher");
+    }
+
+    @Override
+    void onLoggedIn() {
+        if (round > 0) {
+            close(-1, true);
+            return;
+        }
+        Id.TransactionId transaction = new Id.LocalTransactionId(++round);
+        write(step(0, transaction, Operation.BEGIN));
+        for (int topic = 0; topic < TOPICS; topic++) {
+            write(send(0, new Destination(Destination.Kind.TOPIC, "prices." + topic), topic, 4, transaction));
+        }
+        after(chance.between(0, 500_000L), () -> {
+            Destination pattern = new Destination(Destination.Kind.TOPIC, "prices.>");
+            ask(id -> consumerInfo(id, new Id.ConsumerId(name, 2, 1), pattern, 10), subscribed -> {});
+            after(chance.between(0, 100_000L), () -> commit(transaction));
+        });
+    }
+
+    private void commit(Id.TransactionId transaction) {
+        long askedUs = world.nowUs();
+        ask(id -> step(id, transaction, Operation.COMMIT_ONE_PHASE), response -> {
+            if (run.jobs.isSteadySince(askedUs)) {
+                run.stage.totals.count("commits beside a wildcard");
+                if (world.nowUs() - askedUs > Jobs.STALL_US) {
+                    world.violated("invariant 16: a commit has waited for another session's subscription");
+                }
+            }
+            close(-1, true);
+        });
+    }
+}
