@@ -334,6 +334,10 @@ public final class Controller {
         List<Nomination> nominations = new ArrayList<>();
         boolean settled = true;
         for (Partition partition : image.partitions().values()) {
+            if (partition.nominatedEpoch() > partition.epoch()) { // the previous controller's nominee keeps its turn
+                turns.putIfAbsent(
+                        partition.number(), new NominationAttempt(partition.nominatedEpoch(), beganNs + NOMINEE_NS, 0));
+            }
             boolean led = isLed(partition);
             if (led) {
                 vacantSinceNs.remove(partition.number());

@@ -54,6 +54,23 @@ class ControllerTest {
         assertThat(cluster.records).filteredOn(Nominated.class::isInstance).hasSize(1);
     }
 
+    /** A stopping node hands over its partitions and then the controller. Another nomination would move them twice. */
+    @Test
+    void aNewControllerLetsTheLastNomineeHaveItsTurn() {
+        ClusterTwin cluster = new ClusterTwin(3, 3);
+        cluster.run(1_000);
+        cluster.kill(1);
+        List<Fact> decided = cluster.decide();
+        assertThat(decided).anyMatch(Nominated.class::isInstance);
+        cluster.applyLate(decided, 10);
+
+        cluster.changeController();
+        cluster.report();
+
+        assertThat(cluster.decide()).noneMatch(Nominated.class::isInstance);
+        assertThat(cluster.run(2_000)).isPositive();
+    }
+
     @Test
     void doesNotWaitForAViewToDropASilentNode() {
         ClusterTwin cluster = new ClusterTwin(3, 3);
