@@ -37,6 +37,9 @@
  *  Read, FindOffset        end with true if they are uncommitted
  *  SendRun                 a Send whose message has a length; then for each further send, to the end of the frame:
  *                          the zigzag distance from that timestamp, a length and the message
+ *
+ *  From version 5:
+ *  Deliver                 + 2048 in the lane field if the count is presumed
  * </pre>
  *
  * <p>The reader is strict: an unknown type, an ordinal or number out of its range, a count or length that
