@@ -57,6 +57,7 @@ public final class GatewayConnection {
     private final List<Completion<Nothing>> closers = new ArrayList<>(0);
     private GatewayEngine host;
     private boolean attempted;
+    private boolean loggingIn;
     private long patientUntilMs = Long.MIN_VALUE;
 
     public GatewayConnection(Gateway gateway, Link<?> socket, Login login, Listener listener) {
@@ -68,7 +69,13 @@ public final class GatewayConnection {
 
     /** Logs in. Until that has succeeded, only {@link #close} may be called. */
     public void open(Completion<Nothing> completion) {
-        tenure.begin(this::attemptLogin, completion);
+        loggingIn = true;
+        tenure.begin(this::attemptLogin, completion.precededBy(() -> {
+            loggingIn = false;
+            if (!closers.isEmpty()) {
+                close(Completion.ignored());
+            }
+        }));
     }
 
     /** A refusal ends an engine. */
@@ -274,11 +281,12 @@ public final class GatewayConnection {
             return;
         }
         closers.add(completion);
-        if (host.closing) {
+        tenure.onClosing();
+        if (host.closing || loggingIn) {
             return;
         }
-        tenure.onClosing();
         host.beginClosing();
+        List.copyOf(host.receivers.values()).forEach(Receiver::wake);
         Cancellable timeout = host.schedule(CLOSE_TIMEOUT_MS, () -> end(false));
         onClientGone();
         host.steps.run(() -> {

@@ -84,6 +84,7 @@ public final class Receiver {
 
     private int id;
     private long credit;
+    private long waitingSinceMs;
     private int taken;
     private boolean opening = true;
     private boolean returnsSurplus;
@@ -238,8 +239,10 @@ public final class Receiver {
                             ErrorCode.NOT_LEADER,
                             "a prepared branch of this connection was rolled back elsewhere, so its copies of the messages are void; reconnect"));
         } else if (returnsSurplus && prefetch.size() >= credit) {
+            wake();
             return false;
         } else if (host.socket.isOpen() || closed) {
+            waitingSinceMs = prefetch.size() == 0 ? host.gateway.nowMs() : waitingSinceMs;
             drain.onChange();
             prefetch.add(delivery);
         } else {
@@ -271,15 +274,19 @@ public final class Receiver {
     private void pump() {
         awake = false;
         DestinationName from = source;
-        if (from == null || closed || host.closing) {
+        if (from == null) {
+            return;
+        } else if (closed || host.closing) {
+            host.engine.demand(id, 0, 0);
             return;
         }
         boolean ready = !awaitsGapReport;
         while (ready && !closed && credit > 0 && prefetch.size() > 0 && host.socket.isWritable()) {
-            ready = !returns.arePending() && passFirst(from);
+            ready = !returns.arePending() && (returnFirstIfExpired() || passFirst(from));
         }
+        int lost = inBranches.lostCount(); // other messages may come before them
         long wanted = host.socket.isWritable() && !returns.arePending()
-                ? Math.max(credit, browses ? 1 : inBranches.lostCount())
+                ? Math.max(credit, browses ? 1 : lost > 0 ? prefetch.size() + lost : 0)
                 : 0;
         int most = host.gateway.context.buffers().isOutputScarce() ? 1 : window;
         host.engine.demand(id, taken, (int) Math.min(wanted, most));
@@ -310,6 +317,20 @@ public final class Receiver {
     private void endDrain() {
         credit = 0;
         drain.end().run();
+    }
+
+    /** Only one that has expired while it waited here: the leader's clock may be behind, and would send any other again. */
+    private boolean returnFirstIfExpired() {
+        Delivery first = prefetch.first();
+        if (browses
+                || first.readByOffset()
+                || first.expirationMs() <= waitingSinceMs
+                || first.expirationMs() > host.gateway.nowMs()) {
+            return false;
+        }
+        prefetch.removeFirst();
+        host.engine.release(id, false, List.of(first.range()), Completion.ignored());
+        return true;
     }
 
     /** Returns false if the message has to wait. */

@@ -47,7 +47,7 @@ final class Tenure implements Connections.Member {
         };
         login.credentials().identify(user -> {
             if (user.isEmpty() || closing) {
-                unlessClosed.accept(completion); // the attempt logs and audits the refusal
+                attempt.accept(completion); // it logs and audits the outcome
                 return;
             }
             Connections.Claim own = new Connections.Claim(login.clientId(), login.instance(), user.get());

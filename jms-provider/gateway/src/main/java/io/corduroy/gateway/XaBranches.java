@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class XaBranches {
     private static final int WORK = 1;
 
-    /** Lets the next call of a replay arrive before the response to this one. */
+    /** Lets the prepare of a replay arrive before the response to its end. Nothing is recorded of a prepare that was lost. */
     private static final int REPLAY_MS = 200;
 
     private static final int RETURN_MS = 5_000;
@@ -140,17 +140,22 @@ public final class XaBranches {
         branch.completion.rollBack(broker, undone -> done.accept(new XAOutcome(XAException.XAER_RMFAIL, text, null)));
     }
 
+    /** A branch that is neither prepared nor decided is new. Rolling back an unknown one changes nothing. */
     private void prepareUnlessReplayed(BranchId id, Branch branch, Consumer<XAOutcome> done) {
         Set<BranchId> prepared = new HashSet<>();
-        host.schedule(
-                REPLAY_MS,
-                () -> broker.recover(prepared::add, listed -> {
-                    if (listed.isError() || prepared.contains(id) || branch.earlyDecision != null) {
-                        discard(id, branch, done);
-                    } else {
-                        branch.completion.prepare(broker, done);
-                    }
-                }));
+        broker.recover(prepared::add, listed -> {
+            if (listed.isError() || prepared.contains(id) || branch.earlyDecision != null) {
+                discard(id, branch, done);
+                return;
+            }
+            broker.decide(id, false, recorded -> {
+                if (recorded.code() == XAException.XAER_NOTA) {
+                    branch.completion.prepare(broker, done);
+                } else {
+                    discard(id, branch, done);
+                }
+            });
+        });
     }
 
     public void commit(BranchId id, boolean onePhase, Consumer<XAOutcome> done) {

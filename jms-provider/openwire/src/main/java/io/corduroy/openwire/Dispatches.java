@@ -221,6 +221,7 @@ final class Dispatches<H> {
         boolean poison = ack.kind() == Kind.POISON;
         boolean inTransaction = ack.transactionId() != null && !poison;
         boolean current = first != null && isCurrent(ack, first, last);
+        reorders |= current && hasPassed(Objects.requireNonNull(first));
         List<Entry<H>> range = range(first, last);
         if (poison && isOfRollback(ack, first, last)) {
             return meaning(ack, List.copyOf(transacted), List.of());
@@ -264,6 +265,11 @@ final class Dispatches<H> {
         inDoubt = Math.max(0, inDoubt - again.size());
         dropped = Math.max(0, dropped + (current ? unnamed : 0) - again.size());
         return meaning(ack, ends, again);
+    }
+
+    /** Whether the application has received a message while an earlier one of a lower priority was still buffered. */
+    private boolean hasPassed(Entry<H> received) {
+        return buffered.headMap(received.sequence).values().stream().anyMatch(priority -> priority < received.priority);
     }
 
     /** All messages that the application can have received up to the given one. */

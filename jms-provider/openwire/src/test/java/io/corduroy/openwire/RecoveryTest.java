@@ -18,6 +18,7 @@ import org.apache.activemq.ActiveMQConnection;
 import org.apache.activemq.command.ActiveMQMessage;
 import org.apache.activemq.command.ActiveMQQueue;
 import org.apache.activemq.command.ActiveMQTempQueue;
+import org.apache.activemq.command.ActiveMQTextMessage;
 import org.apache.activemq.command.ConnectionInfo;
 import org.apache.activemq.command.DataArrayResponse;
 import org.apache.activemq.command.LocalTransactionId;
@@ -169,6 +170,40 @@ class RecoveryTest extends ListenerFixture {
         assertThatThrownBy(() -> serving.createProducer(null).send(replies, serving.createMessage()))
                 .isInstanceOf(InvalidDestinationException.class);
         assertThat(service.isDeleted(replies)).isTrue();
+    }
+
+    /** The replay has no acknowledgments, so another partition may coordinate it. */
+    @Test
+    void aCommittedBranchIsNotRepeatedByAReplayWhoseCallsArriveLate() throws Exception {
+        for (int number = 0; number < 6; number++) {
+            nameQueue();
+            send("a");
+            ActiveMQQueue source = wireQueue();
+            nameQueue();
+            try (OpenWireClient first = raw().logIn();
+                    OpenWireClient again = raw()) {
+                XATransactionId id = first.branch(number);
+                ActiveMQMessage forwarded =
+                        first.message(new ActiveMQTextMessage(), wireQueue(), new byte[] {0, 0, 0, 1, 'b'});
+                forwarded.setTransactionId(id);
+                first.must(first.consumer(source, 1));
+                MessageAck ack = new MessageAck(first.next(MessageDispatch.class), MessageAck.STANDARD_ACK_TYPE, 1);
+                ack.setTransactionId(id);
+                first.send(first.step(id, TransactionInfo.BEGIN), ack, forwarded, first.step(id, TransactionInfo.END));
+                first.must(first.step(id, TransactionInfo.PREPARE));
+                first.must(first.step(id, TransactionInfo.COMMIT_TWO_PHASE));
+
+                ConnectionInfo login = first.login();
+                login.setFailoverReconnect(true);
+                again.must(login);
+                again.send(first.step(id, TransactionInfo.BEGIN), forwarded);
+                again.must(first.step(id, TransactionInfo.END));
+                again.ask(first.step(id, TransactionInfo.PREPARE));
+                again.must(first.step(id, TransactionInfo.COMMIT_TWO_PHASE));
+            }
+
+            assertThat(rest()).containsExactly("b");
+        }
     }
 
     @Test

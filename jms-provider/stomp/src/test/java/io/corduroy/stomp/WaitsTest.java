@@ -2,6 +2,7 @@ package io.corduroy.stomp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.Await;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.StompClient.Frame;
 import io.corduroy.protocol.AdminVerb;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +73,32 @@ class WaitsTest extends StompFixture {
         }
 
         assertThat(done).doesNotHaveDuplicates();
+    }
+
+    /** A wildcard has a share on each partition, and no competitor to leave messages to. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void messagesThatExpireBehindABusyWorkerAreNotDelivered(boolean wildcard) throws Exception {
+        administer(AdminVerb.QUEUE_CREATE, Map.of("name", name, "partitions", "4"));
+        StompClient sender = connect();
+        for (int job = 0; job < 8 && wildcard; job++) {
+            sender.subscribe(topic + "." + job, "selector:false"); // keeps the topics apart
+        }
+        StompClient worker = connect();
+        worker.subscribe(wildcard ? topic + ".>" : queue, "ack:client-individual", "activemq.prefetchSize:1");
+        IntFunction<String> to = job -> wildcard ? topic + "." + job : queue;
+        sender.send(to.apply(0), "first");
+        Frame first = worker.receive();
+        long expiresMs = System.currentTimeMillis() + 500;
+        for (int job = 0; job < 8; job++) {
+            sender.send(to.apply(job), "stale", "expires:" + expiresMs, "JMS_CORDUROY_DuplicateId:job-" + job);
+        }
+
+        Await.until("they have expired", () -> System.currentTimeMillis() > expiresMs + 100);
+        worker.settle("ACK", first);
+        sender.send(to.apply(0), "last");
+
+        assertThat(worker.receive().text()).isEqualTo("last");
     }
 
     @Test

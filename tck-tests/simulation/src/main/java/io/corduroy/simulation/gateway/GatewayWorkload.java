@@ -17,6 +17,7 @@ public final class GatewayWorkload {
     public static final Destination QUEUE = new Destination(Destination.Kind.QUEUE, "jobs");
 
     private static final int GATEWAYS = 2;
+    private static final int MOST_ANNOUNCEMENTS = 3_000;
     private static final long SECOND_US = 1_000_000;
     private static final long WORK_US = 15 * SECOND_US;
 
@@ -110,6 +111,9 @@ public final class GatewayWorkload {
 
     private void look() {
         workers.forEach(Worker::look);
+        if (stage.totals.of("announcements") > MOST_ANNOUNCEMENTS) {
+            world.violated("a gateway and the broker exchange frames without progress");
+        }
         world.after(SECOND_US / 2, this::look);
     }
 

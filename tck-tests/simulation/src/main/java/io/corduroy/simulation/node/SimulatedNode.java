@@ -9,6 +9,7 @@ import io.corduroy.simulation.application.NodeView;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.network.SimulatedNetwork;
+import io.corduroy.simulation.script.Feature;
 import io.corduroy.simulation.script.OpenCalls;
 import io.corduroy.simulation.script.PolicyOrigin;
 import io.corduroy.simulation.world.Chance;
@@ -51,6 +52,9 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
     private long life = 1;
     private boolean calm;
 
+    /** Whether messages can move between partitions. Otherwise each has its own dead-letter queue. */
+    public boolean forwards;
+
     public SimulatedNode(World world, SimulatedNetwork network, NodeSettings settings, Ledger ledger, Mutant mutant) {
         this.world = world;
         this.network = network;
@@ -58,6 +62,7 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         this.ledger = ledger;
         this.totals = ledger.totals();
         this.mutant = mutant;
+        forwards = Feature.ROUTING.isIn(world.seed());
         chance = world.chance("node");
         disk = new SimulatedDisk(chance.between(0, Long.MAX_VALUE - 1));
         diskTrouble = new DiskTrouble(world, disk, totals, "disk");

@@ -21,7 +21,6 @@ import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.KafkaBatchDecoder;
-import io.corduroy.simulation.script.Feature;
 import io.corduroy.simulation.script.Stage;
 import io.corduroy.simulation.world.ScheduledEvent;
 import io.corduroy.simulation.world.Sizes;
@@ -60,7 +59,7 @@ public final class SimulatedPartition {
         this.number = number;
         this.watch = watch;
         passes = new PassFaults(process.world, process.totals);
-        forwarder = Feature.ROUTING.isIn(process.world.seed()) ? Optional.of(process.clients) : Optional.empty();
+        forwarder = process.forwards() ? Optional.of(process.clients) : Optional.empty();
     }
 
     void start(Storage storage, long logId) throws IOException {
