@@ -131,6 +131,18 @@ class RedeliveryTest {
     }
 
     @Test
+    void aWorkerThatLeavesDoesNotBlockTheOnlyConsumerOfOtherMessages() {
+        alter("redelivery-delay", "10m", "redelivery-blocking", "true");
+        client.send(producer, queue, "bad");
+        client.done(client.consumer(2, 2, queue, "JMSPriority = 2", 1));
+        failOnce(1, 1, "JMSPriority = 4");
+
+        client.sendAt(2, true, producer, queue, "unrelated");
+
+        assertThat(client.takeTexts()).containsExactly("unrelated");
+    }
+
+    @Test
     void aBlockingDelayOutlastsARestartAndRecallsWhatItsConsumerClaims() {
         alter("redelivery-delay", "1m", "redelivery-blocking", "true");
         client.send(producer, queue, "bad", "good");

@@ -85,12 +85,13 @@ final class DelayWaits {
         }
     }
 
-    /** Whether a blocking consumer waits while this many messages, one or more, are delayed. An only consumer always does. */
+    /** Whether a blocking consumer waits while this many messages, one or more, are delayed. An only consumer does, unless its selector differs. */
     boolean holdsBack(Consumer consumer, int delayedCount) {
         return attributed.count() < delayedCount
                 || hasWait(consumer)
                 || waits.containsKey(consumer.sessionFingerprint())
-                || consumers.firstCurrent(other -> other != consumer) == null;
+                || (consumers.firstCurrent(other -> other != consumer) == null
+                        && waits.values().stream().anyMatch(wait -> consumer.competesWith(wait.selector)));
     }
 
     private static boolean hasWait(Consumer consumer) {
