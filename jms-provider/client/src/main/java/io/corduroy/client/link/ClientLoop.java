@@ -13,8 +13,6 @@ public final class ClientLoop {
     private static final Logger LOG = LoggerFactory.getLogger(ClientLoop.class);
     private static final long DEFERRAL_MS = 1;
 
-    public final ConsumerActivity consumers = new ConsumerActivity(System::nanoTime);
-
     private final Loop loop;
     private final AtomicInteger blockingSends = new AtomicInteger();
     private final ConcurrentLinkedQueue<Runnable> deferred = new ConcurrentLinkedQueue<>();

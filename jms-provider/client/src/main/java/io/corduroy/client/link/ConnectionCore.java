@@ -592,7 +592,6 @@ public final class ConnectionCore implements EngineOutbox {
     }
 
     private boolean offer(Delivery delivery) {
-        shared.consumers.onDelivery();
         DeliveryTarget target = targets.get(delivery.consumerId());
         return target != null && target.offer(delivery, afterTurn);
     }

@@ -2,7 +2,6 @@ package io.corduroy.client.send;
 
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.BrokerWait;
-import io.corduroy.client.link.ConsumerActivity;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import java.util.concurrent.TimeUnit;
@@ -14,17 +13,12 @@ import java.util.function.IntSupplier;
  */
 public final class SendWindow {
 
-    /** A quarter of the default prefetch, so that a consumer gains on a producer in each round trip. */
-    private static final int FAIR_COUNT = 256;
-
     private final IntSupplier maxCount;
     private final long maxBytes;
     private final Runnable onFull;
     private int count;
     private long bytes;
     private boolean closed;
-    /** Whether nothing was confirmed since a sender began to yield. */
-    private boolean stalled;
 
     public SendWindow(int maxCount, long maxBytes) {
         this(() -> maxCount, maxBytes, () -> {});
@@ -39,23 +33,6 @@ public final class SendWindow {
         this.onFull = onFull;
         this.maxCount = maxCount;
         this.maxBytes = maxBytes;
-    }
-
-    /**
-     * Lets a sender that is far ahead wait for confirmations while consumers need the same loop. The wait is short, so a
-     * sender that the broker blocks can still fill its window. An interrupt ends it and is kept.
-     */
-    @SuppressWarnings("WaitNotInLoop") // the next send checks again
-    public synchronized void yieldTo(ConsumerActivity consumers, boolean persistent) {
-        if (count >= FAIR_COUNT && !closed && !stalled && consumers.competesWith(persistent)) {
-            onFull.run();
-            stalled = true;
-            try {
-                wait(ConsumerActivity.BUSY_MS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        }
     }
 
     public synchronized void acquire(int messageBytes) throws JMSException {
@@ -90,7 +67,6 @@ public final class SendWindow {
     }
 
     public synchronized void release(int messages, long totalBytes) {
-        stalled = false;
         count -= messages;
         bytes -= totalBytes;
         notifyAll();

@@ -231,7 +231,7 @@ public final class SessionSends {
                     encoded);
             id = setHeaders(ours, message, to, request, lane.identity);
             // Last: nothing may throw between this and the post that releases it.
-            enterWindow(encoded.remaining(), settings.persistent(), listener);
+            enterWindow(encoded.remaining(), listener);
             posted = new Posted(
                     request,
                     to.name,
@@ -255,10 +255,7 @@ public final class SessionSends {
     }
 
     /** The end of the connection empties the window, which a waiting sender must not take for room. */
-    private void enterWindow(int bytes, boolean persistent, @Nullable CompletionListener listener) throws JMSException {
-        if (!transacted) { // a transaction's confirmations linger until its commit
-            window.yieldTo(core.sharedLoop().consumers, persistent);
-        }
+    private void enterWindow(int bytes, @Nullable CompletionListener listener) throws JMSException {
         window.acquire(bytes);
         try {
             if (listener == null) { // a listener gets the failure
