@@ -19,8 +19,10 @@ final class EventLoopGroups {
 
     private EventLoopGroups() {}
 
-    static EventLoopGroup start(Sockets sockets, int count, ThreadFactory threads) {
-        return hasIoHandlers() ? ShortTurns.start(sockets, count, threads) : startOnNetty41(sockets, count, threads);
+    static EventLoopGroup start(Sockets sockets, int count, ThreadFactory threads, LoopFailure failure) {
+        return hasIoHandlers()
+                ? ShortTurns.start(sockets, count, threads, failure)
+                : startOnNetty41(sockets, count, threads);
     }
 
     private static boolean hasIoHandlers() {
@@ -48,19 +50,39 @@ final class EventLoopGroups {
 
         private static final long MAX_TASKS_MS = 1;
 
-        private ShortTurns(int count, ThreadFactory threads, IoHandlerFactory handlers) {
-            super(count, threads, handlers);
+        private ShortTurns(int count, ThreadFactory threads, IoHandlerFactory handlers, LoopFailure failure) {
+            super(count, threads, handlers, failure);
         }
 
-        static EventLoopGroup start(Sockets sockets, int count, ThreadFactory threads) {
+        static EventLoopGroup start(Sockets sockets, int count, ThreadFactory threads, LoopFailure failure) {
             return new ShortTurns(
-                    count, threads, sockets == Sockets.EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+                    count,
+                    threads,
+                    sockets == Sockets.EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory(),
+                    failure);
         }
 
         @Override
-        protected IoEventLoop newChild(Executor executor, IoHandlerFactory sockets, Object... none) {
+        protected IoEventLoop newChild(Executor executor, IoHandlerFactory sockets, Object... arguments) {
+            LoopFailure failure = (LoopFailure) arguments[0];
             return new SingleThreadIoEventLoop(
-                    this, executor, sockets, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), MAX_TASKS_MS);
+                    this, executor, sockets, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), MAX_TASKS_MS) {
+                /** Netty ends a loop at an error that escapes its guards, as when logging finds no memory. */
+                @Override
+                protected void run() {
+                    while (true) {
+                        try {
+                            super.run();
+                            return;
+                        } catch (Error e) {
+                            failure.set(e);
+                            if (isShuttingDown()) {
+                                throw e;
+                            }
+                        }
+                    }
+                }
+            };
         }
     }
 }

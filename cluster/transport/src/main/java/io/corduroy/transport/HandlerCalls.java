@@ -102,6 +102,7 @@ public final class HandlerCalls<F> {
         try {
             known.onClosed(link, reason);
         } catch (RuntimeException | Error e) {
+            tellLoop(e);
             LOG.error("a link's handler failed: call=onClosed peer={} reason={}", link.peer(), reason, e);
         }
     }
@@ -127,7 +128,14 @@ public final class HandlerCalls<F> {
         }
     }
 
+    private void tellLoop(Throwable e) {
+        if (e instanceof OutOfMemoryError exhausted) {
+            link.loop().onOutOfMemory(exhausted);
+        }
+    }
+
     private void failed(String call, Throwable e) {
+        tellLoop(e);
         LOG.error("a link's handler failed, the link is closed: call={} peer={}", call, link.peer(), e);
         onFailure.accept(
                 new CloseReason(CloseReason.Kind.HANDLER_ERROR, "the link's handler failed in " + call + ": " + e));

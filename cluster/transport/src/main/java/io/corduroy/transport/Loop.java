@@ -41,6 +41,9 @@ public interface Loop extends Executor {
      */
     void atEndOfTurn(Runnable task);
 
+    /** Tells the loop's owner that work on the loop was cut short by a lack of memory. Allocates nothing. */
+    default void onOutOfMemory(OutOfMemoryError error) {}
+
     /** The monotonic clock that {@link #schedule} goes by, in nanoseconds. Any thread. */
     default long nowNs() {
         return System.nanoTime();

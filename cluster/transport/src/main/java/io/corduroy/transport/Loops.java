@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** A fixed number of loops, each a daemon thread called {@code name-0}, {@code name-1} … */
 public final class Loops implements AutoCloseable {
@@ -17,13 +18,15 @@ public final class Loops implements AutoCloseable {
 
     private final EventLoopGroup group;
     private final List<NettyLoop> loops;
+    private final LoopFailure failure;
     private final AtomicInteger turn = new AtomicInteger();
 
-    private Loops(EventLoopGroup group, Sockets sockets) {
+    private Loops(EventLoopGroup group, Sockets sockets, LoopFailure failure) {
+        this.failure = failure;
         this.group = group;
         List<NettyLoop> found = new ArrayList<>();
         for (EventExecutor executor : group) {
-            found.add(new NettyLoop((EventLoop) executor, sockets));
+            found.add(new NettyLoop((EventLoop) executor, sockets, failure));
         }
         this.loops = List.copyOf(found);
     }
@@ -35,20 +38,39 @@ public final class Loops implements AutoCloseable {
      */
     public static Loops start(String name, int count) {
         NettyStart.withoutRecorder();
-        return start(name, count, Sockets.best());
+        return start(name, count, Sockets.best(), () -> {});
     }
 
     /** Starts loops whose outgoing links support {@link Link#sendNow}. */
     public static Loops startForDirectWrites(String name, int count) {
-        NettyStart.withoutRecorder();
-        return start(name, count, Sockets.NIO);
+        return startForDirectWrites(name, count, () -> {});
     }
 
-    private static Loops start(String name, int count, Sockets sockets) {
+    /**
+     * The same, for an owner that replaces loops after a {@link #failure}.
+     *
+     * @param onFailure runs on the failed loop, and must not allocate
+     */
+    public static Loops startForDirectWrites(String name, int count, Runnable onFailure) {
+        NettyStart.withoutRecorder();
+        return start(name, count, Sockets.NIO, onFailure);
+    }
+
+    private static Loops start(String name, int count, Sockets sockets, Runnable onFailure) {
         if (count < 1) {
             throw new IllegalArgumentException("a loop count of " + count + ", at least 1 is needed");
         }
-        return new Loops(EventLoopGroups.start(sockets, count, daemonThreads(name)), sockets);
+        LoopFailure failure = new LoopFailure(onFailure);
+        EventLoopGroup group = EventLoopGroups.start(sockets, count, daemonThreads(name, failure), failure);
+        return new Loops(group, sockets, failure);
+    }
+
+    /**
+     * Null unless a loop has run out of memory, or an error has escaped its tasks. On Netty 4.2 that loop continues; on 4.1 it may
+     * have ended. Allocates nothing.
+     */
+    public @Nullable Error failure() {
+        return failure.get();
     }
 
     /** The next loop, round-robin. */
@@ -67,11 +89,17 @@ public final class Loops implements AutoCloseable {
      */
     @Override
     public void close() {
+        failure.onClosing();
         loops.forEach(NettyLoop::closeLinks);
         Future<?> ended = group.shutdownGracefully(0, STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         if (!inAnyLoop()) {
             ended.awaitUninterruptibly(STOP_TIMEOUT_MS);
         }
+    }
+
+    /** Whether all threads have ended. */
+    public boolean hasEnded() {
+        return group.isTerminated();
     }
 
     /** Our loop on one of Netty's event loops of this group. */
@@ -100,8 +128,18 @@ public final class Loops implements AutoCloseable {
         return loops.get(Math.floorMod(turn.getAndIncrement(), loops.size()));
     }
 
-    private static ThreadFactory daemonThreads(String name) {
+    private static ThreadFactory daemonThreads(String name, LoopFailure failure) {
         AtomicInteger number = new AtomicInteger();
-        return task -> SharedThread.of(task, name + "-" + number.getAndIncrement());
+        return task -> SharedThread.of(() -> run(task, failure), name + "-" + number.getAndIncrement());
+    }
+
+    private static void run(Runnable loop, LoopFailure failure) {
+        try {
+            loop.run();
+            failure.onLoopEnded();
+        } catch (Error e) {
+            failure.set(e);
+            throw e;
+        }
     }
 }

@@ -23,6 +23,7 @@ public final class NettyLoop implements Loop {
 
     private final EventLoop netty;
     private final Sockets sockets;
+    private final LoopFailure failure;
     private final Runnable endTurn = this::endTurn;
     private final AtomicInteger timers = new AtomicInteger();
 
@@ -42,7 +43,8 @@ public final class NettyLoop implements Loop {
         void onLoopStopping();
     }
 
-    NettyLoop(EventLoop netty, Sockets sockets) {
+    NettyLoop(EventLoop netty, Sockets sockets, LoopFailure failure) {
+        this.failure = failure;
         this.sockets = sockets;
         this.netty = netty;
     }
@@ -75,6 +77,11 @@ public final class NettyLoop implements Loop {
     @Override
     public void execute(Runnable task) {
         InliningBarrier.run(EventLoop::execute, netty, task); // logs what the task throws
+    }
+
+    @Override
+    public void onOutOfMemory(OutOfMemoryError error) {
+        failure.set(error);
     }
 
     /** Like {@link #execute}, but a stopped loop drops the task. */
@@ -184,36 +191,50 @@ public final class NettyLoop implements Loop {
 
     private void askForEndOfTurn() {
         if (!endOfTurnAsked && !netty.isShutdown()) { // a stopped loop still runs the tasks that were queued
-            endOfTurnAsked = true;
             InliningBarrier.run(
                     SingleThreadEventLoop::executeAfterEventLoopIteration, (SingleThreadEventLoop) netty, endTurn);
+            endOfTurnAsked = true; // not before, since asking needs memory
         }
     }
 
     private void endTurn() {
-        outputTurn.renew();
-        do {
-            runAll(atEndOfTurn);
-            runAll(flushes); // a flush may call onWritable, which may add an end-of-turn task
-        } while (!atEndOfTurn.isEmpty());
-        endOfTurnAsked = false;
+        try {
+            outputTurn.renew();
+            do {
+                runAll(atEndOfTurn);
+                runAll(flushes); // a flush may call onWritable, which may add an end-of-turn task
+            } while (!atEndOfTurn.isEmpty());
+        } finally {
+            endOfTurnAsked = false;
+        }
         if (outputTurn.isAwaited()) {
             executeIfRunning(this::askForEndOfTurn); // asking now would extend this turn
         }
     }
 
-    private static void runAll(ArrayDeque<Runnable> tasks) {
+    private void runAll(ArrayDeque<Runnable> tasks) {
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             runGuarded(task);
         }
     }
 
     /** A failing task must not stop the other tasks of this loop. */
-    private static void runGuarded(Runnable task) {
+    private void runGuarded(Runnable task) {
         try {
             task.run();
+        } catch (OutOfMemoryError e) {
+            failure.set(e);
+            logFailure(task, e);
         } catch (RuntimeException | Error e) {
-            LOG.error("an event loop task failed: task={}", task, e);
+            logFailure(task, e);
+        }
+    }
+
+    private void logFailure(Runnable task, Throwable cause) {
+        try {
+            LOG.error("an event loop task failed: task={}", task, cause);
+        } catch (OutOfMemoryError e) {
+            failure.set(e);
         }
     }
 }

@@ -322,6 +322,9 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
 
     @Override
     public void onSocketFailed(Throwable cause) {
+        if (cause instanceof OutOfMemoryError exhausted) {
+            loop.onOutOfMemory(exhausted);
+        }
         CloseReason reason = refusals == null ? TcpErrors.reasonOfConnector(cause, options) : TcpErrors.reasonOf(cause);
         if (cause instanceof ChannelOutputShutdownException && state == State.OPEN) {
             readToEnd(reason);

@@ -35,6 +35,21 @@ final class LoopsTest {
     }
 
     @Test
+    void reportsALackOfMemoryAndGoesOn() throws Exception {
+        OutOfMemoryError exhausted = new OutOfMemoryError("of a test");
+        CompletableFuture<Error> reported = new CompletableFuture<>();
+
+        loop.execute(() -> {
+            loop.atEndOfTurn(() -> {
+                throw exhausted;
+            });
+            loop.atEndOfTurn(() -> reported.complete(loops.failure()));
+        });
+
+        assertThat(reported.get()).isSameAs(exhausted);
+    }
+
+    @Test
     void runsOnNamedDaemonThreads() throws Exception {
         CompletableFuture<Thread> thread = new CompletableFuture<>();
         loop.execute(() -> thread.complete(Thread.currentThread()));

@@ -142,9 +142,12 @@ class InboundTest {
         }
     }
 
-    @Test
-    void aServerWithoutAThreadGetsTheMessageAgainOverTheSameConnection() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aServerWithoutAThreadGetsTheMessageAgainOverTheSameConnection(boolean withError) throws Exception {
+        server.refusesWithError = withError;
         CorduroyActivationSpec spec = of(Queue.class, "orders");
+        spec.setMaxSessions(1);
         spec.setReconnectIntervalMs(Integer.MAX_VALUE);
         adapter.endpointActivation(new TestServer.Bean(true, message -> seen.add(text(message))), spec);
         application.createProducer().send(orders, "1");

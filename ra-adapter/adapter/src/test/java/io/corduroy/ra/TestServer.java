@@ -58,6 +58,8 @@ final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
     /** So often it will have no thread. */
     final AtomicInteger refusals = new AtomicInteger();
 
+    volatile boolean refusesWithError;
+
     /** Starts its threads early, because they would retain the class loader of the thread that starts them. */
     TestServer() {
         threads.prestartAllCoreThreads();
@@ -391,6 +393,9 @@ final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
     @Override
     public void scheduleWork(Work work) throws WorkRejectedException {
         if (refusals.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+            if (refusesWithError) {
+                throw new OutOfMemoryError("unable to create native thread");
+            }
             throw new WorkRejectedException("no thread is free");
         }
         kept.add(work);

@@ -77,6 +77,11 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
         }
     }
 
+    /** Fails the connection and all its requests, after a call to the engine was cut short. Sends nothing but Bye. */
+    public void abort(String why) {
+        life.abort(why);
+    }
+
     /** Sends the batched acknowledgments. Call it when there is no more work for now. */
     public void onTurnEnd() {
         acknowledgments.sendAll();

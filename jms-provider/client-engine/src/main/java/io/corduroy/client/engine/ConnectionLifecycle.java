@@ -88,6 +88,12 @@ final class ConnectionLifecycle {
         endWith(Failure.closed());
     }
 
+    /** May be repeated if it was cut short. */
+    void abort(String why) {
+        uplink.end();
+        endWith(end.orElseGet(() -> Failure.connectionLost(why)));
+    }
+
     void onLinkClosed(String why, long nowMs) {
         boolean wasReady = uplink.isReady();
         afterLoss(why, wasReady, uplink.onLost(why, nowMs));

@@ -69,7 +69,8 @@ public record Failure(Kind kind, ErrorCode code, String text, ErrorCode cause) {
         return new Failure(Kind.OUTCOME_UNKNOWN, ErrorCode.INTERNAL, text);
     }
 
-    static Failure connectionLost(String text) {
+    /** The connection has failed permanently. */
+    public static Failure connectionLost(String text) {
         return new Failure(Kind.CONNECTION_LOST, ErrorCode.INTERNAL, text);
     }
 

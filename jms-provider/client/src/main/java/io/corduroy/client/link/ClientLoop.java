@@ -1,6 +1,7 @@
 package io.corduroy.client.link;
 
 import io.corduroy.transport.Loop;
+import io.corduroy.transport.Loops;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -13,12 +14,17 @@ public final class ClientLoop {
     private static final Logger LOG = LoggerFactory.getLogger(ClientLoop.class);
     private static final long DEFERRAL_MS = 1;
 
+    final Loops group;
+    final ErrorWatch watch;
+
     private final Loop loop;
     private final AtomicInteger blockingSends = new AtomicInteger();
     private final ConcurrentLinkedQueue<Runnable> deferred = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean timerSet = new AtomicBoolean();
 
-    ClientLoop(Loop loop) {
+    ClientLoop(Loop loop, Loops group, ErrorWatch watch) {
+        this.group = group;
+        this.watch = watch;
         this.loop = loop;
     }
 
@@ -47,6 +53,9 @@ public final class ClientLoop {
                 loop.schedule(DEFERRAL_MS, this::runDeferred);
             } catch (RejectedExecutionException e) {
                 LOG.debug("the loop has been stopped; the connection is closed", e);
+            } catch (Error e) {
+                timerSet.set(false);
+                throw e;
             }
         }
     }

@@ -32,10 +32,12 @@ import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.Loop;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,6 +57,9 @@ public final class ConnectionCore implements EngineOutbox {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionCore.class);
 
     private static final long GOODBYE_TIMEOUT_MS = 3_000;
+
+    /** The free heap that failing a connection waits for. */
+    private static final int HEADROOM_BYTES = 256 << 10;
 
     /** Callbacks to the connection, on the event loop. */
     public interface Observer {
@@ -91,6 +96,9 @@ public final class ConnectionCore implements EngineOutbox {
     private final EngineExecutor executor;
     private final Executor afterTurn;
     private final ConcurrentMap<Integer, DeliveryTarget> targets = new ConcurrentHashMap<>();
+    /** The same targets, in a form that can be visited without allocation. Guarded by itself. */
+    private final List<DeliveryTarget> buffers = new ArrayList<>();
+
     private final ReceiptWriter receipts = new ReceiptWriter();
     private final ConnectionStatus status = new ConnectionStatus();
     private volatile boolean ended;
@@ -112,6 +120,7 @@ public final class ConnectionCore implements EngineOutbox {
     private final List<Frame> gathered = new ArrayList<>();
     private @Nullable Link<Frame> gatheredFor;
     private boolean closing;
+    private boolean failedAfterError;
     /** Whether the engine is handling a server shutdown or a move from a shared socket. */
     private boolean plannedLoss;
 
@@ -132,6 +141,63 @@ public final class ConnectionCore implements EngineOutbox {
         this.afterTurn = executor::afterTurn;
         this.acknowledgmentWrites =
                 new AcknowledgmentWrites(engine, task -> executor.post(unused -> task.run()), sharing);
+        shared.watch.add(this);
+        if (hasError()) {
+            shared.watch.wake();
+        }
+    }
+
+    // After an error
+
+    /** Fails the connection, because an error has cut the client's own work short. Any thread. Allocates nothing. */
+    public void onError(Error error) {
+        executor.onError(error);
+    }
+
+    boolean hasError() {
+        return executor.error() != null;
+    }
+
+    /** Allocates nothing. */
+    void discardPrefetch() {
+        for (int i = Integer.MAX_VALUE; i > 0; ) {
+            DeliveryTarget target;
+            synchronized (buffers) {
+                i = Math.min(i, buffers.size()) - 1;
+                target = i < 0 ? null : buffers.get(i);
+            }
+            if (target != null) {
+                target.discard();
+            }
+        }
+    }
+
+    /** Fails the connection once, and the commands that were posted since. Returns false if it has to be repeated. */
+    boolean failAfterError() {
+        return executor.finish(() -> {
+            if (!failedAfterError) {
+                discardPrefetch();
+                Objects.requireNonNull(ByteBuffer.allocate(HEADROOM_BYTES)); // throws now, and not halfway through
+                LOG.error("the client cannot continue this connection", executor.error());
+                receipts.revokeAll();
+                abort("the client cannot continue after " + executor.error() + "; open a new connection");
+                timer.ifPresent(Cancellable::cancel);
+                linkEnded.complete();
+                failedAfterError = true;
+            }
+        });
+    }
+
+    private void abort(String why) {
+        try {
+            engine.abort(why);
+        } catch (RuntimeException e) {
+            LOG.error("the engine could not end its requests", e);
+            List.copyOf(links.keySet()).forEach(number -> close(number, why));
+            Failure failure = Failure.connectionLost(why);
+            onEnding(failure);
+            onConnectionFailed(failure);
+        }
     }
 
     // For application threads
@@ -318,6 +384,9 @@ public final class ConnectionCore implements EngineOutbox {
 
     /** Opens a consumer, whose messages go to the target until it is unregistered. */
     public void openConsumer(ConsumerSpec spec, DeliveryTarget target) throws JMSException {
+        synchronized (buffers) {
+            buffers.add(target);
+        }
         targets.put(spec.consumerId(), target);
         try {
             this.<Nothing>ask((engine, completion) -> engine.openConsumer(spec, completion));
@@ -333,8 +402,18 @@ public final class ConnectionCore implements EngineOutbox {
     }
 
     public void unregister(int consumerId) {
-        targets.remove(consumerId);
+        removeTarget(consumerId);
         receipts.revokeAll();
+    }
+
+    private @Nullable DeliveryTarget removeTarget(int consumerId) {
+        DeliveryTarget target = targets.remove(consumerId);
+        if (target != null) {
+            synchronized (buffers) {
+                buffers.remove(target);
+            }
+        }
+        return target;
     }
 
     /** Sends Bye without waiting. Every pending and later request fails. */
@@ -357,6 +436,10 @@ public final class ConnectionCore implements EngineOutbox {
         linkEnded.awaitQuietly(Math.min(timeoutMs, GOODBYE_TIMEOUT_MS));
         ended = true; // before the loop may be stopped
         status.onEnded();
+        shared.watch.remove(this);
+        if (hasError()) {
+            failAfterError(); // the commands that the watch has not seen
+        }
         connector.close();
     }
 
@@ -428,16 +511,28 @@ public final class ConnectionCore implements EngineOutbox {
 
         @Override
         public void onOpen(Link<Frame> opened) {
-            executor.enter();
-            if (links.get(number) == this) {
-                openedMs = nowMs();
-                engine.onLinkOpened(number);
+            try {
+                if (executor.enter() && links.get(number) == this) {
+                    openedMs = nowMs();
+                    engine.onLinkOpened(number);
+                }
+            } catch (Error e) {
+                onError(e);
             }
         }
 
         @Override
         public void onFrame(Link<Frame> from, Frame frame) {
-            executor.enter();
+            try {
+                if (executor.enter()) {
+                    read(from, frame);
+                }
+            } catch (Error e) {
+                onError(e);
+            }
+        }
+
+        private void read(Link<Frame> from, Frame frame) {
             receipts.onFrame(frame);
             if (frame instanceof ServerFrame.Refused refusal && heartbeats.takeTimeout(refusal)) {
                 from.close(refusal.text());
@@ -475,7 +570,16 @@ public final class ConnectionCore implements EngineOutbox {
 
         @Override
         public void onClosed(Link<Frame> closed, CloseReason reason) {
-            executor.enter();
+            try {
+                if (!hasError() && executor.enter()) {
+                    onLost(closed, reason);
+                }
+            } catch (Error e) {
+                onError(e);
+            }
+        }
+
+        private void onLost(Link<Frame> closed, CloseReason reason) {
             receipts.revokeAll();
             if (!links.remove(number, this)) {
                 return;
@@ -574,16 +678,21 @@ public final class ConnectionCore implements EngineOutbox {
     @Override
     public void wakeAt(long timeMs) {
         timer.ifPresent(Cancellable::cancel);
-        timer = timeMs == Long.MAX_VALUE
+        timer = timeMs == Long.MAX_VALUE || hasError()
                 ? Optional.empty()
                 : Optional.of(loop.schedule(Times.until(nowMs(), timeMs), this::onTimer));
     }
 
     private void onTimer() {
-        executor.enter();
-        receipts.revokeAll();
-        plannedLoss = false;
-        engine.onTimer(nowMs());
+        try {
+            if (executor.enter()) {
+                receipts.revokeAll();
+                plannedLoss = false;
+                engine.onTimer(nowMs());
+            }
+        } catch (Error e) {
+            onError(e);
+        }
     }
 
     @Override
@@ -631,7 +740,7 @@ public final class ConnectionCore implements EngineOutbox {
 
     @Override
     public void onConsumerClosed(int consumerId, Failure failure) {
-        DeliveryTarget target = targets.remove(consumerId);
+        DeliveryTarget target = removeTarget(consumerId);
         if (target != null) {
             target.onClosed(failure);
         }

@@ -28,6 +28,9 @@ public interface DeliveryTarget {
     /** Like {@link #revoke}; no further messages arrive until the application asks for more. */
     List<LaneRange> recall(Predicate<Delivery> which);
 
+    /** Frees the buffered messages of a connection that is about to fail. Allocates nothing. */
+    default void discard() {}
+
     /** A browser has been offered all messages. */
     void onBrowsed();
 

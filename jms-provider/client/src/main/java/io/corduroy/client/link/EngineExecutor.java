@@ -11,12 +11,16 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs an engine's commands and events one at a time, and each thread's commands in order. The event loop runs queued commands
  * in bursts. An application thread may run its own command while the engine is idle, but never waits for the engine's lock.
+ *
+ * <p>After an {@link Error} the engine's state is unknown. It then gets no events, and commands wait until the {@link ErrorWatch}
+ * has ended it. That thread runs them from then on, and they fail.
  */
 final class EngineExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(EngineExecutor.class);
@@ -40,7 +44,14 @@ final class EngineExecutor {
     private final Runnable endTurn = this::endTurn;
 
     /** The loop holds it from its first event of a turn to the end of that turn. */
-    private final ReentrantLock lock = new ReentrantLock();
+    private volatile ReentrantLock lock = new ReentrantLock();
+
+    private volatile @Nullable Error error;
+
+    // Guarded by the lock
+    private boolean heldByLoop;
+    /** The command that the error has cut short. Its caller may still wait. */
+    private @Nullable Consumer<ClientEngine> interrupted;
 
     private List<Runnable> afterTurn = new ArrayList<>(); // guarded by the lock
 
@@ -52,6 +63,49 @@ final class EngineExecutor {
         this.onTurnEnd = unused -> onTurnEnd.run();
     }
 
+    /** Any thread. Allocates nothing. */
+    void onError(Error cause) {
+        if (error == null) {
+            error = cause;
+        }
+        shared.watch.wake();
+    }
+
+    /** The first error of this connection or of its loops; null if there was none. */
+    @Nullable
+    Error error() {
+        Error ofLoops = shared.group.failure();
+        if (error == null && ofLoops != null) {
+            error = ofLoops;
+        }
+        return error;
+    }
+
+    /** Runs an action that ends the engine, and then the waiting commands. Returns false if the engine is busy. */
+    boolean finish(Runnable end) {
+        if (shared.group.failure() != null) {
+            shared.group.close();
+            if (heldByLoop && shared.group.hasEnded()) {
+                heldByLoop = false;
+                lock = new ReentrantLock();
+            }
+        }
+        if (!lock.tryLock()) {
+            return false;
+        }
+        try {
+            end.run();
+            Consumer<ClientEngine> command = interrupted == null ? commands.poll() : interrupted;
+            interrupted = null;
+            for (; command != null; command = commands.poll()) {
+                run(command);
+            }
+            return true;
+        } finally {
+            unlock();
+        }
+    }
+
     void post(Consumer<ClientEngine> command) {
         InliningBarrier.run(Queue::add, commands, command);
         askDrain();
@@ -60,8 +114,14 @@ final class EngineExecutor {
     /** Queues a command without waking the loop. It runs with the next command, on that one's thread, or after a millisecond. */
     void defer(Consumer<ClientEngine> command) {
         InliningBarrier.run(Queue::add, commands, new Deferred(command));
-        if (!deferring.get() && deferring.compareAndSet(false, true)) {
-            shared.defer(endDeferral);
+        if (error != null) {
+            shared.watch.wake();
+        } else if (!deferring.get() && deferring.compareAndSet(false, true)) {
+            try {
+                shared.defer(endDeferral);
+            } catch (Error e) {
+                onError(e);
+            }
         }
     }
 
@@ -84,11 +144,15 @@ final class EngineExecutor {
     }
 
     private void askDrain() {
-        if (!drainAsked.get() && drainAsked.compareAndSet(false, true)) {
+        if (error != null) {
+            shared.watch.wake();
+        } else if (!drainAsked.get() && drainAsked.compareAndSet(false, true)) {
             try {
                 loop.execute(drain);
             } catch (RejectedExecutionException e) {
                 LOG.debug("the loop has been stopped; the connection is closed", e);
+            } catch (Error e) {
+                onError(e);
             }
         }
     }
@@ -102,14 +166,14 @@ final class EngineExecutor {
             if (drainAsked.get()) {
                 return false;
             }
-            while (hasDeferred()) {
+            while (error == null && hasDeferred()) {
                 run(commands.remove());
             }
-            boolean isNext = commands.isEmpty();
+            boolean isNext = error == null && commands.isEmpty();
             if (isNext) {
                 run(command);
             }
-            run(onTurnEnd);
+            runTurnEnd();
             return isNext;
         } finally {
             unlock();
@@ -131,31 +195,54 @@ final class EngineExecutor {
             return;
         }
         List<Runnable> due = afterTurn;
-        afterTurn = new ArrayList<>(2);
-        lock.unlock();
-        for (Runnable task : due) {
+        try {
+            afterTurn = new ArrayList<>(2);
+        } catch (Error e) {
+            onError(e); // the tasks run after the engine has ended
+            return;
+        } finally {
+            lock.unlock();
+        }
+        for (int i = 0; i < due.size(); i++) {
             try {
-                task.run();
-            } catch (RuntimeException | Error e) {
+                due.get(i).run();
+            } catch (Error e) {
+                onError(e);
+            } catch (RuntimeException e) {
                 LOG.error("a client task failed", e); // later tasks belong to other sessions
             }
         }
     }
 
-    /** Gives the event loop the engine until the end of its turn. */
+    /** Gives the event loop the engine until the end of its turn. Returns false after an error: the event must be dropped. */
     @SuppressWarnings("LockNotBeforeTry") // endTurn unlocks
-    void enter() {
-        if (!lock.isHeldByCurrentThread()) {
-            loop.atEndOfTurn(endTurn);
-            lock.lock();
+    boolean enter() {
+        if (error == null && !lock.isHeldByCurrentThread()) {
+            try {
+                loop.atEndOfTurn(endTurn);
+                lock.lock();
+                heldByLoop = true;
+            } catch (Error e) {
+                onError(e);
+            }
         }
+        return error == null;
     }
 
     private void endTurn() {
-        try {
+        if (lock.isHeldByCurrentThread()) {
+            try {
+                runTurnEnd();
+            } finally {
+                heldByLoop = false;
+                unlock();
+            }
+        }
+    }
+
+    private void runTurnEnd() {
+        if (error == null) {
             run(onTurnEnd);
-        } finally {
-            unlock();
         }
     }
 
@@ -163,7 +250,7 @@ final class EngineExecutor {
         enter();
         drainAsked.set(false);
         Consumer<ClientEngine> command;
-        while ((command = commands.poll()) != null) {
+        while (error == null && (command = commands.poll()) != null) {
             run(command);
         }
     }
@@ -171,7 +258,10 @@ final class EngineExecutor {
     private void run(Consumer<ClientEngine> command) {
         try {
             InliningBarrier.run(Consumer::accept, command, engine);
-        } catch (RuntimeException | Error e) {
+        } catch (Error e) {
+            interrupted = error == null && command != onTurnEnd ? command : interrupted;
+            onError(e);
+        } catch (RuntimeException e) {
             LOG.error("a client command failed", e); // later commands belong to other callers
         }
     }

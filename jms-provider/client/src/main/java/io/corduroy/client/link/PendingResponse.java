@@ -59,7 +59,12 @@ public final class PendingResponse<T> implements Completion<T>, SendCompletion, 
     private void finish(@Nullable Object value) {
         result = value;
         if (!waiter.equals(Thread.currentThread())) {
-            waking.execute(this);
+            try {
+                waking.execute(this);
+            } catch (Error e) {
+                run();
+                throw e;
+            }
         }
     }
 

@@ -100,6 +100,13 @@ public final class ConsumerQueue implements DeliveryTarget {
     }
 
     @Override
+    public void discard() {
+        synchronized (lock) {
+            waiting.clear();
+        }
+    }
+
+    @Override
     public void onBrowsed() {
         synchronized (lock) {
             browsed = true;

@@ -45,6 +45,9 @@ public final class ListenerExecutor {
 
         /** Called before the thread waits for work. */
         void onIdle();
+
+        /** An error has cut the session's own work short. Called without the lock, and must not allocate. */
+        void onError(Error error);
     }
 
     public ListenerExecutor(DeliveryGate gate, Source source, String threadName) {
@@ -208,8 +211,8 @@ public final class ListenerExecutor {
             if (thread == null) {
                 Thread newThread = new Thread(this::serve, threadName);
                 newThread.setDaemon(true);
+                newThread.start(); // first, since it can fail; the thread waits for the lock
                 thread = newThread;
-                newThread.start();
             }
             gate.lock.notifyAll();
         }
@@ -224,13 +227,30 @@ public final class ListenerExecutor {
     }
 
     private void serve() {
+        while (true) {
+            try {
+                serveUntilClosed();
+                return;
+            } catch (Error e) {
+                source.onError(e);
+                synchronized (gate.lock) {
+                    if (listening == Thread.currentThread() || inCallback) {
+                        endCall();
+                    }
+                    gate.waitOnce(CHECK_MS);
+                }
+            }
+        }
+    }
+
+    private void serveUntilClosed() {
         Runnable next = awaitNext(false);
         while (next != null) {
             boolean returned = false;
             try {
                 next.run();
                 returned = true;
-            } catch (RuntimeException | Error e) {
+            } catch (RuntimeException e) {
                 endCall(); // first, since logging can fail too when memory is short
                 LOG.error("a listener's call failed: session={}", threadName, e);
             }

@@ -51,9 +51,9 @@ final class ConnectionEvents {
 
     synchronized void onFailed(Failure failure) {
         if (state != State.ENDED) {
-            state = State.ENDED;
             call(observer -> observer.onFailed(connection, JmsExceptions.of(failure)));
             connection.exceptions.report(JmsExceptions.of(failure));
+            state = State.ENDED; // last, so that a report that finds no memory is repeated
         }
     }
 

@@ -304,6 +304,14 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     // Serving
 
     private void serve() {
+        try {
+            serveUntilClosed();
+        } catch (Error e) {
+            core.onError(e);
+        }
+    }
+
+    private void serveUntilClosed() {
         long pauseMs = FIRST_PAUSE_MS;
         while (awaitMessages()) {
             try {

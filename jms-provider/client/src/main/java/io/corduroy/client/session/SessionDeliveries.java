@@ -342,6 +342,11 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         });
     }
 
+    @Override
+    public void onError(Error error) {
+        core.onError(error);
+    }
+
     private void listen() {
         CorduroyConsumer consumer = Objects.requireNonNull(dueConsumer);
         Delivery delivery = Objects.requireNonNull(due);

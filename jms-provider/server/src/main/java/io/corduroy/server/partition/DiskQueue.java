@@ -103,7 +103,15 @@ public final class DiskQueue implements DiskTasks {
             task.run();
         } catch (RuntimeException | Error e) {
             // At worst this stalls the task's partition; the others continue.
-            LOG.error("a task of {} failed", name, e);
+            logFailure(e);
+        }
+    }
+
+    private void logFailure(Throwable cause) {
+        try {
+            LOG.error("a task of {} failed", name, cause);
+        } catch (OutOfMemoryError e) {
+            // The thread must outlive a full heap: no other would take its place.
         }
     }
 

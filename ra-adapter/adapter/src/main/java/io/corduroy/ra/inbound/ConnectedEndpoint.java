@@ -56,7 +56,7 @@ record ConnectedEndpoint(XAConnection connection, EndpointPool pool, ConnectionC
             });
             connection.start();
             return new ConnectedEndpoint(connection, pool, consumer);
-        } catch (JMSException | ResourceException | RuntimeException e) {
+        } catch (JMSException | ResourceException | RuntimeException | Error e) {
             connection.close();
             throw e;
         }

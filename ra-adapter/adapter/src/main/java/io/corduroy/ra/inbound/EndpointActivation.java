@@ -116,7 +116,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         }
         try {
             threads.run(this::connect);
-        } catch (WorkException | RuntimeException e) { // an exception would stop the shared timer
+        } catch (WorkException | RuntimeException | Error e) { // an exception would stop the shared timer
             onFailed(e);
         }
     }
@@ -152,7 +152,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
                 begun.end(spec.getStopTimeoutMs());
                 connectLater(); // unless it is stopped or paused
             }
-        } catch (JMSException | NamingException | ResourceException | RuntimeException e) {
+        } catch (JMSException | NamingException | ResourceException | RuntimeException | Error e) {
             onFailed(e);
         }
     }
@@ -171,11 +171,14 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         }
         deliveries.lastFailure.set(why);
         LOG.warn("message-driven bean lost its connection; reconnecting: {}: {}", spec, why.getMessage());
-        lost.end(spec.getStopTimeoutMs());
-        connectLater();
+        try {
+            lost.end(spec.getStopTimeoutMs());
+        } finally {
+            connectLater();
+        }
     }
 
-    private void onFailed(Exception why) {
+    private void onFailed(Throwable why) {
         boolean first;
         deliveries.lastFailure.set(why);
         synchronized (this) {
@@ -227,7 +230,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         }
         try {
             threads.run(() -> present.pool().closeIdle(spec.getSessionIdleMs()));
-        } catch (WorkException | RuntimeException e) { // an exception would stop the shared timer
+        } catch (WorkException | RuntimeException | Error e) { // an exception would stop the shared timer
             LOG.debug("could not schedule the closing of idle sessions; retrying later: {}", spec, e);
         }
     }

@@ -87,7 +87,7 @@ final class EndpointPool implements ServerSessionPool {
         }
         try {
             return open();
-        } catch (JMSException | RuntimeException e) {
+        } catch (JMSException | RuntimeException | Error e) {
             onFailure(System.nanoTime(), null);
             onDone(null);
             throw e;

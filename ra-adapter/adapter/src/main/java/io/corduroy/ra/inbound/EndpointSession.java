@@ -66,7 +66,7 @@ final class EndpointSession implements ServerSession, MessageListener {
         failed = false;
         try {
             threads.run(this::deliver);
-        } catch (WorkException e) {
+        } catch (WorkException | RuntimeException | Error e) {
             LOG.warn("the server's work manager rejected a delivery; the message will be redelivered", e);
             close(); // releases the message
             pool.onFailure(begunNs, null);
@@ -97,11 +97,14 @@ final class EndpointSession implements ServerSession, MessageListener {
                     e);
             deliveries.lastFailure.set(e);
         } finally {
-            if (!reusable) {
-                close(); // releases its undelivered messages
+            try {
+                if (!reusable) {
+                    close(); // releases its undelivered messages
+                }
+                recordOutcome(reusable);
+            } finally {
+                pool.onDone(reusable ? this : null);
             }
-            recordOutcome(reusable);
-            pool.onDone(reusable ? this : null);
         }
     }
 
@@ -150,9 +153,16 @@ final class EndpointSession implements ServerSession, MessageListener {
     void close() {
         MessageEndpoint last = endpoint;
         endpoint = null;
-        if (last != null) {
-            last.release();
+        try {
+            if (last != null) {
+                last.release();
+            }
+        } finally {
+            closeSession();
         }
+    }
+
+    private void closeSession() {
         try {
             session.close();
         } catch (JMSException e) {
