@@ -9,6 +9,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.WireFeature;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -482,7 +483,7 @@ public sealed interface ServerFrame extends Frame {
             if (version >= sinceVersion()) {
                 return this;
             }
-            return version >= ProtocolVersion.V2
+            return WireFeature.LAYOUTS.isIn(version)
                     ? with(origin, message, sentLane, fromStream, false)
                     : with(new Origin(origin.destination(), origin.reason()), message, SAME_LANE, false, false);
         }
