@@ -70,6 +70,10 @@ final class Dispatches<H> {
                     && producerHash == id.producerId().hashCode();
         }
 
+        boolean hasExpired(long nowMs) {
+            return expirationMs > 0 && expirationMs <= nowMs;
+        }
+
         /** Whether every client takes this out of its buffer before the other. */
         boolean precedes(Entry<H> other) {
             return sequence < other.sequence && priority >= other.priority;
@@ -88,6 +92,9 @@ final class Dispatches<H> {
     private final Set<Entry<H>> transacted = new LinkedHashSet<>();
 
     private Id.@Nullable TransactionId transaction;
+
+    /** The latest message since the previous batch that the client has reported as expired. It is settled. */
+    private @Nullable Entry<H> expired;
 
     /** How many unsettled messages the client has acknowledged without identifying them. Never too high. */
     private int inDoubt;
@@ -131,18 +138,19 @@ final class Dispatches<H> {
         unidentified = 0;
     }
 
+    /** Negative if the client will leave deliveries unreported. */
     int buffered() {
-        return (int) Math.max(0, buffered.size() - unidentified - dropped);
+        return (int) Math.max(Short.MIN_VALUE, buffered.size() - unidentified - dropped);
     }
 
     /** Whether the message that an ID names has expired. */
     boolean hasExpired(Id.MessageId id, long nowMs) {
         Entry<H> entry = find(id);
-        return entry != null && entry.expirationMs > 0 && entry.expirationMs <= nowMs;
+        return entry != null && entry.hasExpired(nowMs);
     }
 
     /** Returns the credit, once. Empty if the acknowledgment matches nothing, or is ambiguous in a transaction. */
-    Optional<Meaning<H>> acknowledge(MessageAck ack) {
+    Optional<Meaning<H>> acknowledge(MessageAck ack, long nowMs) {
         if (ack.transactionId() != null && !Objects.equals(transaction, ack.transactionId())) {
             transaction = ack.transactionId();
             transacted.clear();
@@ -156,7 +164,12 @@ final class Dispatches<H> {
                 : ack.firstMessageId() == null && last != null
                         ? unsettled.firstEntry().getValue()
                         : find(ack.firstMessageId());
-        if (settles && last != null && first != null && last.precedes(first) && isCurrent(ack, first, last)) {
+        if (settles
+                && last != null
+                && first != null
+                && !isExpired(first, nowMs)
+                && last.precedes(first)
+                && isCurrent(ack, first, last)) {
             // Only a redelivery explains this order. Clients before 5.16 do not report a message's first.
             unsettled.values().forEach(each -> each.recovered |= each.precedes(first));
         }
@@ -172,7 +185,7 @@ final class Dispatches<H> {
         } else if (single && (inDoubt == 0 || ack.kind() != Kind.STANDARD)) {
             meaning = meaning(ack, List.of(last), List.of());
         } else {
-            meaning = resolve(ack, first, last);
+            meaning = resolve(ack, first, last, nowMs);
         }
         if (last != null) {
             Entry<H> oldest = first == null ? last : first;
@@ -181,9 +194,9 @@ final class Dispatches<H> {
             }
             buffered.remove(oldest.sequence);
             buffered.remove(last.sequence);
-            // In a transaction, the client reports a message as delivered even if it has expired on arrival, behind
-            // others.
-            boolean mayBeExpired = last.expirationMs > 0 && ack.transactionId() != null && ack.kind() != Kind.STANDARD;
+            // The client may name a message that has expired on arrival, behind others.
+            boolean mayBeExpired = isExpired(last, nowMs)
+                    || (last.expirationMs > 0 && ack.transactionId() != null && ack.kind() != Kind.STANDARD);
             if (isCurrent(ack, last, last) && !mayBeExpired) {
                 returnCredit(ack, single, first != null, last.sequence, last.priority);
             }
@@ -191,6 +204,7 @@ final class Dispatches<H> {
             long sequence = lastId.brokerSequenceId();
             returnCredit(ack, single, false, sequence, buffered.getOrDefault(sequence, Integer.MAX_VALUE));
         }
+        expired = ack.kind() == Kind.EXPIRED ? last : ack.kind() == Kind.STANDARD ? null : expired;
         // After a recovery or a poison acknowledgment, the client leaves as many later deliveries out of its counts.
         unidentified = switch (ack.kind()) {
             case DELIVERED, POISON, EXPIRED ->
@@ -216,7 +230,41 @@ final class Dispatches<H> {
         return transacted.size() == ack.messageCount() && transacted.contains(first) && transacted.contains(last);
     }
 
-    private Optional<Meaning<H>> resolve(MessageAck ack, @Nullable Entry<H> first, Entry<H> last) {
+    /**
+     * A message that expires on arrival is in the client's batch for a moment, whatever waits before it. Empty if the
+     * acknowledgment does not look like one of that moment.
+     */
+    private Optional<Meaning<H>> withExpired(MessageAck ack, Entry<H> first, Entry<H> last, long nowMs) {
+        int count = ack.messageCount();
+        List<Entry<H>> range = range(first, last);
+        if (count == 2 && (isExpired(first, nowMs) || isExpired(last, nowMs))) {
+            return meaning(ack, List.of(first, last), List.of());
+        } else if (count > 2 && isExpired(last, nowMs) && range.size() > (last == expired ? count - 2 : count)) {
+            if (ack.transactionId() != null && !reorders) {
+                return meaning(ack, range.subList(0, count - 1), List.of());
+            } else if (ack.transactionId() == null) {
+                inDoubt += ack.kind() == Kind.STANDARD ? count - 2 : 0;
+                dropped += count - 2;
+                return meaning(ack, List.of(first, last), List.of());
+            }
+        } else if (count > 2 && range.size() == count - 1 && !reorders) {
+            List<Entry<H>> others = receivable(last);
+            others.removeIf(each ->
+                    each.hasExpired(nowMs) || (each.sequence >= first.sequence && each.sequence <= last.sequence));
+            boolean follows = Stream.concat(Stream.ofNullable(expired), unsettled.values().stream())
+                    .anyMatch(each -> each.sequence > last.sequence && isExpired(each, nowMs));
+            if (follows && others.isEmpty()) {
+                return meaning(ack, range, List.of());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isExpired(Entry<H> entry, long nowMs) {
+        return entry == expired || entry.hasExpired(nowMs);
+    }
+
+    private Optional<Meaning<H>> resolve(MessageAck ack, @Nullable Entry<H> first, Entry<H> last, long nowMs) {
         int count = ack.messageCount();
         boolean poison = ack.kind() == Kind.POISON;
         boolean inTransaction = ack.transactionId() != null && !poison;
@@ -225,6 +273,11 @@ final class Dispatches<H> {
         List<Entry<H>> range = range(first, last);
         if (poison && isOfRollback(ack, first, last)) {
             return meaning(ack, List.copyOf(transacted), List.of());
+        }
+        Optional<Meaning<H>> explained =
+                first != null && current && first != last ? withExpired(ack, first, last, nowMs) : Optional.empty();
+        if (explained.isPresent()) {
+            return explained;
         } else if (range.size() == count && count > 0 && !(reorders && current)) {
             return meaning(ack, range, List.of());
         }
@@ -289,7 +342,10 @@ final class Dispatches<H> {
                         .values());
     }
 
-    private Optional<Meaning<H>> meaning(MessageAck ack, List<Entry<H>> named, List<Entry<H>> again) {
+    private Optional<Meaning<H>> meaning(MessageAck ack, List<Entry<H>> meant, List<Entry<H>> again) {
+        List<Entry<H>> named = expired == null
+                ? meant
+                : meant.stream().filter(each -> each != expired).toList();
         boolean enlists = ack.transactionId() != null && (ack.kind() == Kind.STANDARD || ack.kind() == Kind.INDIVIDUAL);
         for (Entry<H> entry : named) {
             buffered.remove(entry.sequence);
@@ -330,7 +386,9 @@ final class Dispatches<H> {
         if (id == null) {
             return null;
         }
-        Entry<H> entry = unsettled.get(id.brokerSequenceId());
+        Entry<H> entry = expired != null && expired.sequence == id.brokerSequenceId()
+                ? expired
+                : unsettled.get(id.brokerSequenceId());
         return entry != null && entry.has(id)
                 ? entry
                 : unsettled.values().stream()

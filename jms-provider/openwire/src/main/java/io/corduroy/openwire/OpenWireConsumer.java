@@ -152,7 +152,7 @@ final class OpenWireConsumer implements Receiver.Listener {
     /** Returns false, without a response, if the acknowledgment does not match the dispatches. */
     boolean acknowledge(Command.MessageAck sent, @Nullable Transaction transaction, long nowMs) {
         Command.MessageAck ack = isOldExpiry(sent, nowMs) ? sent.as(Command.MessageAck.Kind.EXPIRED) : sent;
-        Optional<Dispatches.Meaning<Unsettled>> meant = dispatches.acknowledge(ack);
+        Optional<Dispatches.Meaning<Unsettled>> meant = dispatches.acknowledge(ack, nowMs);
         meant.ifPresent(meaning -> {
             settle(meaning.named(), ack, transaction);
             if (!meaning.again().isEmpty()) {

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs {@link Dispatches} against a twin of a client's buffer. {@code -Dseeds} and {@code -Dfirst} choose the histories. */
@@ -54,7 +55,7 @@ class DispatchesPropertyTest {
         }
 
         var meaning = dispatches
-                .acknowledge(ack(Kind.STANDARD, 0, count, count + 2, null))
+                .acknowledge(ack(Kind.STANDARD, 0, count, count + 2, null), 0)
                 .orElseThrow();
 
         assertThat(meaning.named()).containsExactly(0, count);
@@ -70,7 +71,8 @@ class DispatchesPropertyTest {
         }
 
         // 1 and 2 were recovered. The application has then received 3, 4 and 1.
-        var meaning = dispatches.acknowledge(ack(Kind.STANDARD, 3, 1, 3, null)).orElseThrow();
+        var meaning =
+                dispatches.acknowledge(ack(Kind.STANDARD, 3, 1, 3, null), 0).orElseThrow();
 
         assertThat(meaning.named()).containsExactlyInAnyOrder(1, 3);
         assertThat(meaning.again()).isEmpty();
@@ -84,8 +86,8 @@ class DispatchesPropertyTest {
         }
         Id.MessageId stale = new Id.MessageId(null, PRODUCER, 3, -9);
 
-        dispatches.acknowledge(new MessageAck(0, false, null, CONSUMER, Kind.DELIVERED, null, id(3), 1, null));
-        dispatches.acknowledge(new MessageAck(0, false, null, CONSUMER, Kind.REDELIVERED, id(1), stale, 2, null));
+        dispatches.acknowledge(new MessageAck(0, false, null, CONSUMER, Kind.DELIVERED, null, id(3), 1, null), 0);
+        dispatches.acknowledge(new MessageAck(0, false, null, CONSUMER, Kind.REDELIVERED, id(1), stale, 2, null), 0);
 
         assertThat(dispatches.seen(-1)).containsExactly(1, 3);
     }
@@ -97,10 +99,28 @@ class DispatchesPropertyTest {
         dispatches.add(id(1), 4, 0, 1);
         dispatches.add(id(2), 4, 1_000, 2);
 
-        dispatches.acknowledge(ack(kind, 2, 2, 2, new Id.LocalTransactionId(1)));
-        dispatches.acknowledge(ack(Kind.EXPIRED, 2, 2, 1, null));
+        dispatches.acknowledge(ack(kind, 2, 2, 2, new Id.LocalTransactionId(1)), 0);
+        dispatches.acknowledge(ack(Kind.EXPIRED, 2, 2, 1, null), 0);
 
         assertThat(dispatches.seen(2)).isEmpty();
+    }
+
+    /** 1 and 2 are received, 3 waits, and 4 expires on arrival while the application commits. */
+    @ParameterizedTest
+    @CsvSource({"true,4", "true,2", "false,4", "false,2"})
+    void aBatchMayIncludeAMessageThatExpiredOnArrival(boolean isReportedFirst, int last) {
+        Dispatches<Integer> dispatches = new Dispatches<>(true);
+        for (int i = 1; i <= 4; i++) {
+            dispatches.add(id(i), 4, i == 4 ? 1_000 : 0, i);
+        }
+        if (isReportedFirst) {
+            dispatches.acknowledge(ack(Kind.EXPIRED, 4, 4, 1, null), 2_000);
+        }
+
+        var meaning = dispatches.acknowledge(ack(Kind.STANDARD, 1, last, 3, new Id.LocalTransactionId(1)), 2_000);
+
+        assertThat(meaning.orElseThrow().named()).containsExactly(1, 2);
+        assertThat(dispatches.seen(-1)).doesNotContain(3);
     }
 
     private static Id.MessageId id(int sequence) {
@@ -288,7 +308,7 @@ class DispatchesPropertyTest {
             if (ack.kind() == Kind.STANDARD && ack.transactionId() == null) {
                 acknowledged.addAll(meant);
             }
-            Optional<Dispatches.Meaning<Integer>> meaning = dispatches.acknowledge(ack);
+            Optional<Dispatches.Meaning<Integer>> meaning = dispatches.acknowledge(ack, 0);
             events.add(ack.kind() + " of " + (meant.isEmpty() ? delivered : meant) + " among " + priorityOf.size()
                     + ": " + meaning);
             if (meaning.isEmpty()) {
