@@ -57,7 +57,9 @@ enum Deviation {
     /** With individual acknowledgments in a transaction, the next transaction may take what a rollback during a failover returns. */
     FAILOVER_ROLLBACK_CONSUMES,
     /** An individually acknowledging listener that recovers stops reporting deliveries. With a small prefetch, it does not fail. */
-    INDIVIDUAL_RECOVER_STALLS;
+    INDIVIDUAL_RECOVER_STALLS,
+    /** Without prefetch, a consumer's first {@code receive} can hang if the connection fails just then. The driver waits with it. */
+    FIRST_PULL_RACES_FAILOVER;
 
     /** The given deviations, without those that {@code model.strict} names, which shows that a provider needs them. */
     static Set<Deviation> unlessStrict(Deviation... deviations) {

@@ -10,8 +10,10 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -34,6 +36,7 @@ final class LedgerClient {
     private final boolean listens;
     private final SplittableRandom script;
     private final List<Consumer> consumers = new ArrayList<>();
+    private final Set<MessageConsumer> asked = new HashSet<>();
     private final List<Held> held = new ArrayList<>();
     private @Nullable Connection connection;
     private @Nullable Work work;
@@ -47,6 +50,7 @@ final class LedgerClient {
         sources = client.sources();
         listens = client.listens()
                 && !driver.options.has(Effect.NO_LISTENERS)
+                && !driver.options.has(Effect.PULLS)
                 && (sources.size() == 1 || driver.client.serializesListeners());
         script = new SplittableRandom(driver.history.seed() + name.hashCode());
         boolean named = sources.stream().anyMatch(source -> source.kind() == Kind.DURABLE);
@@ -137,14 +141,12 @@ final class LedgerClient {
             for (int tries = listens ? 0 : consumers.size(); tries > 0; tries--) {
                 turn = (turn + 1) % consumers.size();
                 Consumer consumer = consumers.get(turn);
-                Message message = timeoutMs == 0
-                        ? consumer.jms().receiveNoWait()
-                        : consumer.jms().receive(Math.max(1, timeoutMs / consumers.size()));
-                if (message != null) {
-                    take(consumer, message);
-                    if (mode.isAutomatic() || (driver.finishing && script.nextInt(3) == 0)) {
-                        settle(true);
-                    }
+                boolean races = driver.options.has(Effect.PULLS)
+                        && !asked.contains(consumer.jms())
+                        && deviates(Deviation.FIRST_PULL_RACES_FAILOVER);
+                if (races
+                        ? driver.unlessFaulting(ms -> receive(consumer, ms), timeoutMs)
+                        : receive(consumer, timeoutMs)) {
                     return true;
                 }
             }
@@ -152,6 +154,20 @@ final class LedgerClient {
             driver.tolerate(e);
         }
         return false;
+    }
+
+    private boolean receive(Consumer consumer, int timeoutMs) throws JMSException {
+        asked.add(consumer.jms());
+        Message message = timeoutMs == 0
+                ? consumer.jms().receiveNoWait()
+                : consumer.jms().receive(Math.max(1, timeoutMs / consumers.size()));
+        if (message != null) {
+            take(consumer, message);
+            if (mode.isAutomatic() || (driver.finishing && script.nextInt(3) == 0)) {
+                settle(true);
+            }
+        }
+        return message != null;
     }
 
     private void take(Consumer consumer, Message message) throws JMSException {

@@ -28,7 +28,8 @@ final class LedgerDriver extends Run {
     /** Only a message that is late is looked for among the dead letters. */
     private static final int LATE_MS = 50;
 
-    private interface Poll {
+    /** Returns whether a message came. */
+    interface Poll {
         boolean receive(int timeoutMs) throws JMSException;
     }
 
@@ -39,6 +40,7 @@ final class LedgerDriver extends Run {
     private final List<Connection> connections = new ArrayList<>();
     private @Nullable MessageConsumer deadLetters;
     private int nextId;
+    private boolean faulting;
 
     /** Listeners no longer fail. */
     volatile boolean finishing;
@@ -92,6 +94,23 @@ final class LedgerDriver extends Run {
                 tolerate(e);
             }
         }
+    }
+
+    @Override
+    synchronized void onFault(boolean crash) {
+        super.onFault(crash);
+        faulting = true;
+    }
+
+    @Override
+    synchronized void onFaultEnded() {
+        faulting = false;
+        super.onFaultEnded();
+    }
+
+    /** Makes a call that a fault must not overlap. Returns false without it during a fault. */
+    synchronized boolean unlessFaulting(Poll poll, int timeoutMs) throws JMSException {
+        return !faulting && poll.receive(timeoutMs);
     }
 
     private void perform(Step step, Session sending, MessageProducer producer) throws JMSException {

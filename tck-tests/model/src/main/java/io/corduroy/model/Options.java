@@ -32,6 +32,8 @@ record Options(List<Choice> chosen) {
         ASYNCHRONOUS_SEND,
         /** Listeners are not possible. */
         NO_LISTENERS,
+        /** The same, because each {@code receive} asks the broker. */
+        PULLS,
         /** The client reconnects, and suppresses what it takes for duplicates. */
         FAILOVER,
         /** Messages are redelivered after a delay, or {@code receive} may miss one that is on its way. */

@@ -34,7 +34,7 @@ record ClassicClient(Provider broker, List<String> addresses) implements Foreign
                             "jms.prefetchPolicy.all=2",
                             "jms.prefetchPolicy.all=7")
                     .or(Effect.NONE, "jms.prefetchPolicy.all=32766")
-                    .or(Effect.NO_LISTENERS, "jms.prefetchPolicy.all=0"),
+                    .or(Effect.PULLS, "jms.prefetchPolicy.all=0"),
             Group.of(
                     2,
                     Effect.LIMITED_DELIVERIES,
@@ -156,7 +156,8 @@ record ClassicClient(Provider broker, List<String> addresses) implements Foreign
                 Deviation.RANGE_FITS_BY_CHANCE,
                 Deviation.CLOSE_CHARGES_PASSED,
                 Deviation.FAILOVER_ROLLBACK_CONSUMES,
-                Deviation.INDIVIDUAL_RECOVER_STALLS);
+                Deviation.INDIVIDUAL_RECOVER_STALLS,
+                Deviation.FIRST_PULL_RACES_FAILOVER);
     }
 
     @Override
