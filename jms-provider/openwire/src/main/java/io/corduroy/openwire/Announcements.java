@@ -40,6 +40,8 @@ final class Announcements {
     private final String ownPrefix;
     private long sequence;
 
+    final Echoes echoes;
+
     /** The advisory consumer that a client opens by itself. */
     Id.@Nullable ConsumerId watcher;
 
@@ -49,6 +51,7 @@ final class Announcements {
         this.connection = connection;
         this.link = link;
         this.siblings = siblings;
+        echoes = new Echoes(link);
         ownPrefix = id.value() + ":";
         key = Siblings.Key.of(connection.user(), id);
     }
@@ -92,6 +95,7 @@ final class Announcements {
 
     void onEnded() {
         watcher = null;
+        echoes.giveUp();
         List.copyOf(shared).forEach(this::onDeleted);
         siblings.leave(key, this);
     }
@@ -115,18 +119,41 @@ final class Announcements {
         }
     }
 
-    /** A pool may reply on any of its connections. */
-    void announce(@Nullable Destination replyTo) {
-        if (replyTo != null && replyTo.isTemporary()) {
-            if (!announced.contains(replyTo)) {
-                onEachSibling(sibling -> sibling.addIfRead(replyTo));
-            }
-            add(replyTo);
+    void announce(Destination destination) {
+        if (destination.isTemporary()) {
+            add(destination);
         }
     }
 
+    /**
+     * A pool may reply on any of its connections, as soon as it has the request. So that waits until the siblings' clients have
+     * read the announcement. Returns false, without running the action, if there is nothing to wait for.
+     */
+    boolean announceToAll(Destination replyTo, Runnable whenKnown) {
+        List<Announcements> others = replyTo.isTemporary() && !announced.contains(replyTo) && !isOwn(replyTo)
+                ? siblings.of(key, this)
+                : List.of();
+        announce(replyTo);
+        AtomicInteger awaited = new AtomicInteger(others.size());
+        for (Announcements sibling : others) {
+            sibling.execute(() -> {
+                sibling.addIfRead(replyTo);
+                sibling.echoes.request(() -> {
+                    if (awaited.decrementAndGet() == 0) {
+                        execute(whenKnown);
+                    }
+                });
+            });
+        }
+        return !others.isEmpty();
+    }
+
+    private boolean isOwn(Destination temporary) {
+        return temporary.name().startsWith(ownPrefix);
+    }
+
     private void add(Destination destination) {
-        if (watcher == null || destination.name().startsWith(ownPrefix)) {
+        if (watcher == null || isOwn(destination)) {
             return;
         }
         if (!announced.remove(destination)) {

@@ -158,6 +158,10 @@ final class Commands {
         }));
     }
 
+    void onHeartbeat() {
+        announcements.echoes.onHeartbeat();
+    }
+
     void closeConsumers(long lastDelivered) {
         consumers.closeAll(each -> true, lastDelivered);
     }

@@ -39,6 +39,9 @@ final class OpenWireConsumer implements Receiver.Listener {
     private int prefetch;
     private boolean pulling;
 
+    /** A dispatch waits until its reply destination is announced. */
+    private boolean holding;
+
     /** The latest pull's timeout, when it began, and the sequence of the dispatch that ended it. */
     private long pullTimeoutMs;
 
@@ -85,13 +88,13 @@ final class OpenWireConsumer implements Receiver.Listener {
         prefetch = messages;
         if (messages > 0 || !pulling) {
             cancelPull();
-            receiver().credit(prefetch - dispatches.buffered());
+            grantCredit();
         }
     }
 
     /** An empty dispatch ends a fruitless pull, but would end a browser too. */
     void pull(long timeoutMs) {
-        if (prefetch > 0) {
+        if (prefetch > 0 || holding) {
             return;
         }
         cancelPull();
@@ -132,21 +135,40 @@ final class OpenWireConsumer implements Receiver.Listener {
                 replies.negotiation().version());
         replies.requireFits(
                 new Command.MessageDispatch(id, message.destination(), message, true, true)); // its largest form
-        announcements.announce(message.replyTo());
         dispatches.add(message.messageId(), message.priority(), message.expirationMs(), handle);
         handle.whenSettled(() -> dispatches.onSettled(sequence));
         pulled = pulling ? sequence : -1;
         cancelPull();
-        replies.link()
-                .send(new Command.MessageDispatch(
-                        id,
-                        message.destination(),
-                        message,
-                        inbound.delivery().presumed(),
-                        dispatches.settles && groups.isFirst(message)));
+        Command dispatch = new Command.MessageDispatch(
+                id,
+                message.destination(),
+                message,
+                inbound.delivery().presumed(),
+                dispatches.settles && groups.isFirst(message));
+        Destination replyTo = message.replyTo();
+        if (replyTo != null && browses) {
+            announcements.announce(replyTo);
+        } else if (replyTo != null) {
+            holding = announcements.announceToAll(replyTo, () -> release(dispatch));
+        }
+        if (holding) {
+            receiver().credit(0);
+        } else {
+            replies.link().send(dispatch);
+        }
         if (!dispatches.settles && !browses) {
             receiver().settle(List.of(handle), Outcome.ACCEPTED, Completion.ignored());
         }
+    }
+
+    private void release(Command dispatch) {
+        holding = false;
+        replies.link().send(dispatch);
+        grantCredit();
+    }
+
+    private void grantCredit() {
+        receiver().credit(holding || prefetch == 0 ? 0 : prefetch - dispatches.buffered());
     }
 
     /** Returns false, without a response, if the acknowledgment does not match the dispatches. */
@@ -160,7 +182,7 @@ final class OpenWireConsumer implements Receiver.Listener {
             }
         });
         if (prefetch > 0) {
-            receiver().credit(prefetch - dispatches.buffered());
+            grantCredit();
         }
         return meant.isPresent();
     }

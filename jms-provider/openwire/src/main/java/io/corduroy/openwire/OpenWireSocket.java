@@ -71,6 +71,8 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
         } else if (command instanceof Command.KeepAliveInfo heartbeat) {
             if (heartbeat.echoRequired()) {
                 onIdle(link);
+            } else if (commands != null) {
+                commands.onHeartbeat();
             }
         } else if (command instanceof Command.ShutdownInfo) {
             link.close("the client has closed the connection");

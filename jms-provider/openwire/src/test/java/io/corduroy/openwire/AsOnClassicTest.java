@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.Await;
+import io.corduroy.harness.OpenWireClient;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
@@ -17,7 +18,13 @@ import java.io.IOException;
 import java.util.List;
 import org.apache.activemq.ActiveMQConnection;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.advisory.AdvisorySupport;
 import org.apache.activemq.command.ActiveMQTempQueue;
+import org.apache.activemq.command.ConnectionId;
+import org.apache.activemq.command.ConnectionInfo;
+import org.apache.activemq.command.ConsumerInfo;
+import org.apache.activemq.command.KeepAliveInfo;
+import org.apache.activemq.command.MessageDispatch;
 import org.apache.activemq.transport.failover.FailoverTransport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,9 +58,9 @@ class AsOnClassicTest extends ListenerFixture {
 
         next(started(pool.createConnection()).createSession().createConsumer(queue));
 
+        assertThat(earlier.isDeleted(replies)).isFalse();
         assertThat(((ActiveMQConnection) started(pool.createConnection())).isDeleted(replies))
                 .isFalse();
-        Await.until("the earlier connection knows it", () -> !earlier.isDeleted(replies));
         Session replying = earlier.createSession();
         replying.createProducer(null).send(replies, replying.createTextMessage("a"));
         assertThat(show(next(caller.createConsumer(replies)))).isEqualTo("a");
@@ -101,6 +108,37 @@ class AsOnClassicTest extends ListenerFixture {
         producer.send(writing.createTextMessage("b"));
 
         assertThat(show(next(consumer))).isEqualTo("b");
+    }
+
+    @Test
+    void aRequestWaitsUntilThePoolHasReadItsReplyDestination() throws Exception {
+        try (OpenWireClient inbound = raw();
+                OpenWireClient outbound = raw()) {
+            for (OpenWireClient client : List.of(inbound, outbound)) {
+                ConnectionInfo login = client.login();
+                login.setConnectionId(new ConnectionId("ID:pool-" + (client == inbound ? 1 : 2)));
+                client.must(login);
+                ConsumerInfo watcher = client.consumer(AdvisorySupport.TEMP_DESTINATION_COMPOSITE_ADVISORY_TOPIC, 10);
+                watcher.getConsumerId().setSessionId(-1);
+                client.must(watcher);
+            }
+            inbound.must(inbound.consumer(wireQueue(), 10));
+            Session caller = session();
+            Message request = caller.createTextMessage("a");
+            request.setJMSReplyTo(caller.createTemporaryQueue());
+
+            caller.createProducer(queue).send(request);
+            send("b");
+
+            assertThat(outbound.next(KeepAliveInfo.class).isResponseRequired()).isTrue();
+            assertThat(outbound.take(MessageDispatch.class)).hasSize(1);
+            outbound.send(new KeepAliveInfo());
+            inbound.next(MessageDispatch.class); // the announcement
+            for (String text : List.of("a", "b")) {
+                assertThat(show((Message) inbound.next(MessageDispatch.class).getMessage()))
+                        .isEqualTo(text);
+            }
+        }
     }
 
     @Test
