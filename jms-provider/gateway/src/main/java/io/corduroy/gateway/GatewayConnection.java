@@ -56,8 +56,10 @@ public final class GatewayConnection {
     private final Set<DestinationName> temporaries = new HashSet<>();
     private final List<Completion<Nothing>> closers = new ArrayList<>(0);
     private GatewayEngine host;
+    private @Nullable Cancellable waitingLimit;
     private boolean attempted;
     private boolean loggingIn;
+    private boolean dismissed;
     private long patientUntilMs = Long.MIN_VALUE;
 
     public GatewayConnection(Gateway gateway, Link<?> socket, Login login, Listener listener) {
@@ -244,7 +246,9 @@ public final class GatewayConnection {
 
     /** Runs an action when no call is unfinished, unless the connection is closed first. Sends no longer wait long for room. */
     public void whenIdle(Runnable action) {
+        dismissed = true;
         onClientGone();
+        limitWaiting();
         host.steps.run(() -> host.backlog.whenEmpty(() -> host.run(action)));
     }
 
@@ -253,6 +257,7 @@ public final class GatewayConnection {
      * of the unsettled messages the application has seen, so they return without counting as delivered.
      */
     public void dismissReceivers() {
+        dismissed = true;
         List.copyOf(host.receivers.values()).forEach(Receiver::dismiss);
     }
 
@@ -289,6 +294,7 @@ public final class GatewayConnection {
         List.copyOf(host.receivers.values()).forEach(Receiver::wake);
         Cancellable timeout = host.schedule(CLOSE_TIMEOUT_MS, () -> end(false));
         onClientGone();
+        limitWaiting();
         host.steps.run(() -> {
             limitBlocking();
             host.engine.onTurnEnd();
@@ -308,6 +314,22 @@ public final class GatewayConnection {
         host.run(this::limitBlocking);
     }
 
+    /**
+     * Gives up calls that wait for other clients, unless the client is there to await them. They would hold up its next login or the
+     * server's stop, and may be waiting for a transaction that only the end of this connection rolls back.
+     */
+    private void limitWaiting() {
+        if (waitingLimit == null && !host.ended) {
+            waitingLimit = host.schedule(BLOCKED_AT_CLOSE_MS, () -> {
+                waitingLimit = null;
+                limitWaiting();
+                if (dismissed || !host.socket.isOpen()) {
+                    host.steps.abandonAside(Failure.connectionLost("the connection ended while the call waited"));
+                }
+            });
+        }
+    }
+
     private void limitBlocking() {
         host.sendingSessions.all.forEach(session -> host.engine.limitBlocking(session.id(), BLOCKED_AT_CLOSE_MS));
     }
@@ -317,6 +339,9 @@ public final class GatewayConnection {
             return;
         }
         host.ended = true;
+        if (waitingLimit != null) {
+            waitingLimit.cancel();
+        }
         host.receivers.values().forEach(Receiver::discard);
         host.receivers.clear();
         host.engine.close();

@@ -1,9 +1,12 @@
 package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
 import io.corduroy.server.listener.EngineHost;
 import java.util.ArrayDeque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -43,14 +46,55 @@ final class Steps {
 
     private record Step(Caller caller, Consumer<Runnable> body) {}
 
+    /** An awaited step that has begun. Only its first outcome counts. */
+    private final class Call<T> {
+        private final Completion<T> completion;
+        private final Runnable done;
+        private boolean ended;
+
+        Call(Completion<T> completion, Runnable done) {
+            this.completion = completion;
+            this.done = done;
+        }
+
+        void stepAside() {
+            if (!ended && aside.add(this)) {
+                host.run(advance);
+            }
+        }
+
+        void onDone(T value) {
+            end(() -> completion.onDone(value));
+        }
+
+        void onFailed(Failure failure) {
+            end(() -> completion.onFailed(failure));
+        }
+
+        private void end(Runnable report) {
+            if (ended) {
+                return;
+            }
+            ended = true;
+            backlog.countLookups(-1);
+            if (aside.remove(this)) {
+                unpark();
+                backlog.remove(0);
+            } else {
+                done.run();
+            }
+            report.run();
+        }
+    }
+
     private final ArrayDeque<Step> waiting = new ArrayDeque<>(2);
     private final ArrayDeque<Step> parked = new ArrayDeque<>(0);
     private final Set<Object> parkedOwners = new HashSet<>(0);
+    private final Set<Call<?>> aside = new LinkedHashSet<>(0);
     private final EngineHost host;
     private final Backlog backlog;
     private final Runnable advance = this::advance;
     private final Runnable next = this::next;
-    private int aside;
     private boolean busy;
 
     Steps(EngineHost host, Backlog backlog) {
@@ -90,26 +134,14 @@ final class Steps {
     <T> void await(Caller caller, Completion<T> completion, BiConsumer<Completion<T>, Runnable> step) {
         backlog.countLookups(1);
         add(caller, done -> {
-            boolean[] steppedAside = {false};
-            Runnable stepAside = () -> {
-                if (!steppedAside[0]) {
-                    steppedAside[0] = true;
-                    aside++;
-                    host.run(advance);
-                }
-            };
-            Runnable ended = () -> {
-                backlog.countLookups(-1);
-                if (steppedAside[0]) {
-                    aside--;
-                    unpark();
-                    backlog.remove(0);
-                } else {
-                    done.run();
-                }
-            };
-            step.accept(outside(completion.precededBy(ended)), stepAside);
+            Call<T> call = new Call<>(completion, done);
+            step.accept(outside(Completion.of(call::onDone, call::onFailed)), call::stepAside);
         });
+    }
+
+    /** Fails the calls that have stepped aside. Their own outcomes are dropped. */
+    void abandonAside(Failure why) {
+        List.copyOf(aside).forEach(call -> call.onFailed(why));
     }
 
     /** A step whose outcome only the end of the connection waits for. */
@@ -151,7 +183,7 @@ final class Steps {
 
     private void advance() {
         Step step = waiting.poll();
-        while (step != null && aside > 0 && park(step)) {
+        while (step != null && !aside.isEmpty() && park(step)) {
             step = waiting.poll();
         }
         busy = step != null;
