@@ -171,7 +171,12 @@ final class Consumers {
         if (transaction != null) {
             transaction.fail(unmatched);
         }
-        if (consumes && transaction == null && !ack.consumerId().equals(announcements.watcher)) {
+        // As on Classic, a replayed one succeeds. Otherwise receive() throws, and the client takes the redelivery for a
+        // duplicate.
+        if (consumes
+                && transaction == null
+                && !connection.isAwaitingPredecessor()
+                && !ack.consumerId().equals(announcements.watcher)) {
             replies.ifAwaited(ack).onFailed(unmatched);
         } else {
             replies.succeed(ack);

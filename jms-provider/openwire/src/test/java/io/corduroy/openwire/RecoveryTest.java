@@ -20,6 +20,7 @@ import org.apache.activemq.command.ActiveMQQueue;
 import org.apache.activemq.command.ActiveMQTempQueue;
 import org.apache.activemq.command.ActiveMQTextMessage;
 import org.apache.activemq.command.ConnectionInfo;
+import org.apache.activemq.command.ConsumerInfo;
 import org.apache.activemq.command.DataArrayResponse;
 import org.apache.activemq.command.LocalTransactionId;
 import org.apache.activemq.command.MessageAck;
@@ -106,6 +107,21 @@ class RecoveryTest extends ListenerFixture {
         }
 
         assertThat(flags).containsExactly(true, false, false, true);
+    }
+
+    @Test
+    void aReplayedAcknowledgmentThatMatchesNothingSucceeds() throws Exception {
+        try (OpenWireClient client = raw()) {
+            ConnectionInfo login = client.login();
+            login.setFailoverReconnect(true);
+            client.must(login);
+            ConsumerInfo consumer = client.consumer(wireQueue(), 1);
+            client.must(consumer);
+            MessageAck replayed = new MessageAck(client.message(wireQueue(), 0), MessageAck.STANDARD_ACK_TYPE, 1);
+            replayed.setConsumerId(consumer.getConsumerId());
+
+            assertThat(client.ask(replayed)).isEmpty();
+        }
     }
 
     @Test

@@ -56,8 +56,11 @@ enum Deviation {
     CLOSE_CHARGES_PASSED,
     /** With individual acknowledgments in a transaction, the next transaction may take what a rollback during a failover returns. */
     FAILOVER_ROLLBACK_CONSUMES,
-    /** An individually acknowledging listener that recovers stops reporting deliveries. With a small prefetch, it does not fail. */
-    INDIVIDUAL_RECOVER_STALLS,
+    /**
+     * After a recovery the client leaves deliveries unreported, which can use up a small prefetch. Such individually acknowledging
+     * listeners do not fail, and after a failover an idle session acknowledges.
+     */
+    RECOVER_HIDES_DELIVERIES,
     /** Without prefetch, a consumer's first {@code receive} can hang if the connection fails just then. The driver waits with it. */
     FIRST_PULL_RACES_FAILOVER;
 

@@ -186,6 +186,20 @@ final class LedgerClient {
         }
     }
 
+    void acknowledgeIfStalled() throws JMSException {
+        Work open = work;
+        if (open != null
+                && !mode.isAutomatic()
+                && driver.options.has(Effect.SMALL_PREFETCH)
+                && deviates(Deviation.RECOVER_HIDES_DELIVERIES)) {
+            open.connection.stop();
+            if (!held.isEmpty()) {
+                settle(true);
+            }
+            open.connection.start();
+        }
+    }
+
     void settleFromOutside(boolean commit) {
         if (!listens && !mode.isAutomatic() && work != null) {
             settle(commit);

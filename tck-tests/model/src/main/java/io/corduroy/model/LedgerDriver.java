@@ -179,6 +179,9 @@ final class LedgerDriver extends Run {
             boolean received = false;
             for (LedgerClient each : clients) {
                 received |= each.receive(received ? 0 : timeoutMs);
+                if (!received && timeoutMs == LATE_MS && isDisrupted()) {
+                    each.acknowledgeIfStalled();
+                }
             }
             return received;
         });

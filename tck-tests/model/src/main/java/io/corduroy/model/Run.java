@@ -56,7 +56,7 @@ abstract class Run {
     final boolean stallsAfterRecovery(History.Mode listener) {
         return listener == History.Mode.INDIVIDUAL
                 && options.has(Options.Effect.SMALL_PREFETCH)
-                && provider.deviations().contains(Deviation.INDIVIDUAL_RECOVER_STALLS);
+                && provider.deviations().contains(Deviation.RECOVER_HIDES_DELIVERIES);
     }
 
     final boolean isDisrupted() {

@@ -156,7 +156,7 @@ record ClassicClient(Provider broker, List<String> addresses) implements Foreign
                 Deviation.RANGE_FITS_BY_CHANCE,
                 Deviation.CLOSE_CHARGES_PASSED,
                 Deviation.FAILOVER_ROLLBACK_CONSUMES,
-                Deviation.INDIVIDUAL_RECOVER_STALLS,
+                Deviation.RECOVER_HIDES_DELIVERIES,
                 Deviation.FIRST_PULL_RACES_FAILOVER);
     }
 

@@ -97,7 +97,7 @@ abstract class ListenerModel {
         int round = 0;
         try (Corduroy servers = start(NODES, 4)) {
             ForeignClient client = client(servers, addresses);
-            for (List<History> wave : CorduroyModelTest.split(all, PER_FAULT / 2)) {
+            for (List<History> wave : CorduroyModelTest.split(all, PER_FAULT)) {
                 servers.startMissing();
                 int node = 1 + round % NODES;
                 new Runner(history -> new LedgerDriver(history, client, true), findings)
