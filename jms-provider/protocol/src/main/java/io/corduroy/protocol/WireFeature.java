@@ -39,6 +39,8 @@ public enum WireFeature {
     OWN_USER_IDS(4),
     /** A credit of 0 asks the leader to announce the next message. */
     WATCHES(5),
+    /** A consumer limits the bytes that it is sent, and can withdraw credit. */
+    BYTE_LIMITS(5),
     /** A delivery says whether its count includes one that may not have happened. */
     PRESUMED_DELIVERIES(5),
     /** The client says when it binds a consumer queue for a reader, and not for a send. */

@@ -238,8 +238,14 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     @Override
     public void onCredit(ClientFrame.Credit command) {
         Consumer consumer = client().consumers.get(command.consumerId());
-        if (consumer != null && !consumer.isClosed()) {
+        if (consumer == null || consumer.isClosed()) {
+            return;
+        }
+        if (command.byteLimit() == 0) {
             consumer.addCredit(command.add());
+        } else {
+            consumer.adjustCredit((long) command.add() - command.withdrawn());
+            consumer.limitBytes(command.byteLimit());
         }
     }
 

@@ -103,6 +103,7 @@ public final class Subscriptions {
         boolean extending = options.extendsWildcard();
         boolean reopens = options.reopens() || !command.held().isEmpty();
         RedeliveryPolicy redelivery = parse(options);
+        long byteLimit = options.byteLimit();
         if (!options.bindsForReader()) {
             requireSafeBinding(client, spec);
         }
@@ -119,6 +120,7 @@ public final class Subscriptions {
                 ofQueue ? selector : null,
                 command.credit(),
                 redelivery);
+        consumer.limitBytes(byteLimit);
         List<Subscription> replaced =
                 ofQueue || !spec.kind().isDurable() ? List.of() : replacedBy(client, destination, command);
         if (!replaced.isEmpty()) {
@@ -308,7 +310,9 @@ public final class Subscriptions {
         Subscription shown = command.mode() == OpenConsumer.Mode.BROWSE
                 ? destination.subscriptions().get(0)
                 : null;
-        BrowseOrder order = BrowseOrder.of(new ConsumerOptions(command.redelivery()), destination, shown);
+        ConsumerOptions options = new ConsumerOptions(command.redelivery());
+        BrowseOrder order = BrowseOrder.of(options, destination, shown);
+        long byteLimit = options.byteLimit();
         Consumer before = client.consumers.remove(command.consumerId());
         if (before != null) {
             deliveries.onClose(client.work, before, List.of());
@@ -321,6 +325,7 @@ public final class Subscriptions {
                 selector,
                 command.credit(),
                 RedeliveryPolicy.OF_DESTINATION);
+        consumer.limitBytes(byteLimit);
         client.consumers.put(consumer.id(), consumer);
         client.link.done(command.requestId());
         if (shown != null) {

@@ -153,20 +153,18 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
             order.pass();
         }
         if (verdict == Verdict.MATCH) {
-            consumer.useCredit();
-            consumer.link()
-                    .send(DispatchStep.frame(
-                            dispatcher.port.partition(),
-                            consumer,
-                            number,
-                            sequence,
-                            subscription == null ? 1 : subscription.nextDeliveryCount(number, sequence),
-                            false,
-                            lane.expirationOf(sequence),
-                            dispatcher.bodyBytes(number, message),
-                            origin,
-                            destination,
-                            message));
+            consumer.deliver(DispatchStep.frame(
+                    dispatcher.port.partition(),
+                    consumer,
+                    number,
+                    sequence,
+                    subscription == null ? 1 : subscription.nextDeliveryCount(number, sequence),
+                    false,
+                    lane.expirationOf(sequence),
+                    dispatcher.bodyBytes(number, message),
+                    origin,
+                    destination,
+                    message));
         }
         return true;
     }

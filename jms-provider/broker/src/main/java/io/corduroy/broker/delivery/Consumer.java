@@ -37,6 +37,8 @@ public final class Consumer implements Holder {
     private @Nullable SubscriptionDelivery delivery;
     private @Nullable Browser browser;
     private int credit;
+    private long sentBytes;
+    private long byteLimit = Long.MAX_VALUE;
     /** Whether it wants to hear of a message while it has no credit, and whether it ever did. */
     private boolean watches;
 
@@ -211,8 +213,20 @@ public final class Consumer implements Holder {
         completeDrains(partition);
     }
 
+    /** 0 while it is at its byte limit. */
     int credit() {
-        return credit;
+        return sentBytes < byteLimit ? credit : 0;
+    }
+
+    /** It gets a message only while the earlier ones have fewer bytes than this in all. */
+    public void limitBytes(long totalBytes) {
+        byteLimit = totalBytes;
+        signal();
+    }
+
+    /** Adds credit, or takes unused credit away, and leaves a watch as it is. */
+    public void adjustCredit(long change) {
+        credit = (int) Math.max(0, Math.min(Integer.MAX_VALUE, credit + change));
     }
 
     /** Adds credit, saturating at {@link Integer#MAX_VALUE}. */
@@ -241,8 +255,10 @@ public final class Consumer implements Holder {
         link.send(new ServerFrame.Drained(partition, 0, id));
     }
 
-    void useCredit() {
+    void deliver(ServerFrame.Deliver frame) {
         credit--;
+        sentBytes += frame.bufferBytes();
+        link.send(frame);
     }
 
     /** Requests a response once all deliverable messages are sent. */
@@ -285,7 +301,7 @@ public final class Consumer implements Holder {
     }
 
     boolean canTake() {
-        return (credit > 0 || watches) && !closed && !recalls.recalled && link.isWritable();
+        return (credit > 0 || watches) && sentBytes < byteLimit && !closed && !recalls.recalled && link.isWritable();
     }
 
     /** Whether a recall awaits its response. */

@@ -343,24 +343,22 @@ final class DispatchStep {
         if (consumer.hasFormer(lane, sequence)) {
             return; // the session still has the message, so it is not sent again
         }
-        consumer.useCredit();
         if (deliveryCount > 1) {
             subscription.destination().traffic().onRedelivered();
         }
         nonPersistentFirst = !isNonPersistent(lane);
-        consumer.link()
-                .send(frame(
-                        dispatcher.port.partition(),
-                        consumer,
-                        lane,
-                        sequence,
-                        deliveryCount,
-                        deliveryCount > 1 && deliveryCount > 1 + subscription.releasedCount(lane, sequence),
-                        progress.lane().expirationOf(sequence),
-                        dispatcher.bodyBytes(lane, message),
-                        origin,
-                        subscription.destination(),
-                        message));
+        consumer.deliver(frame(
+                dispatcher.port.partition(),
+                consumer,
+                lane,
+                sequence,
+                deliveryCount,
+                deliveryCount > 1 && deliveryCount > 1 + subscription.releasedCount(lane, sequence),
+                progress.lane().expirationOf(sequence),
+                dispatcher.bodyBytes(lane, message),
+                origin,
+                subscription.destination(),
+                message));
     }
 
     /** Uses the lane's expiration, not the sender's, because a dead letter does not expire. */

@@ -30,7 +30,7 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
         links = new Links(config, outbox);
         uplink = new Uplink(config, links, random);
         requests = new PendingRequests(uplink);
-        credits = new Credits(requests, registry);
+        credits = new Credits(requests, registry, outbox);
         ConsumerCloser ends = new ConsumerCloser(outbox, requests, registry);
         Interruptions interruptions = new Interruptions(outbox, registry);
         Resumption resumption = new Resumption(requests, registry, credits, ends, interruptions, outbox);

@@ -34,6 +34,7 @@ final class ConsumerState {
     final ConsumerSpec spec;
     final DestinationState destination;
     final ReceiveWindow window;
+    final ByteAllowance bytes;
     /** It was closed without any message that stays with its session. */
     boolean closedEmpty;
 
@@ -85,6 +86,7 @@ final class ConsumerState {
         this.spec = spec;
         this.destination = destination;
         this.window = window;
+        this.bytes = new ByteAllowance(spec.prefetchBytes());
         this.wireId = spec.consumerId();
     }
 

@@ -326,6 +326,8 @@ final class Consumers {
         int consumerId = shares.get(0).id();
         if (window.isOfSeveral()) {
             credits.grantAll(consumerId, true); // without prefetch only one may have been asked
+        } else {
+            credits.grantBytes(shares.get(0));
         }
         long exchanges = window.exchanges;
         Completion<Nothing> responded = completion.after(all -> {

@@ -1,6 +1,7 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.WireFeature;
+import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +15,11 @@ final class Credits {
     final ExactCredit exact;
     private final PendingRequests requests;
     private final Registry registry;
+    private final EngineOutbox outbox;
     private boolean stopped;
 
-    Credits(PendingRequests requests, Registry registry) {
+    Credits(PendingRequests requests, Registry registry, EngineOutbox outbox) {
+        this.outbox = outbox;
         this.requests = requests;
         this.registry = registry;
         exact = new ExactCredit(requests, registry);
@@ -28,6 +31,7 @@ final class Credits {
      * @param atOnce whether to grant even a single credit
      */
     void grant(ConsumerState consumer, boolean atOnce) {
+        grantBytes(consumer);
         if (!exact.serves(consumer)) {
             grantOwnPart(consumer, atOnce);
         } else if (consumer.granted() == 0) {
@@ -36,7 +40,7 @@ final class Credits {
     }
 
     private void grantOwnPart(ConsumerState consumer, boolean atOnce) {
-        if (consumer.state == ConsumerState.State.OPEN && requests.isLive(consumer.partition())) {
+        if (isReachable(consumer)) {
             sendCredit(consumer, consumer.creditDue(isFlowing(consumer), atOnce));
         }
     }
@@ -45,6 +49,7 @@ final class Credits {
     void grantAll(int consumerId, boolean atOnce) {
         boolean[] anyExact = {false};
         registry.forEachShare(consumerId, share -> {
+            grantBytes(share);
             if (exact.serves(share)) {
                 anyExact[0] = true;
             } else {
@@ -54,6 +59,33 @@ final class Credits {
         if (anyExact[0]) {
             exact.grant(consumerId);
         }
+    }
+
+    /** Adds the first byte limit to the options that a share opens with, if its leader knows byte limits. */
+    ConsumerOptions withByteLimit(ConsumerState share, ConsumerOptions options) {
+        if (!WireFeature.BYTE_LIMITS.isIn(requests.uplink.version(share.partition()))) {
+            share.bytes.openUnlimited();
+            return options;
+        }
+        return options.withByteLimit(share.bytes.open(outbox.bufferedBytes(share.id()), share.window.shares()));
+    }
+
+    void grantBytes(ConsumerState share) {
+        int shares = share.window.shares();
+        if (share.bytes.isLow(shares)
+                && isReachable(share)
+                && share.bytes.renew(outbox.bufferedBytes(share.id()), shares)) {
+            sendByteLimit(share, 0);
+        }
+    }
+
+    private void sendByteLimit(ConsumerState share, int withdrawn) {
+        requests.uplink.send(
+                new ClientFrame.Credit(share.partition(), share.wireId(), 0, share.bytes.limit(), withdrawn));
+    }
+
+    private boolean isReachable(ConsumerState share) {
+        return share.state == ConsumerState.State.OPEN && requests.isLive(share.partition());
     }
 
     /** Makes room for redeliveries from a broker below protocol version 3, which does not recall the prefetch for them. */
@@ -145,7 +177,7 @@ final class Credits {
     }
 
     private void sendCredit(ConsumerState consumer, long count) {
-        if (count > 0 && consumer.state == ConsumerState.State.OPEN && requests.isLive(consumer.partition())) {
+        if (count > 0 && isReachable(consumer)) {
             requests.uplink.send(new ClientFrame.Credit(consumer.partition(), consumer.wireId(), (int) count));
         }
     }

@@ -73,6 +73,14 @@ public interface EngineOutbox {
      */
     List<LaneRange> recall(int consumerId, Predicate<Delivery> which);
 
+    /**
+     * The {@linkplain Delivery#sizeBytes size} of a consumer's buffered messages. Without it, the prefetch bytes limit only the messages
+     * that are on their way.
+     */
+    default long bufferedBytes(int consumerId) {
+        return 0;
+    }
+
     /** A browser has received all messages. */
     void onBrowsed(int consumerId);
 

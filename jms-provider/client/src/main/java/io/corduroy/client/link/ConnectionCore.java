@@ -731,6 +731,12 @@ public final class ConnectionCore implements EngineOutbox {
     }
 
     @Override
+    public long bufferedBytes(int consumerId) {
+        DeliveryTarget target = targets.get(consumerId);
+        return target == null ? 0 : target.bufferedBytes();
+    }
+
+    @Override
     public void onBrowsed(int consumerId) {
         DeliveryTarget target = targets.get(consumerId);
         if (target != null) {

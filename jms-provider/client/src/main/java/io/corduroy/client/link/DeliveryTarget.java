@@ -28,6 +28,11 @@ public interface DeliveryTarget {
     /** Like {@link #revoke}; no further messages arrive until the application asks for more. */
     List<LaneRange> recall(Predicate<Delivery> which);
 
+    /** The size of the buffered messages. */
+    default long bufferedBytes() {
+        return 0;
+    }
+
     /** Frees the buffered messages of a connection that is about to fail. Allocates nothing. */
     default void discard() {}
 

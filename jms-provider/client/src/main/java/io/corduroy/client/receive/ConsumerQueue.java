@@ -23,6 +23,7 @@ public final class ConsumerQueue implements DeliveryTarget {
     private final Runnable onChange;
     private final ArrayDeque<Delivery> waiting = new ArrayDeque<>();
     private final LaneRangeSet returnedAsExpired = new LaneRangeSet();
+    private long bytes;
     private boolean closed;
     private boolean browsed;
     private boolean wakeUpDue;
@@ -55,6 +56,7 @@ public final class ConsumerQueue implements DeliveryTarget {
                 return false;
             }
             delivery.addTo(waiting);
+            bytes += delivery.sizeBytes();
             onChange.run();
             if (!wakeUpDue) {
                 wakeUpDue = true;
@@ -76,6 +78,7 @@ public final class ConsumerQueue implements DeliveryTarget {
         synchronized (lock) {
             if (!closed) {
                 waiting.addAll(deliveries);
+                bytes += sizeOf(deliveries);
                 signal();
             }
         }
@@ -100,9 +103,17 @@ public final class ConsumerQueue implements DeliveryTarget {
     }
 
     @Override
+    public long bufferedBytes() {
+        synchronized (lock) {
+            return bytes;
+        }
+    }
+
+    @Override
     public void discard() {
         synchronized (lock) {
             waiting.clear();
+            bytes = 0;
         }
     }
 
@@ -121,7 +132,7 @@ public final class ConsumerQueue implements DeliveryTarget {
                 failure = Optional.of(why);
             }
             closed = true;
-            waiting.clear();
+            discard();
             signal();
         }
     }
@@ -135,13 +146,16 @@ public final class ConsumerQueue implements DeliveryTarget {
 
     public @Nullable Delivery poll() {
         revoked = ConsumerQueue::isNothing;
-        return waiting.poll();
+        Delivery first = waiting.poll();
+        bytes -= first == null ? 0 : first.sizeBytes();
+        return first;
     }
 
     /** Puts the last polled, unseen message back at the head, unless it was revoked since: the broker resends those. */
     public void putBack(Delivery unshown) {
         if (!revoked.test(unshown)) {
             waiting.addFirst(unshown);
+            bytes += unshown.sizeBytes();
             signal();
         }
     }
@@ -150,6 +164,7 @@ public final class ConsumerQueue implements DeliveryTarget {
     public List<Delivery> pollAll(int atMost, Predicate<Delivery> condition) {
         List<Delivery> taken = new ArrayList<>();
         waiting.removeIf(each -> taken.size() < atMost && condition.test(each) && taken.add(each));
+        bytes -= sizeOf(taken);
         return taken;
     }
 
@@ -163,6 +178,7 @@ public final class ConsumerQueue implements DeliveryTarget {
         for (int i = unshown.size() - 1; i >= 0; i--) {
             waiting.addFirst(unshown.get(i));
         }
+        bytes += sizeOf(unshown);
         signal();
     }
 
@@ -219,6 +235,14 @@ public final class ConsumerQueue implements DeliveryTarget {
         closed = true;
         lock.notifyAll();
         return remove(any -> true);
+    }
+
+    private static long sizeOf(List<Delivery> deliveries) {
+        long sum = 0;
+        for (Delivery each : deliveries) {
+            sum += each.sizeBytes();
+        }
+        return sum;
     }
 
     private static boolean isNothing(Delivery any) {

@@ -179,7 +179,12 @@ final class ClientFrameReader {
     }
 
     static ClientFrame credit(FieldReader in) throws MalformedFrameException {
-        return new ClientFrame.Credit(in.number("partition"), in.number("consumerId"), in.number("add"));
+        int partition = in.number("partition");
+        int consumerId = in.number("consumerId");
+        int add = in.number("add");
+        return in.hasLastField()
+                ? new ClientFrame.Credit(partition, consumerId, add, in.longNumber("byteLimit"), in.number("withdrawn"))
+                : new ClientFrame.Credit(partition, consumerId, add);
     }
 
     static ClientFrame.Receipt receipt(FieldReader in) throws MalformedFrameException {

@@ -150,6 +150,9 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
     @Override
     public void onCredit(ClientFrame.Credit command) {
         out.number("consumerId", command.consumerId()).number("add", command.add());
+        if (command.byteLimit() != 0) {
+            out.number("byteLimit", command.byteLimit()).number("withdrawn", command.withdrawn());
+        }
     }
 
     @Override

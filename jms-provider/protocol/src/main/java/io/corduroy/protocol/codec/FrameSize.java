@@ -21,7 +21,7 @@ final class FrameSize {
 
     static int onWire(Frame frame) {
         boolean isShort = frame instanceof ClientFrame.Receipt
-                || frame instanceof ClientFrame.Credit
+                || (frame instanceof ClientFrame.Credit credit && credit.byteLimit() == 0)
                 || (frame instanceof ClientFrame.Acknowledge acknowledge
                         && acknowledge.ranges().size() == 1);
         return isShort ? SHORT_WIRE_BYTES : of(frame);

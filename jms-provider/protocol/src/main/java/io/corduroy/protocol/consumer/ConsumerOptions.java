@@ -25,6 +25,8 @@ public record ConsumerOptions(Map<String, String> map) {
     private static final String SEEN_CLAIMS = "consumer.seen-claims";
     private static final String REOPENS = "consumer.reopens";
     private static final String KEEPS_COPIES = "consumer.keeps-copies";
+    private static final String BYTE_LIMIT = "consumer.byte-limit";
+    private static final Pattern BYTES = Pattern.compile("[0-9]{1,18}");
     private static final String FOR_READER = OpenConsumer.FOR_READER_OPTION;
     private static final String EXTENDS = "wildcard.extends";
     private static final String NEWEST_FIRST = "browse.newest-first";
@@ -42,7 +44,7 @@ public record ConsumerOptions(Map<String, String> map) {
         if (rest.remove(StreamStart.OPTION) != null) {
             rest.remove(START_OFFSETS);
         }
-        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, REOPENS, EXTENDS, FOR_READER, KEEPS_COPIES)
+        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, REOPENS, EXTENDS, FOR_READER, KEEPS_COPIES, BYTE_LIMIT)
                 .forEach(rest::remove);
         return rest;
     }
@@ -135,6 +137,19 @@ public record ConsumerOptions(Map<String, String> map) {
 
     public ConsumerOptions withKeepsCopies() {
         return with(KEEPS_COPIES, "true");
+    }
+
+    /** Since version 5: the first {@linkplain io.corduroy.protocol.frame.ClientFrame.Credit#byteLimit byte limit}; here 0 allows nothing. */
+    public long byteLimit() throws InvalidArgumentException {
+        String text = map.get(BYTE_LIMIT);
+        if (text != null && !BYTES.matcher(text).matches()) {
+            throw new InvalidArgumentException(BYTE_LIMIT + " must be a number of bytes");
+        }
+        return text == null ? Long.MAX_VALUE : Long.parseLong(text);
+    }
+
+    public ConsumerOptions withByteLimit(long bytes) {
+        return with(BYTE_LIMIT, String.valueOf(bytes));
     }
 
     /** Since version 5: a virtual topic's binding is opened to consume from its queue or to create it, and not to send to it. */

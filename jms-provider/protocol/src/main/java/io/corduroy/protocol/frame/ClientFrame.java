@@ -732,8 +732,22 @@ public sealed interface ClientFrame extends Frame {
      *
      * <p>Since protocol version 5, adding 0 makes the consumer watch until it adds more or is recalled: it loses its credit when a
      * drain completes, and while it has none, the leader announces one message with {@link ServerFrame.Drained}.
+     *
+     * @param byteLimit since version 5, and 0 for none: the consumer gets a message only while those since its {@link OpenConsumer}
+     *     have fewer {@linkplain ServerFrame.Deliver#bufferBytes bytes} in all. A frame with a limit does not begin or end a watch
+     * @param withdrawn only with a byte limit: credit to take away, as far as it is unused
      */
-    record Credit(int partition, int consumerId, int add) implements Command {
+    record Credit(int partition, int consumerId, int add, long byteLimit, int withdrawn) implements Command {
+        /** Leaves the byte limit as it is. */
+        public Credit(int partition, int consumerId, int add) {
+            this(partition, consumerId, add, 0, 0);
+        }
+
+        @Override
+        public int sinceVersion() {
+            return byteLimit == 0 ? ProtocolVersion.OLDEST : ProtocolVersion.V5;
+        }
+
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onCredit(this);

@@ -515,6 +515,11 @@ public sealed interface ServerFrame extends Frame {
                     inDoubt);
         }
 
+        /** What it counts toward a consumer's {@linkplain ClientFrame.Credit#byteLimit byte limit}. */
+        public int bufferBytes() {
+            return message.remaining() + 128;
+        }
+
         @Override
         public void dispatch(Handler handler) {
             handler.onDeliver(this);

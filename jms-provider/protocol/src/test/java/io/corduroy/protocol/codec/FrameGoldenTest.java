@@ -78,6 +78,17 @@ class FrameGoldenTest {
     }
 
     @Test
+    void creditCarriesAByteLimitFromVersion5() throws MalformedFrameException {
+        ClientFrame.Credit credit = new ClientFrame.Credit(1, 30, 0, 5L << 32, 7);
+        ByteBuffer encoded = BytesOutput.encode(receiverOf(credit), credit);
+
+        ByteBuffer golden = Golden.read("frame/Credit-byte-limit", encoded);
+
+        assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
+        assertThat(receiverOf(credit).decode(golden)).isEqualTo(credit);
+    }
+
+    @Test
     void aPresumedDeliverySaysSoFromVersion5() throws MalformedFrameException {
         ByteBuffer message = MessageEncoder.encode(new MessageFields().text("hi"));
         ServerFrame.Deliver deliver =

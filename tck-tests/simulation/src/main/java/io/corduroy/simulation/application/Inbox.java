@@ -65,6 +65,10 @@ final class Inbox {
         return unseen.size();
     }
 
+    long unseenBytes() {
+        return unseen.stream().mapToLong(Delivery::sizeBytes).sum();
+    }
+
     /** Removes all deliveries. */
     List<LaneRange> dropUnseen() {
         return dropUnseen(any -> true);

@@ -355,6 +355,11 @@ public final class SimulatedClient {
         }
 
         @Override
+        public long bufferedBytes(int consumerId) {
+            return inbox(consumerId).unseenBytes();
+        }
+
+        @Override
         public void onBrowsed(int consumerId) {
             inbox(consumerId).owner.onBrowsed(consumerId);
         }

@@ -228,6 +228,14 @@ public final class ScriptedConnection implements EngineOutbox {
     }
 
     @Override
+    public long bufferedBytes(int consumer) {
+        return unseen.stream()
+                .filter(each -> each.consumerId() == consumer)
+                .mapToLong(Delivery::sizeBytes)
+                .sum();
+    }
+
+    @Override
     public List<LaneRange> revoke(int consumer, Predicate<Delivery> which) {
         listener.onRevoked();
         return drop(consumer, which);
