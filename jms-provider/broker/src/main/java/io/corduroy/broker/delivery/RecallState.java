@@ -15,13 +15,17 @@ final class RecallState {
     long dispatchedMs;
     /** When it last began to hold messages, settled one or was considered for a recall. */
     long progressMs;
+    /** The same, but settling counts only when it adds up to a quarter of what it still holds. */
+    long paceMs;
     /** How long it may hold messages without progress before it counts as slow. */
     long timeoutMs = Recalls.FIRST_TIMEOUT_MS;
+
+    private int settledSincePace;
 
     /** @param first whether it held nothing before */
     void onDispatched(int lane, boolean first, long nowMs) {
         if (first) {
-            progressMs = nowMs;
+            restart(nowMs);
             activeMs = nowMs;
             lowestUnseenPriority = NOTHING_UNSEEN;
         }
@@ -29,7 +33,10 @@ final class RecallState {
         dispatchedMs = nowMs;
     }
 
-    void onSettled(long nowMs) {
+    void onSettled(int stillHeld, long nowMs) {
+        if (4L * ++settledSincePace >= stillHeld) {
+            restart(nowMs);
+        }
         progressMs = nowMs;
         activeMs = nowMs;
         if (!recalled) {
@@ -40,7 +47,7 @@ final class RecallState {
     void onRecalled(long nowMs) {
         recalled = true;
         lowestUnseenPriority = NOTHING_UNSEEN;
-        progressMs = nowMs;
+        restart(nowMs);
     }
 
     /** Until it makes progress, it is recalled less and less often. */
@@ -53,8 +60,14 @@ final class RecallState {
 
     /** No other consumer could use its messages now. */
     void postpone(long nowMs) {
-        progressMs = nowMs;
+        restart(nowMs);
         backOff();
+    }
+
+    private void restart(long nowMs) {
+        progressMs = nowMs;
+        paceMs = nowMs;
+        settledSincePace = 0;
     }
 
     private void backOff() {

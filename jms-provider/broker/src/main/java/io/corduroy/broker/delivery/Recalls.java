@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Takes back prefetched messages that wait unseen in a client, for three reasons.
  *
  * <ul>
- *   <li>The consumer is slow, and an idle one that has received nothing later can take them in order.
+ *   <li>The consumer is slow for what it holds, and an idle one that has received nothing later can take them in order.
  *   <li>The consumer is stalled (abandoned, or in a long job), and any other one is idle.
  *   <li>They fill the consumer's window while a message of higher priority waits in the broker.
  * </ul>
@@ -46,7 +46,7 @@ final class Recalls {
             if (!hoards(slow, least)) {
                 continue;
             }
-            long dueMs = slow.recalls.progressMs + slow.recalls.timeoutMs;
+            long dueMs = (mayHaveUnseen(slow) ? slow.recalls.paceMs : slow.recalls.progressMs) + slow.recalls.timeoutMs;
             if (dueMs > nowMs) {
                 nextMs = Math.min(nextMs, dueMs);
             } else if (hasIdleTaker(slow, consumers, subscription)) {

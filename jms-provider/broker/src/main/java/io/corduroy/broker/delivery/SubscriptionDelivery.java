@@ -228,7 +228,7 @@ public final class SubscriptionDelivery
         } else {
             holdings.settle(lane, sequence);
         }
-        consumer.recalls.onSettled(nowMs());
+        consumer.recalls.onSettled(consumer.heldCount(), nowMs());
         timers.onRoom();
         return true;
     }

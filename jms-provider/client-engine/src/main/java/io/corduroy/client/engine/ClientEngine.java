@@ -299,6 +299,12 @@ public final class ClientEngine extends ConnectionEngine {
         streams.reader(consumerId).ifPresent(offsets -> offsets.taken(count));
     }
 
+    /** The same, and lets the window shrink to what the application uses. Report within about 10 ms. */
+    public void taken(int consumerId, int count, long nowMs) {
+        consumers.taken(consumerId, count, nowMs);
+        streams.reader(consumerId).ifPresent(offsets -> offsets.taken(count));
+    }
+
     /** Completes when the broker has delivered all messages available now, within the credit. */
     public void drain(int consumerId, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {

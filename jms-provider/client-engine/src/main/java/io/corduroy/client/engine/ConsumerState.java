@@ -79,6 +79,10 @@ final class ConsumerState {
     private int wireId;
     private long granted;
     private boolean hasGranted;
+    /** Whether it was granted credit when it had none, and has had no delivery since. */
+    private boolean asking;
+
+    private long askedMs;
     private boolean browsed;
     private boolean forgotten;
 
@@ -212,6 +216,10 @@ final class ConsumerState {
     }
 
     void onGranted(long count) {
+        if (granted == 0 && count > 0) {
+            asking = hasGranted; // before the first delivery the window does not know the time
+            askedMs = window.nowMs;
+        }
         granted += count;
         hasGranted |= count > 0;
     }
@@ -231,6 +239,10 @@ final class ConsumerState {
         if (unclaimed.contains(delivery.lane(), sequence)) {
             unclaimed.remove(new LaneRange(delivery.lane(), sequence, sequence));
             deliveredTwice.add(delivery.lane(), sequence);
+        }
+        if (asking) {
+            asking = false;
+            window.pace.onRoundTrip(window.nowMs - askedMs);
         }
         granted = Math.max(0, granted - 1);
         window.onDelivered(delivery.sizeBytes(), granted == 0);

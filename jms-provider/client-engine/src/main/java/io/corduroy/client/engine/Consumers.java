@@ -303,6 +303,16 @@ final class Consumers {
         });
     }
 
+    void taken(int consumerId, int count, long nowMs) {
+        registry.anyShare(consumerId).ifPresent(share -> {
+            if (share.window.onTaken(count, nowMs)) {
+                registry.forEachShare(consumerId, credits::withdrawSurplus);
+            }
+            share.window.onWanted();
+            credits.grantAll(consumerId, false);
+        });
+    }
+
     // Drain and fetch
 
     /** Drains every share of a consumer. */

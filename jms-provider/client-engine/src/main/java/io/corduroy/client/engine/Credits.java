@@ -79,6 +79,19 @@ final class Credits {
         }
     }
 
+    /** Takes back credit that was granted to a window which has shrunk. Deliveries that cross the frame only exceed the window. */
+    void withdrawSurplus(ConsumerState share) {
+        long surplus = share.window.surplusOf(share.granted());
+        if (surplus > 0
+                && !share.window.exact
+                && share.bytes.isEnforced()
+                && share.bytes.limit() > 0
+                && isReachable(share)) {
+            share.onGranted(-surplus);
+            sendByteLimit(share, (int) surplus);
+        }
+    }
+
     private void sendByteLimit(ConsumerState share, int withdrawn) {
         requests.uplink.send(
                 new ClientFrame.Credit(share.partition(), share.wireId(), 0, share.bytes.limit(), withdrawn));

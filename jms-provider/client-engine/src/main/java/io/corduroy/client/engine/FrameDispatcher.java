@@ -145,6 +145,7 @@ final class FrameDispatcher implements ServerFrame.Handler {
             return; // the consumer or its session is closed: the broker releases the message
         }
         consumer.bytes.onDelivered(frame.bufferBytes());
+        consumer.window.nowMs = nowMs;
         if (consumer.isBrowser() && consumer.held.contains(frame.lane(), frame.sequence())) {
             consumer.onShownBefore(); // a reopened browser starts from the beginning
             credits.grant(consumer, false);

@@ -7,7 +7,7 @@ import java.util.List;
  * One consumer's prefetch window, for all its shares together.
  *
  * <p>It starts small and grows while the application empties it faster than it fills, up to the prefetch count and, by
- * average message size, the prefetch bytes. Free space is granted to the shares in equal parts, at least one each, so
+ * average message size, the prefetch bytes. It follows the application's {@link Pace} down. Free space is granted to the shares in equal parts, at least one each, so
  * an empty share ties up only its part. After a recall the window grants nothing until the application wants messages
  * again, and then restarts small.
  */
@@ -23,6 +23,11 @@ final class ReceiveWindow {
 
     int lastServed;
     long exchanges;
+
+    final Pace pace = new Pace();
+
+    /** The time of the latest delivery or report from the application. */
+    long nowMs;
 
     private static final int FIRST_WINDOW = 32;
     private static final int UNCONFIRMED_WINDOWS = 8;
@@ -104,6 +109,9 @@ final class ReceiveWindow {
      * @param last whether it used the last credit of its share
      */
     void onDelivered(int sizeBytes, boolean last) {
+        if (buffered == 0) {
+            pace.restart(nowMs);
+        }
         usedUp |= last;
         buffered++;
         pulling = false;
@@ -124,6 +132,24 @@ final class ReceiveWindow {
         }
     }
 
+    /** Like {@link #onTaken(long)}, and fits the window to the application's pace. Returns whether that has made it smaller. */
+    boolean onTaken(long count, long timeMs) {
+        nowMs = timeMs;
+        boolean counts = count > 0 && buffered > 0 && prefetch > 0 && !paused;
+        onTaken(count);
+        int before = size;
+        if (counts) {
+            fit(pace.windowAfter(count, size, timeMs));
+        }
+        return size < before;
+    }
+
+    /** How much of a share's credit is far beyond the window. */
+    long surplusOf(long granted) {
+        long part = ((long) size + shares - 1) / shares;
+        return granted > 2 * part ? granted - part : 0;
+    }
+
     /** Accounts for the release of one share's buffered messages. */
     void onReturned(long count) {
         buffered = isOfSeveral() ? Math.max(0, buffered - count) : 0;
@@ -132,6 +158,7 @@ final class ReceiveWindow {
 
     void onRecalled() {
         size = Math.min(size, 1);
+        pace.restart(nowMs);
         paused = true;
     }
 

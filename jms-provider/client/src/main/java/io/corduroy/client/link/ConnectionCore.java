@@ -488,7 +488,7 @@ public final class ConnectionCore implements EngineOutbox {
     }
 
     /** The engine's monotonic clock. */
-    private static long nowMs() {
+    public static long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 

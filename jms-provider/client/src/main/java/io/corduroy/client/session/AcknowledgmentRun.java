@@ -3,6 +3,7 @@ package io.corduroy.client.session;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,7 @@ final class AcknowledgmentRun implements Consumer<ClientEngine> {
             started = true;
             messages.add(new LaneRange(lane, firstSequence, lastSequence));
         }
-        engine.taken(consumerId, reportsTaken ? count : 0);
+        engine.taken(consumerId, reportsTaken ? count : 0, ConnectionCore.nowMs());
         engine.acknowledgeThrough(sessionId, consumerId, false, messages, Completion.ignored());
     }
 }

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A consumer of a queue or of a topic's subscription. */
 public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
+    private static final long REPORT_MS = 10;
 
     private final CorduroySession session;
     private final ConnectionCore core;
@@ -54,6 +55,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     private @Nullable MessageListener listener;
     boolean ready; // whether the session has it in line for a listener call
     private int taken;
+    private long reportedMs = ConnectionCore.nowMs();
     private boolean closed;
     private boolean failureReported;
 
@@ -104,11 +106,12 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
 
     // Counting, with the session's lock held or not: the lock is taken again where it matters
 
-    /** Counts a message that the application has taken; reported to the engine in batches. */
+    /** Counts a message that the application has taken; reported to the engine in batches, which are small if it is slow. */
     void onTaken() {
         synchronized (deliveries.lock) {
             taken++;
-            if (taken >= Math.max(1, prefetch() / 4)) {
+            if (taken >= Math.max(1, prefetch() / 4)
+                    || (!queue.isEmpty() && ConnectionCore.nowMs() - reportedMs >= REPORT_MS)) {
                 flush();
             } else if (taken == 1) { // it stays registered until the next flush
                 deliveries.onDeferred(this);
@@ -140,7 +143,8 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         int count = taken;
         taken = 0;
         if (count > 0) {
-            core.post(engine -> engine.taken(id, count));
+            reportedMs = ConnectionCore.nowMs();
+            core.post(engine -> engine.taken(id, count, ConnectionCore.nowMs()));
         }
     }
 

@@ -358,7 +358,7 @@ final class UnacknowledgedMessages {
     }
 
     private void send(ClientEngine engine, Delivery delivery, int taken, Completion<Nothing> completion) {
-        engine.taken(delivery.consumerId(), taken);
+        engine.taken(delivery.consumerId(), taken, ConnectionCore.nowMs());
         engine.acknowledgeThrough(sessionId, delivery.consumerId(), false, List.of(delivery.range()), completion);
     }
 

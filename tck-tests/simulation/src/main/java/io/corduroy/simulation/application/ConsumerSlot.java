@@ -129,7 +129,7 @@ final class ConsumerSlot {
 
     /** The taken message has been fetched completely, or is lost. */
     void onTaken() {
-        client.engine.taken(current().consumerId, 1);
+        client.engine.taken(current().consumerId, 1, client.world.nowMs());
     }
 
     void checkSelected(Consumption consumption) {

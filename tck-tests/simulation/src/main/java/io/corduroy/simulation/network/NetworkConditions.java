@@ -7,16 +7,22 @@ public final class NetworkConditions {
 
     private final Chance chance;
     private final long usualTravelUs;
+    private final boolean steady;
 
     /** @param usualTravelUs how long a frame usually takes one way */
     public NetworkConditions(Chance chance, long usualTravelUs) {
+        this(chance, usualTravelUs, false);
+    }
+
+    NetworkConditions(Chance chance, long usualTravelUs, boolean steady) {
+        this.steady = steady;
         this.chance = chance;
         this.usualTravelUs = usualTravelUs;
     }
 
     /** How long a frame of this length takes, at a gigabit per second. */
     long travelUs(int lengthBytes) {
-        return chance.delayUs(usualTravelUs) + lengthBytes / 125;
+        return (steady ? usualTravelUs : chance.delayUs(usualTravelUs)) + lengthBytes / 125;
     }
 
     /** How long a side takes to detect a silent peer. */

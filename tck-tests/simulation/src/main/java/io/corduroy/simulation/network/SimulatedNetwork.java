@@ -34,10 +34,19 @@ public final class SimulatedNetwork {
      * @param asObjects whether frames travel as objects, as within one process, and not as bytes
      */
     public SimulatedNetwork(World world, long usualTravelUs, boolean asObjects) {
+        this(world, usualTravelUs, asObjects, false);
+    }
+
+    /** A network whose latency does not vary. */
+    public static SimulatedNetwork steady(World world, long travelUs) {
+        return new SimulatedNetwork(world, travelUs, false, true);
+    }
+
+    private SimulatedNetwork(World world, long usualTravelUs, boolean asObjects, boolean steady) {
         this.world = world;
         this.asObjects = asObjects;
         chance = world.chance("network faults");
-        conditions = new NetworkConditions(world.chance("network delays"), usualTravelUs);
+        conditions = new NetworkConditions(world.chance("network delays"), usualTravelUs, steady);
     }
 
     /** Starts accepting links at an address. */
