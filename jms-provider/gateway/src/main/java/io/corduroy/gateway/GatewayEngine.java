@@ -198,6 +198,12 @@ final class GatewayEngine extends EngineHost {
     }
 
     @Override
+    public long bufferedBytes(int consumerId) {
+        Receiver receiver = receivers.get(consumerId);
+        return receiver == null ? 0 : receiver.bufferedBytes();
+    }
+
+    @Override
     public void onBrowsed(int consumerId) {
         tell(consumerId, Receiver::onBrowsed);
     }

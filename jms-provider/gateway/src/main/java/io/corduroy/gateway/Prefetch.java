@@ -31,6 +31,7 @@ final class Prefetch {
     private final Runnable onProgress;
     private @Nullable Assembly assembly;
     private boolean retries;
+    private long bytes;
 
     /** A large body, and the memory that is reserved for it. */
     private final class Assembly {
@@ -87,9 +88,18 @@ final class Prefetch {
         return waiting.size();
     }
 
+    long bytes() {
+        return bytes;
+    }
+
+    private void count(int change) {
+        bytes += change;
+        host.addUnsent(change);
+    }
+
     void add(Delivery delivery) {
         delivery.addTo(waiting);
-        host.addUnsent(delivery.sizeBytes());
+        count(delivery.sizeBytes());
     }
 
     /** A message whose body is being fetched is not overtaken. */
@@ -101,7 +111,7 @@ final class Prefetch {
     void removeFirst() {
         Delivery first = first();
         waiting.remove(first);
-        host.addUnsent(-first.sizeBytes());
+        count(-first.sizeBytes());
         Assembly done = assembly;
         assembly = null;
         if (done != null) {
@@ -118,7 +128,7 @@ final class Prefetch {
         LaneRangeSet removed = new LaneRangeSet();
         waiting.stream().filter(which).forEach(each -> {
             removed.add(each.range());
-            host.addUnsent(-each.sizeBytes());
+            count(-each.sizeBytes());
         });
         waiting.removeIf(which);
         return removed.toList();

@@ -79,9 +79,6 @@ public final class Receiver {
     /** Null until the receiver is open. */
     private @Nullable DestinationName source;
 
-    /** Credit does not count bytes, so it starts small and grows while the messages are small. */
-    private int window = 4;
-
     private int id;
     private long credit;
     private long waitingSinceMs;
@@ -252,6 +249,10 @@ public final class Receiver {
         return true;
     }
 
+    long bufferedBytes() {
+        return prefetch.bytes();
+    }
+
     List<LaneRange> recall(Predicate<Delivery> which) {
         drain.onChange();
         wake();
@@ -288,7 +289,7 @@ public final class Receiver {
         long wanted = host.socket.isWritable() && !returns.arePending()
                 ? Math.max(credit, browses ? 1 : lost > 0 ? prefetch.size() + lost : 0)
                 : 0;
-        int most = host.gateway.context.buffers().isOutputScarce() ? 1 : window;
+        int most = host.gateway.context.buffers().isOutputScarce() ? 1 : MAX_IN_TRANSIT;
         host.engine.demand(id, taken, (int) Math.min(wanted, most));
         taken = 0;
         reportOldest();
@@ -346,8 +347,6 @@ public final class Receiver {
         } catch (JMSException | IOException | MalformedMessageException e) {
             onUndeliverable(first, from, e);
         }
-        window = Math.min(
-                Math.min(window + 2, MAX_IN_TRANSIT), 2 + MAX_IN_TRANSIT_BYTES / Math.max(1, first.sizeBytes()));
         prefetch.removeFirst();
         taken++;
         return true;
