@@ -111,6 +111,9 @@ final class Dispatches<H> {
     /** With non-blocking redelivery, a client acknowledges each message of a transaction by itself. */
     private boolean redeliversInOrder;
 
+    /** The lowest sequence that a transaction has settled. */
+    private long committedFrom = Long.MAX_VALUE;
+
     /** The highest sequence that is known to have reached the client before its present transaction. */
     private long arrived;
 
@@ -128,7 +131,9 @@ final class Dispatches<H> {
     }
 
     void onSettled(long sequence) {
-        transacted.remove(unsettled.remove(sequence));
+        if (transacted.remove(unsettled.remove(sequence))) {
+            committedFrom = Math.min(committedFrom, sequence);
+        }
         dropped = Math.min(dropped, unsettled.size());
     }
 
@@ -273,6 +278,17 @@ final class Dispatches<H> {
         List<Entry<H>> range = range(first, last);
         if (poison && isOfRollback(ack, first, last)) {
             return meaning(ack, List.copyOf(transacted), List.of());
+        }
+        Id.MessageId firstId = ack.firstMessageId();
+        if (first == null && firstId != null && inTransaction && !reorders && isCurrent(ack, last, last)) {
+            // A client can miss its own commit if a message expires on arrival meanwhile, and then lists that batch
+            // again.
+            long from = firstId.brokerSequenceId();
+            if (from >= committedFrom && from <= arrived && from < last.sequence) {
+                List<Entry<H>> rest = List.copyOf(
+                        unsettled.subMap(from, true, last.sequence, true).values());
+                return rest.size() < count ? meaning(ack, rest, List.of()) : Optional.empty();
+            }
         }
         Optional<Meaning<H>> explained =
                 first != null && current && first != last ? withExpired(ack, first, last, nowMs) : Optional.empty();

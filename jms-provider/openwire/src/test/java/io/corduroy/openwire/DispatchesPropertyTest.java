@@ -123,6 +123,20 @@ class DispatchesPropertyTest {
         assertThat(dispatches.seen(-1)).doesNotContain(3);
     }
 
+    @Test
+    void aBatchMayRepeatACommittedOne() {
+        Dispatches<Integer> dispatches = new Dispatches<>(true);
+        for (int i = 1; i <= 3; i++) {
+            dispatches.add(id(i), 4, 0, i);
+        }
+        dispatches.acknowledge(ack(Kind.STANDARD, 1, 1, 1, new Id.LocalTransactionId(1)), 0);
+        dispatches.onSettled(1);
+
+        var meaning = dispatches.acknowledge(ack(Kind.STANDARD, 1, 2, 2, new Id.LocalTransactionId(2)), 0);
+
+        assertThat(meaning.orElseThrow().named()).containsExactly(2);
+    }
+
     private static Id.MessageId id(int sequence) {
         return new Id.MessageId(null, PRODUCER, sequence, sequence);
     }
