@@ -40,6 +40,10 @@ public final class Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
     private static final int MAX_IN_TRANSIT = 1_024;
     private static final int MAX_IN_TRANSIT_BYTES = 1 << 20;
+
+    /** How much of other queue partitions' messages may arrive before those of a rolled-back branch. */
+    private static final int MAX_BYTES_BEFORE_LOST = 4 * MAX_IN_TRANSIT_BYTES;
+
     private static final int MAX_PRIMING_MS = 100;
     private static final int HANDLES = 8;
 
@@ -290,6 +294,7 @@ public final class Receiver {
                 ? Math.max(credit, browses ? 1 : lost > 0 ? prefetch.size() + lost : 0)
                 : 0;
         int most = host.gateway.context.buffers().isOutputScarce() ? 1 : MAX_IN_TRANSIT;
+        host.engine.keepRoom(id, prefetch.bytes() < MAX_BYTES_BEFORE_LOST ? Math.min(lost, 1) : 0);
         host.engine.demand(id, taken, (int) Math.min(wanted, most));
         taken = 0;
         reportOldest();

@@ -3,8 +3,11 @@ package io.corduroy.openwire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.jms.Connection;
+import jakarta.jms.DeliveryMode;
+import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
@@ -13,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import javax.transaction.xa.XAResource;
@@ -22,6 +26,7 @@ import org.apache.activemq.ActiveMQXAConnectionFactory;
 import org.apache.activemq.command.XATransactionId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConsumingTest extends ListenerFixture {
@@ -133,5 +138,48 @@ class ConsumingTest extends ListenerFixture {
         connection.close();
 
         assertThat(rest()).isEmpty();
+    }
+
+    /** Many small messages exceed the gateway's window by their count, and large ones on other partitions by their bytes. */
+    @ParameterizedTest
+    @CsvSource({"1, 1100, 1", "16, 6, 60000"})
+    void aRolledBackBranchGetsItsMessagesBackBeforeAnUrgentBacklog(int partitions, int count, int bytes)
+            throws Exception {
+        createQueue(Map.of("partitions", String.valueOf(partitions)));
+        send("a", "a", "a");
+        XASession session = started(new ActiveMQXAConnectionFactory(url(NO_DELAY + "&jms.prefetchPolicy.all=1"))
+                        .createXAConnection())
+                .createXASession();
+        XAResource resource = session.getXAResource();
+        MessageConsumer consumer = session.createConsumer(queue);
+        for (String expected : List.of("a", "a*")) {
+            XATransactionId xid = new XATransactionId();
+            xid.setGlobalTransactionId((queue + expected).getBytes(StandardCharsets.UTF_8));
+            xid.setBranchQualifier(new byte[] {1});
+            resource.start(xid, XAResource.TMNOFLAGS);
+            for (int i = 0; i < 3; i++) {
+                assertThat(show(next(consumer))).isEqualTo(expected);
+            }
+            resource.end(xid, XAResource.TMSUCCESS);
+            assertThat(resource.prepare(xid)).isEqualTo(XAResource.XA_OK);
+            if (expected.equals("a")) {
+                sendUrgent(partitions, count, bytes);
+                resource.rollback(xid);
+            } else {
+                resource.commit(xid, false);
+            }
+        }
+    }
+
+    private void sendUrgent(int sessions, int count, int bytes) throws JMSException {
+        Connection connection = classic("");
+        for (int i = 0; i < sessions; i++) {
+            Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
+            MessageProducer producer = session.createProducer(queue);
+            for (int j = 0; j < count; j++) {
+                producer.send(session.createTextMessage("u".repeat(bytes)), DeliveryMode.PERSISTENT, 9, 0);
+            }
+            session.commit();
+        }
     }
 }

@@ -108,8 +108,14 @@ final class DispatchStep {
         return cost;
     }
 
-    /** Takes one step for a consumer, highest priority first. */
+    /** Takes one step for a consumer, highest priority first. What it keeps precedes even that, since its client has the copies. */
     Step take(Consumer consumer) {
+        for (int lane = 0; lane < LaneRange.LANES && !consumer.order.kept.isEmpty(); lane++) {
+            Step step = hasKept(consumer, lane) ? stepInLane(consumer, lane) : Step.NOTHING;
+            if (step != Step.NOTHING) {
+                return step;
+            }
+        }
         for (int priority = PRIORITIES - 1; priority >= 0; priority--) {
             if ((availableLanes & LANES_OF_A_PRIORITY << priority) == 0) {
                 continue;
@@ -130,6 +136,14 @@ final class DispatchStep {
             }
         }
         return Step.NOTHING;
+    }
+
+    /** A kept message may be gone, for example by expiry. */
+    private boolean hasKept(Consumer consumer, int lane) {
+        LaneProgress progress = subscription.lane(lane);
+        long kept = consumer.order.kept.next(lane, consumer.scannedTo(lane));
+        long available = progress == null || kept < 0 ? -1 : progress.nextAvailable(kept);
+        return available >= 0 && consumer.order.kept.contains(lane, available);
     }
 
     private Step stepInLane(Consumer consumer, int lane) {

@@ -81,6 +81,11 @@ public final class ClientEngine extends ConnectionEngine {
         taken(consumerId, taken);
     }
 
+    /** Lets the next {@link #demand} ask for this many more messages even if the prefetch is full. */
+    public void keepRoom(int consumerId, int count) {
+        consumers.keepRoom(consumerId, count);
+    }
+
     /** Has the broker recall a consumer's credit and prefetch. It gets no more before the next {@link #demand}. */
     public void suspend(int consumerId, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {

@@ -246,6 +246,10 @@ final class Consumers {
         registry.anyShare(consumerId).ifPresent(share -> share.window.limit = limit);
     }
 
+    void keepRoom(int consumerId, int count) {
+        registry.anyShare(consumerId).ifPresent(share -> share.window.leastRoom = count);
+    }
+
     void pull(int consumerId) {
         List<ConsumerState> shares = registry.shares(consumerId);
         if (!shares.isEmpty()) {

@@ -18,6 +18,9 @@ final class ReceiveWindow {
     /** The most messages that may be buffered or on their way, whatever the size. */
     int limit = Integer.MAX_VALUE;
 
+    /** The least room within that limit, whatever the size. */
+    int leastRoom;
+
     /** Whether {@link ExactCredit} divides it. The next two are that one's: a share's index, and a count of frames. */
     boolean exact;
 
@@ -99,7 +102,7 @@ final class ReceiveWindow {
 
     /** How many more messages may be on their way; 0 or less for none. */
     long room() {
-        long wanted = prefetch == 0 ? (pulling ? 1 : 0) : Math.min(size, limit);
+        long wanted = prefetch == 0 ? (pulling ? 1 : 0) : Math.min(Math.max(size, buffered + leastRoom), limit);
         return paused || isThrottled() ? 0 : wanted - buffered;
     }
 
