@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,7 @@ final class LedgerClient {
     private final SplittableRandom script;
     private final List<Consumer> consumers = new ArrayList<>();
     private final Set<MessageConsumer> asked = new HashSet<>();
-    private final List<Held> held = new ArrayList<>();
+    private final List<Held> held = new CopyOnWriteArrayList<>();
     private @Nullable Connection connection;
     private @Nullable Work work;
     private int turn;
@@ -189,13 +190,11 @@ final class LedgerClient {
     void acknowledgeIfStalled() throws JMSException {
         Work open = work;
         if (open != null
-                && !mode.isAutomatic()
+                && !held.isEmpty()
                 && driver.options.has(Effect.SMALL_PREFETCH)
                 && deviates(Deviation.RECOVER_HIDES_DELIVERIES)) {
             open.connection.stop();
-            if (!held.isEmpty()) {
-                settle(true);
-            }
+            settle(true);
             open.connection.start();
         }
     }

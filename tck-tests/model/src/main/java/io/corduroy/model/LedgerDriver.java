@@ -28,6 +28,9 @@ final class LedgerDriver extends Run {
     /** Only a message that is late is looked for among the dead letters. */
     private static final int LATE_MS = 50;
 
+    /** Stopping a listener races with its rollback, so only a history that is idle for this long tries it. */
+    private static final int STALLED_MS = 3_000;
+
     /** Returns whether a message came. */
     interface Poll {
         boolean receive(int timeoutMs) throws JMSException;
@@ -179,7 +182,7 @@ final class LedgerDriver extends Run {
             boolean received = false;
             for (LedgerClient each : clients) {
                 received |= each.receive(received ? 0 : timeoutMs);
-                if (!received && timeoutMs == LATE_MS && isDisrupted()) {
+                if (isDisrupted() && trace.idleMs() > STALLED_MS) {
                     each.acknowledgeIfStalled();
                 }
             }
