@@ -312,6 +312,9 @@ final class Consumers {
             if (share.window.onTaken(count, nowMs)) {
                 registry.forEachShare(consumerId, credits::withdrawSurplus);
             }
+            if (count > 0 && share.window.hoards()) {
+                registry.forEachShare(consumerId, credits::returnHoard);
+            }
             share.window.onWanted();
             credits.grantAll(consumerId, false);
         });

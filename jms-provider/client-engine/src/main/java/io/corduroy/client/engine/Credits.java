@@ -92,6 +92,15 @@ final class Credits {
         }
     }
 
+    /** Has the prefetch recalled now: a competitor that opens could not take it after it has received a later message. */
+    void returnHoard(ConsumerState share) {
+        if (share.competes()
+                && isReachable(share)
+                && WireFeature.SUSPENSION.isIn(requests.uplink.version(share.partition()))) {
+            suspend(List.of(share));
+        }
+    }
+
     private void sendByteLimit(ConsumerState share, int withdrawn) {
         requests.uplink.send(
                 new ClientFrame.Credit(share.partition(), share.wireId(), 0, share.bytes.limit(), withdrawn));

@@ -17,8 +17,17 @@ final class Pace {
     private long roundTripMs;
     private long sinceMs;
     private long taken;
+    private boolean afterGap;
+    private boolean steady;
+
+    /** Whether the latest report has ended a period that was more than one pause. */
+    boolean isSteady() {
+        return steady;
+    }
 
     void restart(long nowMs) {
+        afterGap = false;
+        steady = false;
         sinceMs = nowMs;
         taken = 0;
     }
@@ -34,10 +43,14 @@ final class Pace {
         long periodMs = 2 * (roundTripMs + SHORT_WHILE_MS);
         long elapsedMs = nowMs - sinceMs;
         if (elapsedMs < periodMs) {
+            steady = false;
             return Math.max(window, taken);
         }
         long used = (taken * periodMs + elapsedMs - 1) / elapsedMs;
+        boolean hadGap = afterGap;
         restart(nowMs);
+        afterGap = elapsedMs >= 2 * periodMs;
+        steady = hadGap || !afterGap;
         return Math.max(SMALLEST_WINDOW, used);
     }
 }

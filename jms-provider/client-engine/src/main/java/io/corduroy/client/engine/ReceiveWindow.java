@@ -33,6 +33,7 @@ final class ReceiveWindow {
     long nowMs;
 
     private static final int FIRST_WINDOW = 32;
+    private static final int HOARDED_WINDOWS = 16;
     private static final int UNCONFIRMED_WINDOWS = 8;
 
     private final List<Runnable> whenUnthrottled = new ArrayList<>(0);
@@ -145,6 +146,11 @@ final class ReceiveWindow {
             fit(pace.windowAfter(count, size, timeMs));
         }
         return size < before;
+    }
+
+    /** Whether the buffer holds seconds of work, by the period that has just ended. */
+    boolean hoards() {
+        return pace.isSteady() && !paused && buffered > Math.max(2L * FIRST_WINDOW, (long) HOARDED_WINDOWS * size);
     }
 
     /** How much of a share's credit is far beyond the window. */

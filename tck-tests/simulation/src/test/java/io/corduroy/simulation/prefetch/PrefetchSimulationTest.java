@@ -100,6 +100,21 @@ class PrefetchSimulationTest {
 
     @ParameterizedTest
     @EnumSource
+    void aWorkerThatSlowsDownReturnsItsSurplusWithoutACompetitor(Acknowledging mode) {
+        JobQueue queue = new JobQueue(new World(1, false), 1, NEAR_US);
+        queue.send(2_200, 10, 10);
+        Worker first = queue.add(usual(mode, 1));
+        queue.finish();
+        queue.send(400, 10, 40 * MS);
+
+        queue.runFor(400 * MS);
+
+        assertThat(first.buffered()).isLessThanOrEqualTo(24);
+        queue.finish();
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void aFastConsumerOnADistantLinkReachesALargeWindowAndKeepsItAcrossAPause(Acknowledging mode) {
         JobQueue queue = new JobQueue(new World(1, false), 1, DISTANT_US);
         queue.send(3_000, 10, 10);
