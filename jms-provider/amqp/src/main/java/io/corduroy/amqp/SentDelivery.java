@@ -62,6 +62,7 @@ final class SentDelivery {
         if (state instanceof Modified && expirationMs > 0 && expirationMs <= link.connection.socket.gateway.nowMs()) {
             outcome = Outcome.UNSEEN; // JMS clients report an expired message as undeliverable; the broker expires it
         }
+        link.receiver().countHandled(outcome == Outcome.UNSEEN ? 0 : 1);
         if (transactionId == null && state instanceof Modified && hasExpiredOnlyInClient()) {
             link.forget(this);
             link.receiver().expire(handle);

@@ -177,4 +177,19 @@ class OutcomeTest extends ListenerFixture {
         assertThat(firstOf(attached(receiver(0, queue)), 2).show()).startsWith("b*");
         assertDeadLetters(1);
     }
+
+    @Test
+    void aScriptThatExitsAfterItsMessageDoesNotBuryTheNext() throws Exception {
+        for (int crashes = 0; crashes < 2; crashes++) {
+            firstOf(attached(receiver(0, queue)), 3);
+            closeClients();
+        }
+        AmqpClient script = attached(receiver(0, queue));
+
+        script.send(settled(firstOf(script, 1), Accepted.getInstance()), script.flow(0, 1));
+        assertThat(script.receive().show()).isEqualTo("b**");
+        closeClients();
+
+        assertThat(firstOf(attached(receiver(0, queue)), 1).show()).isEqualTo("b***");
+    }
 }

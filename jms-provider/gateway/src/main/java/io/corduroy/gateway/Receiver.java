@@ -47,6 +47,12 @@ public final class Receiver {
     private static final int MAX_PRIMING_MS = 100;
     private static final int HANDLES = 8;
 
+    /**
+     * A client that settles some messages, but fewer than this, and then vanishes is likely a script that has exited without
+     * reading the next. If that message did kill it, it comes first for the next consumer, and is blamed then.
+     */
+    private static final int SHORT_RUN_COUNT = 100;
+
     /** A receiver's events. */
     public interface Listener {
         /**
@@ -86,6 +92,7 @@ public final class Receiver {
     private int id;
     private long credit;
     private long waitingSinceMs;
+    private long handledCount;
     private int taken;
     private boolean opening = true;
     private boolean returnsSurplus;
@@ -94,7 +101,6 @@ public final class Receiver {
     /** Whether its subscription can have another consumer, now or later. */
     private boolean hasSuccessors;
 
-    private boolean blamesOldest = true;
     private boolean awaitsGapReport;
     private boolean awake;
     private boolean closed;
@@ -400,16 +406,16 @@ public final class Receiver {
                 : new DestinationName(DestinationName.Kind.TOPIC, topic.substring("topic://".length()));
     }
 
-    /** Sets whether later messages can become dead letters through the loss of the connection; at first they can. */
-    public void blameOldest(boolean blames) {
-        blamesOldest = blames;
+    /** Counts messages that the application has decided on. After only a few, a lost connection makes no dead letter. */
+    public void countHandled(int messages) {
+        handledCount += messages;
     }
 
     /** If the client crashes, the broker blames this message and not the rest of the prefetch. */
     private void reportOldest() {
         Unsettled oldest = unsettled.isEmpty() ? null : unsettled.iterator().next();
         if (oldest != null
-                && blamesOldest
+                && (handledCount == 0 || handledCount >= SHORT_RUN_COUNT)
                 && oldest != reported
                 && oldest.delivery.deliveryCount() > 1
                 && host.engine.processing(oldest.delivery)) {

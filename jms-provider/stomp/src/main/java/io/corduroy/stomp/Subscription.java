@@ -24,12 +24,6 @@ final class Subscription implements Receiver.Listener {
     private static final int DEFAULT_PREFETCH = 1_000;
     private static final int MAX_KEY_CHARS = 200;
 
-    /**
-     * A client that settles some messages, but fewer than this, and then vanishes is likely a script that has exited without
-     * reading the next. If that message did kill it, it comes first for the next consumer, and is blamed then.
-     */
-    private static final int SHORT_RUN_COUNT = 100;
-
     private enum Mode {
         AUTO,
         CLIENT,
@@ -56,7 +50,6 @@ final class Subscription implements Receiver.Listener {
     private @Nullable Receiver receiver;
     private long lastNumber;
     private long heldBytes;
-    private long settledCount;
 
     /** The newest message that an ACK or NACK has named. Later ones may be unread. */
     private long lastSeenNumber;
@@ -157,8 +150,7 @@ final class Subscription implements Receiver.Listener {
         List<Held> messages = List.copyOf(covered.values());
         covered.clear();
         messages.forEach(each -> heldBytes -= each.bodyBytes());
-        settledCount += messages.size();
-        receiver().blameOldest(settledCount >= SHORT_RUN_COUNT);
+        receiver().countHandled(messages.size());
         lastSeenNumber = Math.max(lastSeenNumber, last);
         return messages;
     }
