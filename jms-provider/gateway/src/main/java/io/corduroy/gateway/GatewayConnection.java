@@ -119,7 +119,7 @@ public final class GatewayConnection {
     /** Whether a call that opens or deletes something depends on one that has stepped aside. */
     private boolean mustWait(@Nullable DestinationName name) {
         return host.awaitedTemporaries.contains(name)
-                || host.receivers.values().stream().anyMatch(Receiver::closesLate);
+                || host.receivers.values().stream().anyMatch(Receiver::blocksSuccessors);
     }
 
     /**

@@ -160,8 +160,13 @@ public final class Receiver {
     }
 
     /** Whether its close waits for the end of its opening. */
-    boolean closesLate() {
+    private boolean closesLate() {
         return closed && opening;
+    }
+
+    /** Whether a later call may need its subscription or destination, which only that close frees. */
+    boolean blocksSuccessors() {
+        return closesLate() && (gathering == null || hasSuccessors);
     }
 
     private void openResolved(ConsumerTarget target, Completion<Nothing> completion) {

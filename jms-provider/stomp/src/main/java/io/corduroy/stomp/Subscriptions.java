@@ -158,11 +158,15 @@ final class Subscriptions {
         if (sharing != null) {
             Subscription subscription = sharing.remove(0);
             open.remove(id, List.of());
-            subscription.close(durable.isPresent() ? Completion.ignored() : receipts.of(frame));
+            if (durable.isPresent()) {
+                subscription.close(Completion.ignored());
+            } else {
+                receipts.submitSlow(frame, subscription::close);
+            }
         } else if (durable.isEmpty()) {
             socket.writeError("there is no subscription " + id, frame.headers().get("receipt"));
         }
-        durable.ifPresent(spec -> connection.unsubscribe(spec, receipts.of(frame)));
+        durable.ifPresent(spec -> receipts.submitSlow(frame, receipt -> connection.unsubscribe(spec, receipt)));
     }
 
     /** Many clients of version 1.2 give the message ID instead of the ack header. */

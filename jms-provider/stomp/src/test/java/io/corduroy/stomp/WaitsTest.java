@@ -117,6 +117,24 @@ class WaitsTest extends StompFixture {
     }
 
     @Test
+    void leavingAWildcardThatWaitsHoldsUpNeitherReceiptsNorOtherSubscriptions() throws IOException {
+        StompClient holder = connect();
+        holder.write("BEGIN", "transaction:t");
+        for (int i = 0; i < 12; i++) {
+            holder.send(topic + "." + i, "open", "transaction:t");
+        }
+        StompClient client = connect();
+
+        client.write("SUBSCRIBE", "id:all", "destination:" + topic + ".>");
+        client.write("UNSUBSCRIBE", "id:all", "receipt:left");
+        client.write("SUBSCRIBE", "id:other", "destination:" + queue, "receipt:subscribed");
+
+        assertThat(client.read().header("receipt-id")).isEqualTo("subscribed");
+        holder.request("ABORT", "transaction:t");
+        assertThat(client.read().header("receipt-id")).isEqualTo("left");
+    }
+
+    @Test
     void sendsRightBehindAWildcardSubscriptionReachItInOrder() throws IOException {
         StompClient client = connect();
         for (int i = 0; i < 12; i++) {
