@@ -114,6 +114,12 @@ final class Dispatches<H> {
     /** The lowest sequence that a transaction has settled. */
     private long committedFrom = Long.MAX_VALUE;
 
+    /** The highest sequence that was named by a copy from an earlier socket. The client may have both copies. */
+    private long copiedThrough = Long.MIN_VALUE;
+
+    /** The latest transaction's batch, if it was refused. */
+    private @Nullable MessageAck refused;
+
     /** The highest sequence that is known to have reached the client before its present transaction. */
     private long arrived;
 
@@ -194,7 +200,11 @@ final class Dispatches<H> {
         }
         if (last != null) {
             Entry<H> oldest = first == null ? last : first;
+            if (!isCurrent(ack, oldest, last)) {
+                copiedThrough = Math.max(copiedThrough, Math.max(oldest.sequence, last.sequence));
+            }
             if (ack.kind() == Kind.STANDARD) {
+                refused = meaning.isEmpty() ? ack : null;
                 arrived = Math.max(arrived, Math.max(oldest.sequence, last.sequence));
             }
             buffered.remove(oldest.sequence);
@@ -233,6 +243,13 @@ final class Dispatches<H> {
 
     private boolean isOfRollback(MessageAck ack, @Nullable Entry<H> first, Entry<H> last) {
         return transacted.size() == ack.messageCount() && transacted.contains(first) && transacted.contains(last);
+    }
+
+    private boolean isRefused(MessageAck ack) {
+        return refused != null
+                && refused.messageCount() == ack.messageCount()
+                && Objects.equals(refused.firstMessageId(), ack.firstMessageId())
+                && Objects.equals(refused.lastMessageId(), ack.lastMessageId());
     }
 
     /**
@@ -284,7 +301,7 @@ final class Dispatches<H> {
             // A client can miss its own commit if a message expires on arrival meanwhile, and then lists that batch
             // again.
             long from = firstId.brokerSequenceId();
-            if (from >= committedFrom && from <= arrived && from < last.sequence) {
+            if (from >= committedFrom && from > copiedThrough && from <= arrived && from < last.sequence) {
                 List<Entry<H>> rest = List.copyOf(
                         unsettled.subMap(from, true, last.sequence, true).values());
                 return rest.size() < count ? meaning(ack, rest, List.of()) : Optional.empty();
@@ -330,10 +347,17 @@ final class Dispatches<H> {
             inDoubt += unnamed;
         }
         boolean waits = counts && !poison && inDoubt <= MOST_IN_DOUBT;
-        List<Entry<H>> again = waits || !isCurrent(ack, last, last) ? List.of() : passed;
+        // If refusals have used up the redeliveries, the application has not rejected the messages.
+        boolean blameless = poison && isRefused(ack);
+        List<Entry<H>> again = blameless || (!waits && isCurrent(ack, last, last)) ? passed : List.of();
         inDoubt = Math.max(0, inDoubt - again.size());
         dropped = Math.max(0, dropped + (current ? unnamed : 0) - again.size());
-        return meaning(ack, ends, again);
+        return blameless
+                ? meaning(
+                        ack,
+                        List.of(),
+                        Stream.concat(again.stream(), ends.stream()).toList())
+                : meaning(ack, ends, again);
     }
 
     /** Whether the application has received a message while an earlier one of a lower priority was still buffered. */

@@ -25,9 +25,12 @@ import org.apache.activemq.command.DataArrayResponse;
 import org.apache.activemq.command.LocalTransactionId;
 import org.apache.activemq.command.MessageAck;
 import org.apache.activemq.command.MessageDispatch;
+import org.apache.activemq.command.MessageId;
 import org.apache.activemq.command.TransactionInfo;
 import org.apache.activemq.command.XATransactionId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients that crash, reconnect or disagree with the broker. */
 class RecoveryTest extends ListenerFixture {
@@ -136,6 +139,42 @@ class RecoveryTest extends ListenerFixture {
             stale.awaitClose();
             assertThat(text(first(fresh, 1))).isEqualTo("a");
         }
+    }
+
+    /** A client that fails over during a redelivery delay keeps its copy of "a", and gets a second one. */
+    @ParameterizedTest
+    @CsvSource({"false, a* b*", "true, b*"})
+    void aBatchWithASecondCopyIsNeitherCommittedNorBuried(boolean firstCopyCommitted, String left) throws Exception {
+        send("a", "b");
+        try (OpenWireClient client = raw().logIn()) {
+            MessageDispatch a = first(client, 2);
+            MessageDispatch b = client.next(MessageDispatch.class);
+            MessageId second = a.getMessage().getMessageId();
+            MessageId earlier = second.copy();
+            earlier.setBrokerSequenceId(1);
+            if (firstCopyCommitted) {
+                MessageAck alone = new MessageAck(a, MessageAck.STANDARD_ACK_TYPE, 1);
+                alone.setLastMessageId(earlier);
+                assertThat(commit(client, 1, alone)).isEmpty();
+            }
+            MessageAck batch = new MessageAck(b, MessageAck.STANDARD_ACK_TYPE, firstCopyCommitted ? 2 : 3);
+            batch.setFirstMessageId(firstCopyCommitted ? second : earlier);
+
+            assertThat(commit(client, 2, batch)).contains("TransactionRolledBackException");
+
+            batch.setTransactionId(null);
+            batch.setAckType(MessageAck.POISON_ACK_TYPE);
+            client.must(batch);
+            client.must(client.login().createRemoveCommand());
+        }
+        assertThat(rest()).containsExactly(left.split(" "));
+    }
+
+    private static String commit(OpenWireClient client, int number, MessageAck ack) throws IOException {
+        LocalTransactionId id = new LocalTransactionId(client.id(), number);
+        ack.setTransactionId(id);
+        client.send(client.step(id, TransactionInfo.BEGIN), ack);
+        return client.ask(client.step(id, TransactionInfo.COMMIT_ONE_PHASE));
     }
 
     @Test
