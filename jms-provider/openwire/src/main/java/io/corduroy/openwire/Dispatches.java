@@ -169,7 +169,7 @@ final class Dispatches<H> {
         redeliversInOrder |= ack.transactionId() != null && ack.kind() == Kind.STANDARD;
         Id.MessageId lastId = ack.lastMessageId();
         Entry<H> last = find(lastId);
-        boolean single = ack.kind() == Kind.INDIVIDUAL || ack.messageCount() == 1;
+        boolean single = isSingle(ack);
         Entry<H> first = single
                 ? last
                 : ack.firstMessageId() == null && last != null
@@ -200,7 +200,7 @@ final class Dispatches<H> {
         }
         if (last != null) {
             Entry<H> oldest = first == null ? last : first;
-            if (!isCurrent(ack, oldest, last)) {
+            if (!(first == null ? isCurrent(ack, last) : isCurrent(ack, first, last))) {
                 copiedThrough = Math.max(copiedThrough, Math.max(oldest.sequence, last.sequence));
             }
             if (ack.kind() == Kind.STANDARD) {
@@ -212,7 +212,7 @@ final class Dispatches<H> {
             // The client may name a message that has expired on arrival, behind others.
             boolean mayBeExpired = isExpired(last, nowMs)
                     || (last.expirationMs > 0 && ack.transactionId() != null && ack.kind() != Kind.STANDARD);
-            if (isCurrent(ack, last, last) && !mayBeExpired) {
+            if (isCurrent(ack, last) && !mayBeExpired) {
                 returnCredit(ack, single, first != null, last.sequence, last.priority);
             }
         } else if (lastId != null) {
@@ -297,7 +297,7 @@ final class Dispatches<H> {
             return meaning(ack, List.copyOf(transacted), List.of());
         }
         Id.MessageId firstId = ack.firstMessageId();
-        if (first == null && firstId != null && inTransaction && !reorders && isCurrent(ack, last, last)) {
+        if (first == null && firstId != null && inTransaction && !reorders && isCurrent(ack, last)) {
             // A client can miss its own commit if a message expires on arrival meanwhile, and then lists that batch
             // again.
             long from = firstId.brokerSequenceId();
@@ -320,7 +320,8 @@ final class Dispatches<H> {
                 .filter(each -> each.precedes(last) || (current && each.precedes(ends.get(0))))
                 .toList();
         // More have left the buffer than are counted if, for example, a lazily acknowledging listener has thrown.
-        boolean counts = current && passed.size() + ends.size() <= (long) count + inDoubt;
+        boolean covers = passed.size() + ends.size() <= (long) count + inDoubt;
+        boolean counts = current && covers;
         reorders |= current;
         if (counts && (inDoubt == 0 || !(poison || inTransaction))) {
             List<Entry<H>> most = receivable(last);
@@ -346,10 +347,11 @@ final class Dispatches<H> {
         } else if (counts) {
             inDoubt += unnamed;
         }
-        boolean waits = counts && !poison && inDoubt <= MOST_IN_DOUBT;
+        // The client would bury a repeat of what it has acknowledged.
+        boolean waits = covers && !poison && inDoubt <= MOST_IN_DOUBT;
         // If refusals have used up the redeliveries, the application has not rejected the messages.
         boolean blameless = poison && isRefused(ack);
-        List<Entry<H>> again = blameless || (!waits && isCurrent(ack, last, last)) ? passed : List.of();
+        List<Entry<H>> again = blameless || (!waits && isCurrent(ack, last)) ? passed : List.of();
         inDoubt = Math.max(0, inDoubt - again.size());
         dropped = Math.max(0, dropped + (current ? unnamed : 0) - again.size());
         return blameless
@@ -417,9 +419,16 @@ final class Dispatches<H> {
 
     /** False if the client has a message from an earlier dispatch, whose place says nothing about the order. */
     private boolean isCurrent(MessageAck ack, Entry<H> first, Entry<H> last) {
-        Id.MessageId firstId = first == last ? null : ack.firstMessageId();
-        return Objects.requireNonNull(ack.lastMessageId()).brokerSequenceId() == last.sequence
-                && (firstId == null || firstId.brokerSequenceId() == first.sequence);
+        Id.MessageId firstId = isSingle(ack) ? null : ack.firstMessageId();
+        return isCurrent(ack, last) && (firstId == null || firstId.brokerSequenceId() == first.sequence);
+    }
+
+    private boolean isCurrent(MessageAck ack, Entry<H> last) {
+        return Objects.requireNonNull(ack.lastMessageId()).brokerSequenceId() == last.sequence;
+    }
+
+    private static boolean isSingle(MessageAck ack) {
+        return ack.kind() == Kind.INDIVIDUAL || ack.messageCount() == 1;
     }
 
     private @Nullable Entry<H> find(Id.@Nullable MessageId id) {

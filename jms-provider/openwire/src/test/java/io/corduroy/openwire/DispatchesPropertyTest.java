@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@link Dispatches} against a twin of a client's buffer. {@code -Dseeds} and {@code -Dfirst} choose the histories. */
 class DispatchesPropertyTest {
@@ -135,6 +136,27 @@ class DispatchesPropertyTest {
         var meaning = dispatches.acknowledge(ack(Kind.STANDARD, 1, 2, 2, new Id.LocalTransactionId(2)), 0);
 
         assertThat(meaning.orElseThrow().named()).containsExactly(2);
+    }
+
+    /** The client has received its copies of 1 and 2 from an earlier socket, and then the new ones up to the last. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void anAcknowledgmentOfTwoCopiesConsumesNothingUnreadAndRepeatsNothing(int last) {
+        Dispatches<Integer> dispatches = new Dispatches<>(true);
+        for (int i = 1; i <= 5; i++) {
+            dispatches.add(id(i), i > 3 ? 9 : 4, 0, i);
+        }
+        Id.MessageId earlier = new Id.MessageId(null, PRODUCER, 1, -9);
+
+        var meaning = dispatches
+                .acknowledge(
+                        new MessageAck(0, false, null, CONSUMER, Kind.STANDARD, earlier, id(last), 2 + last, null), 0)
+                .orElseThrow();
+
+        assertThat(meaning.named()).containsOnly(1, last);
+        assertThat(meaning.again())
+                .as("what the client would bury as duplicates")
+                .isEmpty();
     }
 
     private static Id.MessageId id(int sequence) {
