@@ -50,6 +50,13 @@ final class BranchMessages {
         return lost.size();
     }
 
+    /** Whether one of those has not expired. The broker does not return the others. */
+    boolean awaitsAny(long nowMs) {
+        return lost.values().stream()
+                .map(each -> each.delivery)
+                .anyMatch(each -> each.expirationMs() == 0 || each.expirationMs() > nowMs);
+    }
+
     /** From now on the broker may take these messages back. */
     void onDeciding(List<Unsettled> messages) {
         deciding.addAll(Unsettled.rangesOf(messages));

@@ -220,7 +220,8 @@ public final class XaBranches {
 
     /** The client redelivers its copies on the response, and can commit them only once the broker has returned them. */
     private void whenBack(List<Receiver> receivers, long deadlineMs, Runnable respond) {
-        if (receivers.stream().anyMatch(each -> each.inBranches.lostCount() > 0) && host.nowMs() < deadlineMs) {
+        if (receivers.stream().anyMatch(each -> each.inBranches.awaitsAny(host.gateway.nowMs()))
+                && host.nowMs() < deadlineMs) {
             host.schedule(POLL_MS, () -> whenBack(receivers, deadlineMs, respond));
         } else {
             host.steps.run(respond);

@@ -1,0 +1,26 @@
+package io.corduroy.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.protocol.Origin;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BranchMessagesTest {
+    @ParameterizedTest
+    @CsvSource({"0, true", "101, true", "100, false"})
+    @SuppressWarnings("NullAway") // the message needs no receiver here
+    void aRollbackDoesNotAwaitAnExpiredMessage(long expirationMs, boolean awaited) {
+        Delivery delivery =
+                new Delivery(1, 1, 4, 1, 1, 1, 1, 1, 0, expirationMs, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
+        BranchMessages messages = new BranchMessages();
+
+        messages.onRolledBack(List.of(new Unsettled(null, delivery)), List.of());
+
+        assertThat(messages.awaitsAny(100)).isEqualTo(awaited);
+        assertThat(messages.onDelivered(delivery.range())).isEqualTo(BranchMessages.Arrival.COPY);
+    }
+}
