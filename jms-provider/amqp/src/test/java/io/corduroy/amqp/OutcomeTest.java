@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.corduroy.harness.AmqpClient;
+import io.corduroy.harness.Await;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -26,12 +28,14 @@ import org.apache.qpid.protonj2.types.transport.Detach;
 import org.apache.qpid.protonj2.types.transport.Disposition;
 import org.apache.qpid.protonj2.types.transport.End;
 import org.apache.qpid.protonj2.types.transport.ReceiverSettleMode;
+import org.apache.qpid.protonj2.types.transport.SenderSettleMode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How receivers settle. */
 class OutcomeTest extends ListenerFixture {
@@ -178,18 +182,42 @@ class OutcomeTest extends ListenerFixture {
         assertDeadLetters(1);
     }
 
-    @Test
-    void aScriptThatExitsAfterItsMessageDoesNotBuryTheNext() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    void aScriptThatExitsAfterItsMessagesDoesNotBuryTheNext(int handled) throws Exception {
+        send(queue, Collections.nCopies(handled, "d").toArray(String[]::new));
         for (int crashes = 0; crashes < 2; crashes++) {
-            firstOf(attached(receiver(0, queue)), 3);
+            firstOf(attached(receiver(0, queue)), handled + 3);
             closeClients();
         }
         AmqpClient script = attached(receiver(0, queue));
 
-        script.send(settled(firstOf(script, 1), Accepted.getInstance()), script.flow(0, 1));
-        assertThat(script.receive().show()).isEqualTo("b**");
+        script.send(settled(firstOf(script, handled + 3), Accepted.getInstance())
+                .setLast(handled - 1)
+                .setSettled(false));
+        script.next(Disposition.class);
         closeClients();
 
-        assertThat(firstOf(attached(receiver(0, queue)), 1).show()).isEqualTo("b***");
+        AmqpClient next = attached(receiver(0, queue).setSenderSettleMode(SenderSettleMode.SETTLED));
+        assertThat(firstOf(next, 3).show()).endsWith("***");
+        assertDeadLetters(0);
+    }
+
+    @Test
+    void aWorkerThatHasBeenIdleIsNoScript() throws Exception {
+        for (int crashes = 0; crashes < 2; crashes++) {
+            firstOf(attached(receiver(0, queue)), 3);
+            closeClients();
+        }
+        AmqpClient worker = attached(receiver(0, queue));
+        worker.send(settled(firstOf(worker, 1), Accepted.getInstance()).setSettled(false));
+        worker.next(Disposition.class);
+        long settledMs = System.currentTimeMillis();
+
+        Await.until("it has been idle", () -> System.currentTimeMillis() > settledMs + 1_100);
+        assertThat(firstOf(worker, 1).show()).isEqualTo("b**");
+        closeClients();
+
+        assertThat(firstOf(attached(receiver(0, queue)), 1).show()).isEqualTo("c**");
     }
 }

@@ -51,7 +51,10 @@ public final class Receiver {
      * A client that settles some messages, but fewer than this, and then vanishes is likely a script that has exited without
      * reading the next. If that message did kill it, it comes first for the next consumer, and is blamed then.
      */
-    private static final int SHORT_RUN_COUNT = 100;
+    private static final int SHORT_RUN_COUNT = 200;
+
+    /** A client that stays so long without a message is a worker. Its run begins anew, or workers could pass a killer around. */
+    private static final int IDLE_MS = 1_000;
 
     /** A receiver's events. */
     public interface Listener {
@@ -93,6 +96,7 @@ public final class Receiver {
     private long credit;
     private long waitingSinceMs;
     private long handledCount;
+    private long lastHandledMs;
     private int taken;
     private boolean opening = true;
     private boolean returnsSurplus;
@@ -385,6 +389,9 @@ public final class Receiver {
     }
 
     private void pass(InboundMessage message) throws JMSException {
+        if (unsettled.isEmpty() && host.gateway.nowMs() - lastHandledMs > IDLE_MS) {
+            handledCount = 0;
+        }
         Unsettled handle = new Unsettled(this, message.delivery());
         if (browses) {
             handle.state = State.SETTLED;
@@ -414,6 +421,7 @@ public final class Receiver {
     /** Counts messages that the application has decided on. After only a few, a lost connection makes no dead letter. */
     public void countHandled(int messages) {
         handledCount += messages;
+        lastHandledMs = host.gateway.nowMs();
     }
 
     /** If the client crashes, the broker blames this message and not the rest of the prefetch. */
