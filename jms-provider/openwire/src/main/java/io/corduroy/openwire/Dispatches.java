@@ -172,7 +172,7 @@ final class Dispatches<H> {
         boolean single = isSingle(ack);
         Entry<H> first = single
                 ? last
-                : ack.firstMessageId() == null && last != null
+                : ack.firstMessageId() == null && last != null && !unsettled.isEmpty()
                         ? unsettled.firstEntry().getValue()
                         : find(ack.firstMessageId());
         if (settles

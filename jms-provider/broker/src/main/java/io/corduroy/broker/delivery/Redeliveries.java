@@ -3,7 +3,9 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRange;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ final class Redeliveries {
     private final Consumers consumers;
     private final Holdings holdings;
     private final DelayWaits waits;
+
+    /** By lane, the last message that came back while its session was away. It may have no record of its count. */
+    private final Map<Integer, Long> lastReturned = new HashMap<>(0);
 
     Redeliveries(SubscriptionDelivery delivery, Holdings holdings) {
         this.delivery = delivery;
@@ -50,6 +55,7 @@ final class Redeliveries {
         returners.forEach(each -> waits.add(each.sessionFingerprint(), each, delayed.build()));
         if (returners.isEmpty()) {
             waits.add(session, releaser, delayed.build());
+            pending.build().forEach(range -> lastReturned.merge(range.lane(), range.lastSequence(), Math::max));
         }
         for (Consumer each : current.size() == 1 ? current : returners) {
             if (isBlocked(each) || pending.build().stream().anyMatch(each.order::holdsLaterThan)) {
@@ -65,10 +71,18 @@ final class Redeliveries {
     void onResumed(Consumer consumer) {
         boolean groupMayWait = holdings.delayedCount() > 0
                 && (holdings.areGroupsUsed() || subscription.destination().hasHadGroups());
-        if (consumer.heldCount() > 0
-                && (groupMayWait || isBlocked(consumer) || subscription.hasAvailableRedelivery())) {
+        if (consumer.heldCount() > 0 && (groupMayWait || isBlocked(consumer) || hasAvailableRedelivery())) {
             recallPrefetch(consumer);
         }
+    }
+
+    private boolean hasAvailableRedelivery() {
+        return subscription.hasAvailableRedelivery()
+                || lastReturned.entrySet().stream().anyMatch(last -> {
+                    LaneProgress progress = subscription.lane(last.getKey());
+                    long first = progress == null ? -1 : progress.nextAvailable(0);
+                    return first >= 0 && first <= last.getValue();
+                });
     }
 
     private void recallPrefetch(Consumer consumer) {
