@@ -73,8 +73,12 @@ public final class Controller {
 
     private record NodeReport(Report report, Map<Integer, OfReplica> replicas, long atNs) {}
 
-    /** A nomination, and how many directly before it failed to give the partition a leader. */
-    private record NominationAttempt(long epoch, long untilNs, int failures) {}
+    /**
+     * A nomination, and how many directly before it failed to give the partition a leader.
+     *
+     * @param mayBeTransfer whether a leader may be handing over, which first brings the nominee up to date
+     */
+    private record NominationAttempt(long epoch, long untilNs, int failures, boolean mayBeTransfer) {}
 
     /** Creates a controller with no view and no reports. */
     public Controller(long beganNs) {
@@ -336,7 +340,8 @@ public final class Controller {
         for (Partition partition : image.partitions().values()) {
             if (partition.nominatedEpoch() > partition.epoch()) { // the previous controller's nominee keeps its turn
                 turns.putIfAbsent(
-                        partition.number(), new NominationAttempt(partition.nominatedEpoch(), beganNs + NOMINEE_NS, 0));
+                        partition.number(),
+                        new NominationAttempt(partition.nominatedEpoch(), beganNs + NOMINEE_NS, 0, true));
             }
             boolean led = isLed(partition);
             if (led) {
@@ -364,7 +369,7 @@ public final class Controller {
         }
         NominationAttempt last = turns.get(partition.number());
         int failures = last != null && last.epoch() > partition.epoch() && !isLed(partition) ? last.failures() + 1 : 0;
-        turns.put(partition.number(), new NominationAttempt(epoch + 1, nowNs + timeoutNs, failures));
+        turns.put(partition.number(), new NominationAttempt(epoch + 1, nowNs + timeoutNs, failures, isLed(partition)));
         vacantSinceNs.remove(partition.number());
         return new Nomination(partition.number(), epoch + 1, node);
     }
@@ -393,6 +398,7 @@ public final class Controller {
                 && view.contains(partition.nominee())
                 && (better(partition) < 0
                         || isLed(partition)
+                        || (turn.mayBeTransfer() && isHeard(partition.leader()))
                         || turn.failures() >= partition.candidates().size());
     }
 

@@ -199,6 +199,39 @@ class ControllerTest {
         assertThat(controller.decide(image, 1)).contains(new Nominated(List.of(new Nomination(1, 6, 1))));
     }
 
+    /** The nominee was a batch behind when it first asked. A second change would flag what clients have prefetched. */
+    @Test
+    void aTransferGoesOnThoughItsNomineeOnceFoundABetterCandidate() {
+        List<Fact> known = List.of(
+                new Placed(1, List.of(1, 2, 3)),
+                new NodeCame(1, 1, "", ""),
+                new NodeCame(2, 1, "", ""),
+                new NodeCame(3, 1, "", ""),
+                new Fact.Leads(1, 5, 1, 100),
+                new Draining(1, true));
+        ClusterImage image = ClusterImage.EMPTY.with(known, 1);
+        Controller controller = new Controller(0);
+        controller.onView(List.of(1, 2, 3));
+        for (int node = 1; node <= 3; node++) {
+            controller.onReport(reportOf(node, node == 1 ? 5 : 0, ClusterImage.NOBODY), 0);
+        }
+        List<Fact> transfer = controller.decide(image, 1);
+        assertThat(transfer).contains(new Nominated(List.of(new Nomination(1, 6, 2))));
+        image = image.with(transfer, 2);
+        controller.onApplied(2);
+
+        controller.onReport(reportOf(1, 0, ClusterImage.NOBODY), 3);
+        controller.onReport(reportOf(2, 0, 3), 3);
+
+        assertThat(controller.decide(image, 4)).noneMatch(Nominated.class::isInstance);
+        assertThat(controller.decide(image, 1_000_000_000)).noneMatch(Nominated.class::isInstance);
+    }
+
+    private static Report reportOf(int node, long leadingEpoch, int better) {
+        OfReplica replica = new OfReplica(1, 5, leadingEpoch, 100, better, Copies.UNKNOWN);
+        return new Report(node, 1, false, "", "", List.of(replica), ClusterTwin.release(1));
+    }
+
     @Test
     void leavesEverythingAsItIsWhenAnotherNodeDecides() {
         ClusterTwin cluster = new ClusterTwin(3, 6);
