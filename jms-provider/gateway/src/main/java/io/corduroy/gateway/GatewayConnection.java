@@ -342,6 +342,7 @@ public final class GatewayConnection {
         if (waitingLimit != null) {
             waitingLimit.cancel();
         }
+        host.receivers.values().forEach(Receiver::returnUnwritten);
         host.receivers.values().forEach(Receiver::discard);
         host.receivers.clear();
         host.engine.close();

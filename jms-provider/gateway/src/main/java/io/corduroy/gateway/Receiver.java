@@ -254,7 +254,7 @@ public final class Receiver {
                     Failure.refused(
                             ErrorCode.NOT_LEADER,
                             "a prepared branch of this connection was rolled back elsewhere, so its copies of the messages are void; reconnect"));
-        } else if (returnsSurplus && prefetch.size() >= credit) {
+        } else if (returnsSurplus && prefetch.size() >= credit && inBranches.lostCount() == 0) {
             wake();
             return false;
         } else if (host.socket.isOpen() || closed) {
@@ -583,6 +583,15 @@ public final class Receiver {
         if (!closed) {
             close(List.copyOf(unsettled), Outcome.RETURNED, Completion.ignored());
             listener.onClosed(failure);
+        }
+    }
+
+    /** The connection is about to end. The broker would count what is still here as delivered. */
+    void returnUnwritten() {
+        unsent.addAll(prefetch.remove(each -> true));
+        unsent.addAll(oversized.takeAll());
+        if (!closed && !browses && !unsent.isEmpty()) {
+            host.engine.release(id, false, unsent.toList(), Completion.ignored());
         }
     }
 

@@ -41,6 +41,14 @@ class GatewaySimulationTest {
                 .allMatch(what -> runs.totals().of(what) > 0);
     }
 
+    /** A socket is lost while a message waits in the gateway; a pulling consumer awaits a rolled-back branch's message. */
+    @Test
+    void keepsThemInRareSchedules() {
+        assertThat(Seeds.run(LongStream.of(1789, 1904, 1877), seed -> Shape.mixed(seed, Mix.GATEWAY))
+                        .failures())
+                .isEmpty();
+    }
+
     @Test
     void aSeedRepeatsItsRun() {
         assertThat(eventsOf(3)).isEqualTo(eventsOf(3));

@@ -114,6 +114,7 @@ final class OpenWireInputs implements Catalogue {
                         "floods",
                         OpenWireInputs::floods),
                 input("Send", "the largest messages at once", OpenWireInputs::largest),
+                input("OversizedSend", "larger than the heap in all", OpenWireInputs::oversized),
                 input("Send", "the most properties and values", OpenWireInputs::values),
                 input("Send", "small frames that inflate", OpenWireInputs::inflating),
                 input("ConsumerInfo", "clients that do not read", OpenWireInputs::deaf),
@@ -163,6 +164,14 @@ final class OpenWireInputs implements Catalogue {
 
     private static void largest(Clients clients) throws Exception {
         AdminCalls.inParallel(16, size(16, 64), number -> clients.requireService(LARGEST_BYTES));
+    }
+
+    private static void oversized(Clients clients) throws Exception {
+        AdminCalls.inParallel(4, size(12, 48), number -> {
+            OpenWireClient client = clients.logIn();
+            assertThat(client.ask(client.message(QUEUE, 2 * LARGEST_BYTES))).contains("gateway.max-message-size");
+            client.must(client.message(UNHEARD, 1));
+        });
     }
 
     private static void values(Clients clients) throws Exception {

@@ -117,6 +117,13 @@ public final class GatewayWorkload {
         world.after(SECOND_US / 2, this::look);
     }
 
+    private void restartBroker(Runnable next) {
+        broker.restartInOrder(() -> {
+            jobs.onRestarted();
+            next.run();
+        });
+    }
+
     /** One at a time, as an operator restarts nodes. */
     private void disturb() {
         if (ending) {
@@ -135,12 +142,12 @@ public final class GatewayWorkload {
                     next.run();
                 });
             }
-            case 1 -> broker.restartInOrder(next); // a drain
+            case 1 -> restartBroker(next); // a drain
             case 2 ->
                 gateway.stop(
                         () -> { // a node that also leads
                             restart.run();
-                            broker.restartInOrder(next);
+                            restartBroker(next);
                         });
             case 3 -> {
                 stage.totals.count("gateways killed");

@@ -54,6 +54,7 @@ final class Jobs {
     private final World world;
     private final List<Job> all = new ArrayList<>();
     private long steadyFromUs;
+    private long crashForgottenUs;
 
     Jobs(World world) {
         this.world = world;
@@ -104,7 +105,15 @@ final class Jobs {
 
     void onCrash() {
         onDisturbance();
+        crashForgottenUs = steadyFromUs;
         all.forEach(job -> job.mayBeFlagged = true);
+    }
+
+    /** Until a crashed node's connections are given up, the next leader cannot tell which messages they had. */
+    void onRestarted() {
+        if (world.nowUs() < crashForgottenUs) {
+            all.forEach(job -> job.mayBeFlagged = true);
+        }
     }
 
     boolean isSteadySince(long timeUs) {
