@@ -62,7 +62,12 @@ enum Deviation {
      */
     RECOVER_HIDES_DELIVERIES,
     /** Without prefetch, a consumer's first {@code receive} can hang if the connection fails just then. The driver waits with it. */
-    FIRST_PULL_RACES_FAILOVER;
+    FIRST_PULL_RACES_FAILOVER,
+    /**
+     * When a transaction that a failover has interrupted rolls back, the client drops its prefetch without releasing it, or releases
+     * it without dropping it. A stalled session is then reopened, and its commits may consume nothing.
+     */
+    FAILOVER_SPLITS_PREFETCH;
 
     /** The given deviations, without those that {@code model.strict} names, which shows that a provider needs them. */
     static Set<Deviation> unlessStrict(Deviation... deviations) {

@@ -43,6 +43,9 @@ final class LedgerClient {
     private @Nullable Work work;
     private int turn;
 
+    private volatile boolean mayHavePrefetchDropped;
+    private volatile boolean mayHavePrefetchReleased;
+
     LedgerClient(LedgerDriver driver, String name, History.Client client) {
         this.driver = driver;
         this.name = name;
@@ -68,6 +71,8 @@ final class LedgerClient {
         if (!consumers.isEmpty()) {
             return;
         }
+        mayHavePrefetchDropped = false;
+        mayHavePrefetchReleased = false;
         connection = connection == null ? driver.connect(driver.options, clientId) : connection;
         work = work == null ? new Work(connection, mode, driver.provider.individualMode(driver.history)) : work;
         if (listens) {
@@ -187,7 +192,11 @@ final class LedgerClient {
         }
     }
 
-    void acknowledgeIfStalled() throws JMSException {
+    void resumeIfStalled() throws JMSException {
+        if (mayHavePrefetchDropped) {
+            closeConsumers(true);
+            open();
+        }
         Work open = work;
         if (open != null
                 && !held.isEmpty()
@@ -221,6 +230,7 @@ final class LedgerClient {
                 if (mode == Mode.TRANSACTED && driver.isDisrupted() && transactsIndividually()) {
                     ledger.acknowledging(ids);
                 }
+                mayHavePrefetchDropped |= !ids.isEmpty() && splitsPrefetch();
                 open.rollBack();
                 return;
             }
@@ -229,14 +239,19 @@ final class LedgerClient {
                 each.message().acknowledge();
             }
             open.commit();
-            if (mode == Mode.TRANSACTED) {
+            if (mode == Mode.TRANSACTED && !mayHavePrefetchReleased) {
                 ledger.committed(ids);
             }
         } catch (JMSException e) {
+            mayHavePrefetchReleased |= splitsPrefetch();
             driver.tolerate(e);
         } catch (XAException e) {
             throw new IllegalStateException("these histories have no XA", e);
         }
+    }
+
+    private boolean splitsPrefetch() {
+        return mode == Mode.TRANSACTED && driver.isDisrupted() && deviates(Deviation.FAILOVER_SPLITS_PREFETCH);
     }
 
     private boolean transactsIndividually() {

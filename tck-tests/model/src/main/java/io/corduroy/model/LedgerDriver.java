@@ -183,7 +183,7 @@ final class LedgerDriver extends Run {
             for (LedgerClient each : clients) {
                 received |= each.receive(received ? 0 : timeoutMs);
                 if (isDisrupted() && trace.idleMs() > STALLED_MS) {
-                    each.acknowledgeIfStalled();
+                    each.resumeIfStalled();
                 }
             }
             return received;

@@ -60,7 +60,8 @@ record QpidClient(Provider broker, List<String> addresses, String amqpOptions) i
             Deviation.INDIVIDUAL_UNCOUNTED,
             Deviation.RECOVERS_LOCALLY,
             Deviation.EXCEPTION_RELEASES,
-            Deviation.CLOSE_DEFERRED);
+            Deviation.CLOSE_DEFERRED,
+            Deviation.FAILOVER_SPLITS_PREFETCH);
 
     static List<History> histories(long offset, int count, Predicate<History> supported) {
         return Findings.histories(offset, count, supported).stream()

@@ -133,9 +133,9 @@ class AtomicOperationsTest {
         for (int i = 0; i < PER_FAULT; i++) {
             Connection connection = connect(servers.urls().get(random.nextInt(NODES)));
             OperationCases.Kind kind = OperationCases.KINDS.get(named % OperationCases.KINDS.size());
-            OperationCases cases = new OperationCases(connection, String.join(",", kafkaAddresses), "case-" + ++named);
+            String name = "case-" + ++named;
             connections.add(connection);
-            setUps.add(threads.submit(() -> kind.setUp(cases)));
+            setUps.add(threads.submit(() -> setUp(kind, connection, name)));
         }
         List<Case> cases = results(setUps);
 
@@ -158,6 +158,20 @@ class AtomicOperationsTest {
             servers.start(victim);
         }
         return results(running);
+    }
+
+    /** A restarted node gets its partitions back one after the other, which can interrupt a set-up. */
+    private Case setUp(OperationCases.Kind kind, Connection connection, String name) throws Exception {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return kind.setUp(
+                        new OperationCases(connection, String.join(",", kafkaAddresses), name + "-" + attempt));
+            } catch (JMSException e) {
+                if (attempt == 3 || REFUSALS.contains(e.getErrorCode())) {
+                    throw e;
+                }
+            }
+        }
     }
 
     private static Callable<Outcome> request(
