@@ -48,12 +48,17 @@ record Build(Path root) {
 
     /** A server of this build with three partitions, not yet started. */
     BrokerProcess server(Path data, String... settings) throws IOException {
+        return server(1, data, settings);
+    }
+
+    /** @param compilerTier 4 starts slower, but hashes a password several times faster */
+    BrokerProcess server(int compilerTier, Path data, String... settings) throws IOException {
         List<String> options = Stream.concat(
                         Stream.of("node.partitions=3", "log.segment-size=8MiB"), Stream.of(settings))
                 .map(setting -> "--set=" + setting)
                 .toList();
-        BrokerProcess server =
-                new BrokerProcess(data, List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), options);
+        BrokerProcess server = new BrokerProcess(
+                data, List.of("-Xmx512m", "-XX:TieredStopAtLevel=" + compilerTier, "-XX:+UseSerialGC"), options);
         server.useJar(jar());
         return server;
     }

@@ -108,11 +108,9 @@ final class ReleasedServerTest {
                 .succeeded();
 
         current.corduroy("server", "config", "--config", config.toString()).succeeded();
-        try (BrokerProcess server =
-                current.server(directory.resolve("data"), "login.users=" + users, "listen.handshake-timeout=2m")) {
+        try (BrokerProcess server = current.server(4, directory.resolve("data"), "login.users=" + users)) {
             server.start();
-            String url = server.url() + "?connectTimeoutMs=120000"; // the hash is slow on a busy machine
-            try (JMSContext context = released.client(url).createContext("app", "secret")) {
+            try (JMSContext context = released.client(server.url()).createContext("app", "secret")) {
                 Queue queue = context.createQueue("orders");
                 context.createProducer().send(queue, "hello");
 
