@@ -191,6 +191,11 @@ public final class PartitionEngine {
         parts.awaited.onEpochStarting();
     }
 
+    /** Whether a transfer now would flag unseen messages, because clients have not yet resumed after the previous one. */
+    public boolean awaitsResumptions() {
+        return isLeading() && failure == null && parts.awaited.mayLowerMarks();
+    }
+
     /** Leadership is about to be transferred: the next leader need not flag unseen messages as redelivered. */
     public void prepareTransfer() {
         if (isLeading() && failure == null) {

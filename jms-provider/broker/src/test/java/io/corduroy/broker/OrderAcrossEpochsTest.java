@@ -310,6 +310,27 @@ class OrderAcrossEpochsTest {
     }
 
     @Test
+    void aSecondTransferFlagsNothingIfItWaitsForTheResumptions() {
+        sender.send(producer, queue, numbers(0, 6));
+        TestClient client = consuming(3);
+        List<Deliver> held = client.takeDeliveries();
+
+        for (int transfer = 0; transfer < 2; transfer++) {
+            assertThat(partition.engine.awaitsResumptions()).isFalse();
+            partition.engine.prepareTransfer();
+            partition.settle();
+            partition.crash();
+            assertThat(partition.engine.awaitsResumptions()).isTrue();
+            reopen(client, held);
+            client.resumed();
+        }
+
+        assertThat(consuming(10).deliveries())
+                .extracting(Deliver::deliveryCount)
+                .containsExactly(1, 1, 1);
+    }
+
+    @Test
     void aLeadershipTransferFlagsNothing() {
         sender.send(producer, queue, numbers(0, 300));
         TestClient client = consuming(1);

@@ -159,6 +159,11 @@ public final class AwaitedClients {
         return marks;
     }
 
+    /** Whether marks will be lowered once the clients have resumed. The next leader could no longer do that. */
+    public boolean mayLowerMarks() {
+        return !bySubscription.select(waiting -> !waiting.exactMarks.isEmpty()).isEmpty();
+    }
+
     boolean contains(Client client) {
         return byClient.get(client.number()) != null;
     }

@@ -84,6 +84,12 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     private boolean leading;
     private boolean leaving;
+
+    /** The first nomination of a successor in an epoch waits for the clients of the previous epoch. */
+    private boolean transferWaits;
+
+    private long firstAskedEpoch;
+
     private Runnable whenResigned = () -> {};
     private volatile boolean isCopying;
     private final AtomicInteger level = new AtomicInteger(ClusterLevel.L1);
@@ -300,8 +306,16 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     }
 
     private void applyNomination() {
+        transferWaits = false;
         if (assignment.hasNominee() && !leaving) {
             if (leading && replica != null && assignment.hasSuccessorOf(replica)) {
+                if (firstAskedEpoch != replica.epoch()) { // the controller's next nomination does not wait
+                    firstAskedEpoch = replica.epoch();
+                    runner.let(engine -> transferWaits = engine.awaitsResumptions());
+                }
+                if (transferWaits) {
+                    return;
+                }
                 runner.let(PartitionEngine::prepareTransfer);
             }
             withReplica(mine -> assignment.nominate(mine, repair.isRebuilding(), nowNs()));
@@ -333,6 +347,10 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     @Override
     public void onTurnEnd(PartitionEngine engine) {
+        if (transferWaits && !engine.awaitsResumptions()) {
+            transferWaits = false;
+            disk.onLoop(this::applyNomination);
+        }
         if (replica != null) {
             replica.onAppended(nowNs());
             syncEngine(engine, replica);
