@@ -6,6 +6,7 @@
             <property name="serverConfig">standalone-full.xml</property>
             <property name="javaVmArguments">-Xmx512m ${server.options}</property>
             <property name="managementPort">${management.port}</property>
+            <property name="startupTimeoutInSeconds">300</property>
         </configuration>
     </container>
 </arquillian>
