@@ -25,7 +25,7 @@ final class Redeliveries {
     private final DelayWaits waits;
 
     /** By lane, the last message that came back while its session was away. It may have no record of its count. */
-    private final Map<Integer, Long> lastReturned = new HashMap<>(0);
+    private Map<Integer, Long> lastReturned = Map.of();
 
     Redeliveries(SubscriptionDelivery delivery, Holdings holdings) {
         this.delivery = delivery;
@@ -55,6 +55,7 @@ final class Redeliveries {
         returners.forEach(each -> waits.add(each.sessionFingerprint(), each, delayed.build()));
         if (returners.isEmpty()) {
             waits.add(session, releaser, delayed.build());
+            lastReturned = new HashMap<>(lastReturned); // most subscriptions never need a map
             pending.build().forEach(range -> lastReturned.merge(range.lane(), range.lastSequence(), Math::max));
         }
         for (Consumer each : current.size() == 1 ? current : returners) {
