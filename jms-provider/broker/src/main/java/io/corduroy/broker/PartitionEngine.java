@@ -45,7 +45,7 @@ public final class PartitionEngine {
     private final BrokerConfig config;
     private final Logs logs;
     private final PartitionShell shell;
-    private final PartitionComponents parts;
+    final PartitionComponents parts;
     private final TurnRunner turns;
     private final PartitionState state;
     final Journal journal;
@@ -219,7 +219,7 @@ public final class PartitionEngine {
         parts.deliveries.receipts.settleAll();
         parts.redelivery.countAll();
         parts.slices.stop();
-        parts.clients.all().forEach(parts.awaited::unregisterIdle);
+        parts.awaited.unregisterIdle(parts.clients.all());
     }
 
     // Clients

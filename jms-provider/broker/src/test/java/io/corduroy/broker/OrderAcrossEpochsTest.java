@@ -252,6 +252,29 @@ class OrderAcrossEpochsTest {
         partition.assertRebuilt();
     }
 
+    /** The client is told that it has closed, and its goodbye is lost with the leader. */
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "true, true"})
+    void aClientThatClosesDuringATransferIsNotAwaited(boolean keeps, boolean closesSession) {
+        sender.send(producer, queue, numbers(0, 3));
+        TestClient leaving = consuming(3);
+        List<Deliver> kept = leaving.takeDeliveries().subList(0, keeps ? 1 : 0);
+        partition.engine.prepareTransfer();
+        partition.settle();
+
+        leaving.closeConsumer(1, TestClient.rangesOf(kept));
+        if (closesSession) {
+            leaving.closeSession(1);
+        } else if (keeps) {
+            leaving.release(1, true, kept);
+        }
+        partition.crash();
+
+        assertThat(consuming(10).deliveries())
+                .extracting(Deliver::deliveryCount)
+                .containsExactly(keeps ? 2 : 1, 1, 1);
+    }
+
     @Test
     void aClientThatConsumesAgainDuringATransferIsAwaited() {
         sender.send(producer, queue, numbers(0, 3));

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The volatile state of a client instance: its link, consumers and open transactions. */
 public final class AttachedClient {
+    public static final int FIRST_PRUNING = 16;
+
     public final ClientInstanceId instance;
     /** The identity from the latest connection; incomplete after a restart until the client reconnects. */
     public ClientIdentity info;
@@ -50,6 +52,9 @@ public final class AttachedClient {
 
     /** Consumers that it has opened with claims which were not accepted, for example because it lost a right. */
     public int refusedClaims;
+
+    /** How many consumers it takes until the closed ones are looked through. */
+    public int pruneConsumersAt = FIRST_PRUNING;
 
     /** Records that end its registration with a subscription, appended and not yet applied. */
     public int unappliedUnregistrations;

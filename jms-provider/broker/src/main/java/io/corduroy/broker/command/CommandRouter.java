@@ -79,7 +79,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         this.transactions = transactions;
         this.branches = branches;
         this.deliveries = deliveries;
-        this.subscriptions = new Subscriptions(context.state(), journal, deliveries, transactions);
+        this.subscriptions = new Subscriptions(context.state(), journal, deliveries);
         this.administration = administration;
         this.opener = opener;
         this.moves = opener.moves();

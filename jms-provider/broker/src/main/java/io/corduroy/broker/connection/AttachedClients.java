@@ -391,11 +391,17 @@ public final class AttachedClients {
         }
         close(client, client.session(id), client.consumers.select(consumer -> consumer.session() == id), stale);
         client.work.then(() -> {
+            onConsumerEnded(client);
             journal.doneOnceApplied(link, command.requestId());
             if (!isIdle(client)) {
                 journal.requestFlush();
             }
         });
+    }
+
+    /** Call before the response. */
+    public void onConsumerEnded(AttachedClient client) {
+        awaited.onConsumerEnded(client);
     }
 
     /** Whether a client's close has nothing to wait for, so that its records may linger. */

@@ -33,6 +33,7 @@ public final class AwaitedClients {
     private final Dispatcher dispatcher;
     private final NumberMap<Cohort> byClient = new NumberMap<>();
     private final NumberMap<Waiting> bySubscription = new NumberMap<>();
+    private boolean ending;
 
     /** Clients that the same subscriptions wait for: a single one, or all that attached at cluster level 1. */
     private static final class Cohort {
@@ -212,7 +213,19 @@ public final class AwaitedClients {
      * Before a planned end, frees the subscriptions on which a client has no consumer from waiting for it. It may be closing,
      * and would then never tell the next leader.
      */
-    public void unregisterIdle(AttachedClient client) {
+    public void unregisterIdle(List<AttachedClient> clients) {
+        ending = true;
+        clients.forEach(this::unregisterIdle);
+    }
+
+    /** The same for a client that closes its last consumer after that. It gets the response once the record is applied. */
+    void onConsumerEnded(AttachedClient client) {
+        if (ending && client.consumers.size() == 0) {
+            unregisterIdle(client);
+        }
+    }
+
+    private void unregisterIdle(AttachedClient client) {
         Client durable = client.client;
         if (durable == null
                 || !Feature.HANDOVER_COUNTS.isAt(journal.level())

@@ -330,7 +330,22 @@ public final class Deliveries {
             });
             client.work.pauseDispatch(consumer.delivery());
         }
-        client.work.then(() -> journal.doneWhenApplied(link, command.requestId()));
+        client.work.then(() -> {
+            if (consumer != null && consumer.isClosed()) {
+                forgetIfDone(client, consumer);
+            }
+            journal.doneWhenApplied(link, command.requestId());
+        });
+    }
+
+    /** Drops a closed consumer, unless it holds a message or a rollback may give it one. */
+    void forgetIfDone(AttachedClient client, Consumer consumer) {
+        if (consumer.heldCount() == 0
+                && client.consumers.get(consumer.id()) == consumer
+                && !transactions.mayReturnTo(client, consumer)) {
+            client.consumers.remove(consumer.id());
+            clients.onConsumerEnded(client);
+        }
     }
 
     /** Only a new leader needs the report. */

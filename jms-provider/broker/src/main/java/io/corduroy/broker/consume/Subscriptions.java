@@ -20,7 +20,6 @@ import io.corduroy.broker.state.OperationState;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.stream.StreamSelectors;
-import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.LaneRange;
@@ -46,13 +45,11 @@ public final class Subscriptions {
     private final PartitionState state;
     private final Journal journal;
     private final Deliveries deliveries;
-    private final Transactions transactions;
 
-    public Subscriptions(PartitionState state, Journal journal, Deliveries deliveries, Transactions transactions) {
+    public Subscriptions(PartitionState state, Journal journal, Deliveries deliveries) {
         this.state = state;
         this.journal = journal;
         this.deliveries = deliveries;
-        this.transactions = transactions;
     }
 
     /** Deletes a subscription that a consumer replaces, if that takes more than this log partition's next record. */
@@ -526,8 +523,10 @@ public final class Subscriptions {
     private void close(AttachedClient client, Consumer consumer, List<LaneRange> kept) {
         deliveries.onClose(client.work, consumer, kept);
         client.work.then(() -> {
-            if (consumer.heldCount() == 0 && !transactions.mayReturnTo(client, consumer)) {
-                client.consumers.remove(consumer.id());
+            deliveries.forgetIfDone(client, consumer);
+            if (client.consumers.size() >= client.pruneConsumersAt) { // those that were settled after their close
+                client.consumers.select(Consumer::isClosed).forEach(each -> deliveries.forgetIfDone(client, each));
+                client.pruneConsumersAt = AttachedClient.FIRST_PRUNING + 2 * client.consumers.size();
             }
         });
     }
