@@ -2,10 +2,12 @@ package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.EngineCalls;
+import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.xa.BranchCompletion;
 import io.corduroy.client.engine.xa.BranchRequests;
 import io.corduroy.client.engine.xa.XAOutcome;
 import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class XaBranches {
     private static final int WORK = 1;
 
-    /** Lets the prepare of a replay arrive before the response to its end. Nothing is recorded of a prepare that was lost. */
+    /** Lets the prepare of a replay arrive before the response to its end. The first prepare may not be recorded yet. */
     private static final int REPLAY_MS = 200;
 
     private static final int RETURN_MS = 5_000;
@@ -36,6 +38,8 @@ public final class XaBranches {
     private final EngineCalls calls;
     private final BranchRequests broker;
     private final Map<BranchId, Branch> branches = new HashMap<>();
+    private final CommandNumbers commands = new CommandNumbers();
+    private boolean reconnected;
     private boolean replaying;
 
     private final class Branch {
@@ -44,6 +48,8 @@ public final class XaBranches {
         final OpenBranches.Key key;
         final OpenBranches.Workers workers;
         final boolean mayBeReplayed = replaying;
+        final long firstCommand = commands.latest();
+        long lastCommand;
         Map<Integer, List<LaneRange>> stillHeld = Map.of();
         boolean rolledBack;
         boolean sealed;
@@ -69,7 +75,15 @@ public final class XaBranches {
 
     /** The client has reconnected. */
     public void expectReplays() {
+        reconnected = true;
         replaying = true;
+    }
+
+    /** Call before each command. A client numbers its commands consecutively, and replays them with their numbers. */
+    public void onCommand(int number) {
+        if (reconnected) {
+            commands.add(number);
+        }
     }
 
     /** Starts a branch, unless this connection has it already. */
@@ -91,6 +105,9 @@ public final class XaBranches {
     /** A session has ended its work. If a prepare arrives before the action has run, it is a replay. */
     public void end(BranchId id, Runnable respond) {
         Branch branch = branches.get(id);
+        if (branch != null) {
+            branch.lastCommand = commands.latest();
+        }
         if (branch == null || !host.gateway.claims.appliesTo(id)) {
             respondToEnd(branch, respond);
             return;
@@ -198,6 +215,7 @@ public final class XaBranches {
     private void step(BranchId id, Branch branch, Consumer<XAOutcome> done, Consumer<Consumer<XAOutcome>> request) {
         if (!branch.sealed) {
             failIfJoined(id, branch);
+            failIfIncomplete(branch);
         }
         branch.sealed = true;
         branch.busy = true;
@@ -232,6 +250,16 @@ public final class XaBranches {
         host.gateway.openBranches.leave(branch.key, this).forEach(other -> other.abandon(id));
         if (branch.workers.isJoined()) {
             branch.work.fail(OpenBranches.JOINED);
+        }
+    }
+
+    /** A client does not replay acknowledgments, so a command that is missing between the start and the end may be one. */
+    private void failIfIncomplete(Branch branch) {
+        if (branch.mayBeReplayed
+                && branch.firstCommand > 0
+                && !commands.containsAll(branch.firstCommand, branch.lastCommand)) {
+            branch.work.fail(Failure.refused(
+                    ErrorCode.TRANSACTION_ROLLED_BACK, "its acknowledgments may have been lost in the failover"));
         }
     }
 

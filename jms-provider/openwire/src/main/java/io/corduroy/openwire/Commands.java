@@ -46,6 +46,7 @@ final class Commands {
     }
 
     void execute(Command command) {
+        transactions.onCommand(command.commandId());
         try {
             if (command instanceof Command.Send send) {
                 if (send.transactionId() instanceof Id.LocalTransactionId id

@@ -47,6 +47,10 @@ final class Transactions {
         }
     }
 
+    void onCommand(int number) {
+        branches.onCommand(number);
+    }
+
     /** The open transaction that a send or an acknowledgment names. */
     Transaction find(Id.TransactionId id) throws JMSException {
         try {

@@ -148,6 +148,30 @@ record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSE
         checkForwarded(onePhase ? TEXTS : committed);
     }
 
+    /** The other resource of these branches is a database, which must get each text once. */
+    void consumeInBranches() throws JMSException, XAException {
+        fill(TEXTS);
+        List<String> committed = new ArrayList<>();
+        try (XAConnection connection = connectXa()) {
+            XASession session = connection.createXASession();
+            XAResource resource = session.getXAResource();
+            MessageConsumer consumer = session.createConsumer(session.createQueue(name + ".in"));
+            proxy.cutAt(frame);
+            for (int attempt = 0; committed.size() < TEXTS.size(); attempt++) {
+                Branch branch = new Branch(name, attempt);
+                resource.start(branch, XAResource.TMNOFLAGS);
+                String text = next(consumer);
+                if (complete(resource, branch, false, true)) {
+                    committed.add(text);
+                }
+            }
+            spareTheRest();
+            checkNothingPrepared(resource);
+        }
+        assertThat(committed).containsExactlyInAnyOrderElementsOf(TEXTS);
+        assertThat(Stored.drain(url, name + ".in", 0)).as("left in the source").isEmpty();
+    }
+
     /** The second branch is rolled back after its prepare. */
     void sendInBranches() throws JMSException, XAException {
         List<String> committed = new ArrayList<>();

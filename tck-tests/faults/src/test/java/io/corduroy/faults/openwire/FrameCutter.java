@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.activemq.command.CommandTypes;
 
 /** A proxy that ends one OpenWire connection instead of passing a certain frame on. */
 final class FrameCutter implements AutoCloseable {
@@ -17,8 +18,13 @@ final class FrameCutter implements AutoCloseable {
         REQUEST,
         RESPONSE,
         /** The server's socket stays open, as when a firewall forgets the connection. */
-        RESPONSE_UNNOTICED
+        RESPONSE_UNNOTICED,
+        /** The first transaction commands after the reconnect arrive far apart, as from a client that is short of CPU. */
+        REQUEST_THEN_SLOW
     }
+
+    private static final int PAUSE_MS = 300;
+    private static final int SLOW_FRAMES = 3;
 
     private final ServerSocket listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
@@ -52,15 +58,18 @@ final class FrameCutter implements AutoCloseable {
                 sockets.addAll(List.of(client, server));
                 List<Socket> closed =
                         count == 0 && loss == Loss.RESPONSE_UNNOTICED ? List.of(client) : List.of(client, server);
-                start(() -> pass(client, server, loss == Loss.REQUEST, closed));
-                start(() -> pass(server, client, loss != Loss.REQUEST, closed));
+                boolean ofRequests = loss == Loss.REQUEST || loss == Loss.REQUEST_THEN_SLOW;
+                int slow = count == 1 && loss == Loss.REQUEST_THEN_SLOW ? SLOW_FRAMES : 0;
+                start(() -> pass(client, server, ofRequests, slow, closed));
+                start(() -> pass(server, client, !ofRequests, 0, closed));
             }
         } catch (IOException expected) {
             // The proxy was closed.
         }
     }
 
-    private void pass(Socket from, Socket to, boolean counted, List<Socket> closed) {
+    private void pass(Socket from, Socket to, boolean counted, int slowFrames, List<Socket> closed) {
+        int slowLeft = slowFrames;
         try {
             to.setTcpNoDelay(true);
             DataInputStream in = new DataInputStream(from.getInputStream());
@@ -74,9 +83,12 @@ final class FrameCutter implements AutoCloseable {
                     cut = true;
                     break;
                 }
+                if (frame[Integer.BYTES] == CommandTypes.TRANSACTION_INFO && slowLeft-- > 0) {
+                    Thread.sleep(PAUSE_MS);
+                }
                 to.getOutputStream().write(frame);
             }
-        } catch (IOException expected) {
+        } catch (IOException | InterruptedException expected) {
             // One side has closed.
         }
         closed.forEach(FrameCutter::close);

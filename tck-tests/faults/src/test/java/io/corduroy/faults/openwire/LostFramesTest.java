@@ -63,6 +63,11 @@ class LostFramesTest {
     }
 
     @Test
+    void branchesThatOnlyReceiveCommitEachMessageOnce() throws Exception {
+        cutEach(6, Exchange::consumeInBranches);
+    }
+
+    @Test
     @Tag("full")
     void aReplayedBranchSendsOnceOrNotAtAll() throws Exception {
         cutEach(10, Exchange::sendInBranches);
