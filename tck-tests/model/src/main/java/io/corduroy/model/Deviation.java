@@ -64,6 +64,11 @@ enum Deviation {
     /** Without prefetch, a consumer's first {@code receive} can hang if the connection fails just then. The driver waits with it. */
     FIRST_PULL_RACES_FAILOVER,
     /**
+     * With failover, what arrives during a listener's redelivery delay is taken for a duplicate and rejected, if a close or a reconnect
+     * drops it from the session's buffer.
+     */
+    DELAY_BURIES_PREFETCH,
+    /**
      * When a transaction that a failover has interrupted rolls back, the client drops its prefetch without releasing it, or releases
      * it without dropping it. A stalled session is then reopened, and its commits may consume nothing.
      */

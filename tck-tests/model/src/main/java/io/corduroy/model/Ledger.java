@@ -33,6 +33,7 @@ final class Ledger {
     private final Map<Integer, Entry> entries = new TreeMap<>();
     private final Map<String, Integer> waivedLosses = new HashMap<>();
     private final Set<String> waivedCharges = new HashSet<>();
+    private final Set<String> waivedBurials = new HashSet<>();
 
     /** Before a send. */
     synchronized void sending(int id, String address, boolean expires) {
@@ -70,7 +71,10 @@ final class Ledger {
     synchronized void deadLetter(int id, boolean hasCause) {
         Entry entry = entry(id);
         entry.dead = true;
-        if (entry.expires || (entry.seen && hasCause) || (hasCause && waivedCharges.contains(entry.address))) {
+        if (entry.expires
+                || waivedBurials.contains(entry.address)
+                || (entry.seen && hasCause)
+                || (hasCause && waivedCharges.contains(entry.address))) {
             return;
         }
         if (!hasCause || waivedLosses.merge(entry.address, -1, Integer::sum) < 0) {
@@ -89,6 +93,11 @@ final class Ledger {
     /** See {@link Deviation#CLOSE_CHARGES_PASSED}. */
     synchronized void waiveCharges(String address) {
         waivedCharges.add(address);
+    }
+
+    /** See {@link Deviation#DELAY_BURIES_PREFETCH}. */
+    synchronized void waiveBurials(String address) {
+        waivedBurials.add(address);
     }
 
     /** The messages of an address that must still reach an application for the first time. */

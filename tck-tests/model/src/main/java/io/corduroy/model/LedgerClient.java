@@ -262,6 +262,13 @@ final class LedgerClient {
 
     private void onMessage(Consumer consumer, Message message) {
         boolean fails = !driver.finishing && script.nextInt(6) == 0 && !driver.stallsAfterRecovery(mode);
+        if (fails
+                && driver.options.has(Effect.FAILOVER)
+                && driver.options.has(Effect.TIMING)
+                && !driver.options.has(Effect.LATE_REDELIVERY)
+                && deviates(Deviation.DELAY_BURIES_PREFETCH)) {
+            sources.forEach(source -> ledger.waiveBurials(source.name()));
+        }
         try {
             take(consumer, message);
             if (fails && mode.isAutomatic()) {

@@ -157,7 +157,8 @@ record ClassicClient(Provider broker, List<String> addresses) implements Foreign
                 Deviation.CLOSE_CHARGES_PASSED,
                 Deviation.FAILOVER_ROLLBACK_CONSUMES,
                 Deviation.RECOVER_HIDES_DELIVERIES,
-                Deviation.FIRST_PULL_RACES_FAILOVER);
+                Deviation.FIRST_PULL_RACES_FAILOVER,
+                Deviation.DELAY_BURIES_PREFETCH);
     }
 
     @Override
