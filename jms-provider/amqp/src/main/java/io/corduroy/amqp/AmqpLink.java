@@ -85,10 +85,12 @@ abstract class AmqpLink {
                 .setName(request.getName())
                 .setHandle(handle)
                 .setSource(request.getSource())
-                .setTarget(target)
                 .setRole(request.getRole() == Role.SENDER ? Role.RECEIVER : Role.SENDER)
                 .setSenderSettleMode(request.getSenderSettleMode())
                 .setReceiverSettleMode(request.getReceiverSettleMode());
+        if (target != null) { // a receiver may leave it out, and the library refuses null here
+            response.setTarget(target);
+        }
         unanswered = response;
         heldInput = connection.socket.holding(Completion.ignored());
         Completion<Nothing> opened = connection.completion(

@@ -16,6 +16,7 @@ import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.UnknownDescribedType;
 import org.apache.qpid.protonj2.types.UnsignedLong;
 import org.apache.qpid.protonj2.types.messaging.Source;
+import org.apache.qpid.protonj2.types.messaging.Target;
 import org.apache.qpid.protonj2.types.messaging.TerminusDurability;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.Attach;
@@ -87,6 +88,24 @@ class TerminusTest extends ListenerFixture {
 
         assertThat(attached(sender(0, address)).next(Detach.class).getError().getCondition())
                 .isEqualTo(AmqpError.NOT_FOUND);
+    }
+
+    @Test
+    void aLinkNeedsOnlyTheTerminusAtTheBroker() throws Exception {
+        AmqpClient client =
+                attached(sender(0, queue).setSource(null), receiver(1, queue).setTarget((Target) null));
+
+        client.ask(client.transfer(0), AmqpClient.text("a"));
+
+        assertThat(drain(client, 1)).containsExactly("a");
+    }
+
+    @Test
+    void aSenderWithoutATargetEndsOnlyItsLink() throws Exception {
+        AmqpClient client = attached(receiver(1, queue), sender(0, queue).setTarget((Target) null));
+
+        assertThat(client.next(Detach.class).getError().getDescription()).contains("needs a target");
+        assertThat(drain(client, 1)).isEmpty();
     }
 
     @Test
