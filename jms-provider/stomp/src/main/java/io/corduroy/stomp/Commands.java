@@ -62,7 +62,7 @@ final class Commands {
     /** A reply to a requester that has left is dropped, because an error would end the service's connection. */
     private void send(StompFrame frame) throws MalformedFrameException {
         Work work = workOf(frame);
-        OutboundMessage message = Messages.toGateway(frame, destinations);
+        OutboundMessage message = Messages.toGateway(frame, destinations, socket.gateway.hasBareTopics());
         message.persistent |= socket.forcePersistent;
         boolean isReply = work == null && message.destination.kind().isTemporary();
         Completion<Nothing> receipt = receipts.of(frame);

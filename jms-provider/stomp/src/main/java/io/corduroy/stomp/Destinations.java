@@ -41,7 +41,11 @@ final class Destinations {
     /** Whether neither a prefix nor that header states the kind. */
     static boolean isBare(StompFrame frame, String typeHeader) {
         return frame.text(typeHeader).isEmpty()
-                && !STATED_KIND.matcher(frame.text("destination").trim()).lookingAt();
+                && !hasPrefix(frame.text("destination").trim());
+    }
+
+    static boolean hasPrefix(String text) {
+        return STATED_KIND.matcher(text).lookingAt();
     }
 
     DestinationName of(String text, boolean multicast) throws MalformedFrameException {

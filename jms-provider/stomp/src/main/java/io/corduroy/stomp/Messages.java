@@ -14,10 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Converts messages between STOMP and the gateway, with Classic's headers. */
 final class Messages {
+    private static final String REPLY_TO = "reply-to";
     private static final String GROUP_ID = "JMSXGroupID";
     private static final String GROUP_SEQ = "JMSXGroupSeq";
 
@@ -40,7 +42,8 @@ final class Messages {
 
     private Messages() {}
 
-    static OutboundMessage toGateway(StompFrame frame, Destinations destinations) throws MalformedFrameException {
+    static OutboundMessage toGateway(StompFrame frame, Destinations destinations, boolean hasBareNames)
+            throws MalformedFrameException {
         if (!frame.headers().containsKey(StompFrame.CONTENT_LENGTH)) { // Classic does not transform bytes either
             refuseTransformation(frame);
         }
@@ -56,10 +59,7 @@ final class Messages {
             switch (header.getKey()) {
                 case "correlation-id", "JMSCorrelationID" -> out.fields.correlationId(value);
                 case "type", "JMSType" -> out.fields.type(value);
-                case "reply-to" ->
-                    destinations
-                            .withPrefix(value.trim())
-                            .ifPresentOrElse(out.fields::replyTo, () -> out.property("reply-to", value));
+                case REPLY_TO -> setReplyTo(out, value, destinations, hasBareNames);
                 case "JMSReplyTo" -> out.fields.replyTo(destinations.of(value, false));
                 case "JMSPriority" -> out.priority = (int) StompFrame.parse("JMSPriority", value, 0, 9);
                 case "JMSExpiration" -> out.expirationMs = StompFrame.parse("JMSExpiration", value, 0, Long.MAX_VALUE);
@@ -88,6 +88,20 @@ final class Messages {
         };
         out.fields.body(text && Utf8.isValid(frame.body()) ? BodyType.TEXT : BodyType.BYTES, frame.body());
         return out;
+    }
+
+    /** Without a prefix, Classic takes it for a property, and Artemis for a destination. */
+    private static void setReplyTo(OutboundMessage out, String value, Destinations destinations, boolean hasBareNames)
+            throws MalformedFrameException {
+        Optional<DestinationName> prefixed = destinations.withPrefix(value.trim());
+        if (prefixed.isPresent()) {
+            out.fields.replyTo(prefixed.get());
+            return;
+        }
+        out.property(REPLY_TO, value);
+        if (hasBareNames && !value.isBlank() && value.length() <= DestinationName.MAX_NAME_LENGTH) {
+            out.fields.replyTo(destinations.of(value.trim(), false));
+        }
     }
 
     private static boolean isPersistent(String deliveryMode) throws MalformedFrameException {
@@ -127,7 +141,10 @@ final class Messages {
         head.correlationId()
                 .or(() -> head.correlationIdBytes().map(id -> new String(id, StandardCharsets.UTF_8)))
                 .ifPresent(id -> headers.put("correlation-id", id));
-        head.replyTo().ifPresent(to -> headers.put("reply-to", destinations.text(to)));
+        head.replyTo()
+                .filter(to -> !to.name()
+                        .equals(head.property(REPLY_TO))) // a bare name, which may be a topic, stays as written
+                .ifPresent(to -> headers.put(REPLY_TO, destinations.text(to)));
         head.type().ifPresent(type -> headers.put("type", type));
         head.groupId().ifPresent(id -> headers.put(GROUP_ID, id));
         head.groupSeq().ifPresent(sequence -> headers.put(GROUP_SEQ, Integer.toString(sequence)));

@@ -4,6 +4,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.routing.ConsumerTarget;
+import io.corduroy.client.engine.routing.NameText;
 import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.gateway.InboundMessage;
 import io.corduroy.gateway.Outcome;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** One SUBSCRIBE, and the messages that it has not acknowledged. */
@@ -45,6 +47,12 @@ final class Subscription implements Receiver.Listener {
     private final long windowBytes;
 
     private final boolean browses;
+    /** Whether it gets destinations without a prefix, as on Artemis. Some libraries choose the handler by that header. */
+    private final boolean showsBareNames;
+    /** Begins its ack headers, so that a late ACK for an earlier subscription matches nothing. No key begins like this. */
+    private final String ackPrefix =
+            "#" + Integer.toHexString(ThreadLocalRandom.current().nextInt()) + "-";
+
     private final TreeMap<Long, Held> held = new TreeMap<>();
     private final Map<String, Held> byKey = new HashMap<>(0);
     private @Nullable Receiver receiver;
@@ -61,6 +69,7 @@ final class Subscription implements Receiver.Listener {
         this.id = id;
         destination = frame.required("destination").trim();
         browses = frame.flag("browser");
+        showsBareNames = socket.gateway.hasBareTopics() && !Destinations.hasPrefix(destination);
         int classic = (int) frame.number("activemq.prefetchSize", 0, Integer.MAX_VALUE, DEFAULT_PREFETCH);
         int rabbitMq = (int) frame.number("prefetch-count", 0, Integer.MAX_VALUE, 0); // 0 sets no limit
         int wanted = rabbitMq > 0 ? rabbitMq : Math.max(1, classic);
@@ -102,8 +111,11 @@ final class Subscription implements Receiver.Listener {
                 frame.body().remaining(),
                 handle);
         frame.headers().put("subscription", id);
+        if (showsBareNames) {
+            frame.headers().put("destination", NameText.text(message.destination()));
+        }
         if (mode != Mode.AUTO && socket.version == Version.V1_2) {
-            frame.headers().put("ack", written.key() + "@" + id);
+            frame.headers().put("ack", ackPrefix + written.key() + "@" + id);
         } else if (mode != Mode.AUTO) {
             frame.headers().put("message-id", written.key());
         }
@@ -138,14 +150,19 @@ final class Subscription implements Receiver.Listener {
         }
     }
 
-    boolean holds(String key) {
-        Held found = byKey.get(key);
+    /** Finds a message by its key, or by the part of its ack header before the subscription's ID. */
+    private @Nullable Held find(String name) {
+        return byKey.get(name.startsWith(ackPrefix) ? name.substring(ackPrefix.length()) : name);
+    }
+
+    boolean holds(String name) {
+        Held found = find(name);
         return mode != Mode.AUTO && found != null && held.containsKey(found.number());
     }
 
     /** Removes the messages that an ACK or NACK covers. Their keys stay reserved until {@link #forget}. */
-    List<Held> take(String key) {
-        long last = Objects.requireNonNull(byKey.get(key)).number();
+    List<Held> take(String name) {
+        long last = Objects.requireNonNull(find(name)).number();
         Map<Long, Held> covered = held.subMap(mode == Mode.CLIENT ? 0 : last, last + 1);
         List<Held> messages = List.copyOf(covered.values());
         covered.clear();

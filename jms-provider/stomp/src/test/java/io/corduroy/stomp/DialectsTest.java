@@ -1,10 +1,12 @@
 package io.corduroy.stomp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.corduroy.client.message.VendorProperties;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.StompClient.Frame;
 import java.io.IOException;
@@ -51,6 +53,46 @@ class DialectsTest extends StompFixture {
         client.receive();
 
         assertThat(rest()).hasSize(4 - held);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"client,ACK", "client,NACK", "client-individual,ACK"})
+    void anAckHeaderFromBeforeAReconnectSettlesNothing(String mode, String command) throws IOException {
+        StompClient earlier = afterSending("a", "b", "c");
+        earlier.subscribe(queue, "ack:" + mode);
+        Frame stale = receive(earlier, 3).get(1);
+        earlier.request("DISCONNECT");
+        StompClient later = connect();
+        later.subscribe(queue, "ack:" + mode);
+        receive(later, 3);
+
+        assertThatThrownBy(() -> later.settle(command, stale, "requeue:false")).hasMessageContaining("ERROR");
+
+        later.request("DISCONNECT");
+        assertThat(rest()).containsExactly("a", "b", "c");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {"AMQPriority > 4;use JMSPriority", "\"m.x-opt-kind\" = 1;annotation"})
+    void aSelectorThatOnlyArtemisEvaluatesIsLogged(String selector, String advice) throws IOException {
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.list = new CopyOnWriteArrayList<>();
+        lines.start();
+        Logger log = (Logger) LoggerFactory.getLogger(VendorProperties.class);
+        log.addAppender(lines);
+        try {
+            connect().subscribe(queue, "selector:" + selector);
+        } finally {
+            log.detachAppender(lines);
+        }
+
+        assertThat(lines.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .singleElement()
+                .asString()
+                .contains(advice);
     }
 
     @Test
