@@ -9,7 +9,10 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 
-/** Refuses a selector on the delivery count. Classic evaluates that; here it is NULL, and the consumer would wait for ever. Logs other identifiers that only Classic or Artemis evaluate. */
+/**
+ * Refuses a selector on the delivery count. Classic evaluates that; here it is NULL, and the consumer would wait for ever. Logs
+ * the other identifiers that only Classic or Artemis evaluate.
+ */
 final class SelectorCheck {
     private static final String DELIVERY_COUNT = "JMSXDeliveryCount";
     /** How Artemis's selectors name a message annotation. */
