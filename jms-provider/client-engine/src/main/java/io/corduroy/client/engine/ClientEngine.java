@@ -81,6 +81,11 @@ public final class ClientEngine extends ConnectionEngine {
         taken(consumerId, taken);
     }
 
+    /** Undoes the shrinking of a slow consumer's window, up to the size that it opened with. */
+    public void restoreWindow(int consumerId) {
+        consumers.restoreWindow(consumerId);
+    }
+
     /** Lets the next {@link #demand} ask for this many more messages even if the prefetch is full. */
     public void keepRoom(int consumerId, int count) {
         consumers.keepRoom(consumerId, count);

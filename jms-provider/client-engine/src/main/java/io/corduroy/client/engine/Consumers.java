@@ -246,6 +246,11 @@ final class Consumers {
         registry.anyShare(consumerId).ifPresent(share -> share.window.limit = limit);
     }
 
+    void restoreWindow(int consumerId) {
+        registry.anyShare(consumerId).ifPresent(share -> share.window.restore());
+        credits.grantAll(consumerId, true);
+    }
+
     void keepRoom(int consumerId, int count) {
         registry.anyShare(consumerId).ifPresent(share -> share.window.leastRoom = count);
     }

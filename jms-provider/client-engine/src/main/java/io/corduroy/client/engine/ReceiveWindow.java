@@ -128,6 +128,10 @@ final class ReceiveWindow {
         size = (int) Math.min(Math.min(prefetch, wanted), fitting);
     }
 
+    void restore() {
+        fit(Math.max(size, FIRST_WINDOW));
+    }
+
     void onTaken(long count) {
         buffered = Math.max(0, buffered - count);
         if (buffered == 0 && usedUp) {

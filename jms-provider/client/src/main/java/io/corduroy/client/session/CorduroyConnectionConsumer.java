@@ -70,6 +70,8 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     private boolean sessionEnded;
     private boolean pulled;
     private int pauses;
+    /** Whether busy groups have ever blocked the whole buffer. The window then does not shrink, so that free groups are found. */
+    private boolean searchesGroups;
     /** The number of buffered messages that the engine already counts as taken. */
     private int putBackCount;
 
@@ -246,6 +248,16 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     }
 
     @Override
+    public long bufferedBytes() {
+        return queue.bufferedBytes();
+    }
+
+    @Override
+    public void discard() {
+        queue.discard();
+    }
+
+    @Override
     public void onBrowsed() {}
 
     @Override
@@ -353,6 +365,10 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
                 if (maySend() && queue.hasAny(groups::isFree)) {
                     return true;
                 }
+                if (maySend() && !queue.isEmpty() && !searchesGroups) {
+                    searchesGroups = true;
+                    core.post(engine -> engine.restoreWindow(id));
+                }
                 if (started && queue.endRecall()) {
                     core.post(engine -> engine.wanted(id));
                 }
@@ -428,7 +444,11 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
             int before = Math.min(putBackCount, batch.size());
             putBackCount -= before;
             int taken = batch.size() - before;
-            core.post(engine -> engine.taken(id, taken));
+            if (searchesGroups) {
+                core.post(engine -> engine.taken(id, taken));
+            } else {
+                core.post(engine -> engine.taken(id, taken, ConnectionCore.nowMs()));
+            }
             return batch;
         }
     }
