@@ -15,6 +15,9 @@ final class InputTurn {
     private static final long SHARED_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long OWN_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
+    /** While links queue, turns are short: a consumer needs several turns per window, and must not be outrun meanwhile. */
+    private static final long QUEUED_NS = TimeUnit.MICROSECONDS.toNanos(500);
+
     private final Loop loop;
     private final ArrayDeque<Share> waiting = new ArrayDeque<>();
     private boolean running;
@@ -55,7 +58,7 @@ final class InputTurn {
         try {
             do {
                 waiting.remove().serve();
-            } while (!waiting.isEmpty() && !isUsedUp(loop.nowNs()));
+            } while (!waiting.isEmpty() && !isUsedUp(loop.nowNs()) && loop.nowNs() - startNs < QUEUED_NS);
         } finally {
             wakeAsked = false;
             if (!waiting.isEmpty()) {

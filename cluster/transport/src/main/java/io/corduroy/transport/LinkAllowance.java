@@ -31,7 +31,7 @@ final class LinkAllowance {
     private final TcpSender<?> sender;
     private final long maxQueuedBytes;
     private final Owner owner;
-    private final InputTurn.Share share;
+    private final InputShares share;
 
     private InputBudget.@Nullable Reservation reservation;
     private @Nullable Cancellable inputTimer;
@@ -47,14 +47,15 @@ final class LinkAllowance {
         this.sender = sender;
         this.maxQueuedBytes = maxQueuedBytes;
         this.owner = owner;
-        this.share = loop.inputTurn().new Share(owner::readHeld);
+        this.share = loop.inputShares(owner::readHeld);
     }
 
     // Input
 
     /** Whether the link may take its next frame, or part of one. */
     boolean mayRead(int inputBytes) {
-        return share.mayRead(reservation == null ? inputBytes : Long.MAX_VALUE) && (peerGone || !isOutputFull());
+        return share.mayRead(reservation == null ? inputBytes : Long.MAX_VALUE, sender.writtenBytes())
+                && (peerGone || !isOutputFull());
     }
 
     private boolean isOutputFull() {

@@ -34,7 +34,8 @@ public final class NettyLoop implements Loop {
     private final FrameBatch batch = new FrameBatch();
     private final SpareBuffer spareBuffer = new SpareBuffer();
     private final JdkChannel.ReadBuffer readBuffer = new JdkChannel.ReadBuffer();
-    private final InputTurn inputTurn = new InputTurn(this);
+    private final InputTurn producersTurn = new InputTurn(this);
+    private final InputTurn consumersTurn = new InputTurn(this);
     private final OutputTurn outputTurn = new OutputTurn(this::askForEndOfTurn);
     private boolean endOfTurnAsked;
 
@@ -143,9 +144,9 @@ public final class NettyLoop implements Loop {
         return spareBuffer;
     }
 
-    /** On the loop's thread only. */
-    InputTurn inputTurn() {
-        return inputTurn;
+    /** A link's part of the input of each turn. Use it on the loop's thread only. */
+    InputShares inputShares(Runnable resume) {
+        return new InputShares(producersTurn, consumersTurn, resume);
     }
 
     /** A link's part of the output of each turn. Use it on the loop's thread only. */
@@ -235,6 +236,8 @@ public final class NettyLoop implements Loop {
             LOG.error("an event loop task failed: task={}", task, cause);
         } catch (OutOfMemoryError e) {
             failure.set(e);
+        } catch (RuntimeException | Error e) {
+            // The logger is broken. The turn's other tasks and flushes must still run.
         }
     }
 }

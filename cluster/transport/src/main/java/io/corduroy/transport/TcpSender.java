@@ -185,6 +185,10 @@ final class TcpSender<F> {
                 && !ctx.channel().isWritable();
     }
 
+    long writtenBytes() {
+        return writtenBytes;
+    }
+
     /** A number that changes when the socket takes bytes, also within a large frame. */
     long progress() {
         ChannelOutboundBuffer unwritten =

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InputTurnTest {
     private static final int FRAME_BYTES = 16_000;
@@ -85,10 +88,75 @@ class InputTurnTest {
 
         for (int turns = 1; turns < 200; turns++) {
             loop.nextTurn();
-            assertThat(handled).hasSize(5 * (turns + 1));
+            assertThat(handled).hasSize(5 + turns);
         }
         assertThat(handled.subList(5, 105))
                 .isEqualTo(IntStream.range(0, 100).boxed().toList());
+    }
+
+    /** Sends cost 50 µs and acknowledgments 25 µs. A consumer's window of 1,000 takes so many turns to return. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 20})
+    void aConsumerKeepsUpWithPipeliningProducers(int turnsPerWindow) {
+        InputTurn consumers = new InputTurn(loop);
+        List<Peer> producers = Stream.generate(() -> new Peer(consumers, 1_000, 50_000, 20))
+                .limit(32)
+                .toList();
+        Peer consumer = new Peer(consumers, 200, 25_000, 0);
+        producers.forEach(producer -> producer.send(1_000_000));
+        long delivered = 0;
+
+        for (int turns = 1; turns <= 2_000; turns++) {
+            loop.nextTurn();
+            long sent = producers.stream().mapToLong(producer -> producer.read).sum();
+            if (turns % turnsPerWindow == 0) {
+                long count = Math.min(sent - delivered, 1_000 - consumer.unread);
+                delivered += count;
+                consumer.writtenBytes += count * 1_000;
+                consumer.send(count);
+            }
+            assertThat(sent - consumer.read)
+                    .as("the backlog after turn %d", turns)
+                    .isLessThanOrEqualTo(1_000);
+        }
+
+        assertThat(producers).allMatch(producer -> producer.read > 200);
+    }
+
+    /** A link that is sent a response to each frame. */
+    private final class Peer {
+        final InputShares shares;
+        final int frameBytes;
+        final long frameNs;
+        final int responseBytes;
+        long unread;
+        long read;
+        long writtenBytes;
+
+        Peer(InputTurn consumers, int frameBytes, long frameNs, int responseBytes) {
+            this.shares = new InputShares(turn, consumers, this::read);
+            this.frameBytes = frameBytes;
+            this.frameNs = frameNs;
+            this.responseBytes = responseBytes;
+        }
+
+        void send(long frames) {
+            boolean held = unread > 0;
+            unread += frames;
+            if (!held) {
+                read();
+            }
+        }
+
+        private void read() {
+            while (unread > 0 && shares.mayRead(unread * frameBytes, writtenBytes)) {
+                unread--;
+                read++;
+                shares.onRead(frameBytes);
+                writtenBytes += responseBytes;
+                loop.nowNs += frameNs;
+            }
+        }
     }
 
     @Test
