@@ -1,5 +1,6 @@
 package io.corduroy.membership;
 
+import io.corduroy.transport.TaskGuard;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -29,6 +30,7 @@ public final class NodeWatch implements AutoCloseable {
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread watchdog = new Thread(this::watch, "corduroy-node-watch");
     private volatile GroupChannel member;
+    private int looksAtWork; // owned by the watchdog thread
 
     private NodeWatch(WatchConfig config, Consumer<List<Integer>> onView, long lookMs) throws IOException {
         this.config = config;
@@ -57,15 +59,20 @@ public final class NodeWatch implements AutoCloseable {
     }
 
     private void watch() {
-        int looksAtWork = 0;
+        Runnable look = this::look;
         while (!isClosedWithin(lookMs)) {
-            looksAtWork = member.isChangingView() ? looksAtWork + 1 : 0;
-            if (!member.isConnected()) {
-                replace("has closed unexpectedly");
-            } else if (looksAtWork == MAX_STUCK_CHECKS) {
-                replace("is stuck in a view change");
-                looksAtWork = 0;
-            }
+            TaskGuard.run(LOG, "the check of the JGroups channel", look);
+        }
+    }
+
+    /** After a failure of {@link #replace}, the channel is closed, so the next check tries again. */
+    private void look() {
+        looksAtWork = member.isChangingView() ? looksAtWork + 1 : 0;
+        if (!member.isConnected()) {
+            replace("has closed unexpectedly");
+        } else if (looksAtWork >= MAX_STUCK_CHECKS) {
+            replace("is stuck in a view change");
+            looksAtWork = 0;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.membership;
 
+import io.corduroy.transport.TaskGuard;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -12,6 +13,8 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A server socket that returns only connections that completed the {@link PeerHandshake} handshake.
@@ -20,6 +23,7 @@ import java.util.concurrent.locks.LockSupport;
  * and two nodes that connect to each other simultaneously would deadlock.
  */
 final class PeerServerSocket extends ServerSocket {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerServerSocket.class);
     private static final int MAX_HANDSHAKES = 32;
     private static final long LOOK_MS = 200;
 
@@ -45,18 +49,23 @@ final class PeerServerSocket extends ServerSocket {
     }
 
     private void receive() {
+        Runnable receiveOne = this::receiveOne;
         while (!isClosed()) {
-            PeerSocket caller = new PeerSocket(all);
-            try {
-                synchronized (accepting) {
-                    implAccept(caller);
-                }
-                all.remember(caller);
-                handshakeThreads.execute(() -> admit(caller));
-            } catch (IOException | RejectedExecutionException e) { // closed, out of files, or too many handshakes
-                PeerSockets.closeQuietly(caller);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+            TaskGuard.run(LOG, "accepting a JGroups connection", receiveOne);
+        }
+    }
+
+    private void receiveOne() {
+        PeerSocket caller = new PeerSocket(all);
+        try {
+            synchronized (accepting) {
+                implAccept(caller);
             }
+            all.remember(caller);
+            handshakeThreads.execute(() -> admit(caller));
+        } catch (IOException | RejectedExecutionException e) { // closed, out of files, or too many handshakes
+            PeerSockets.closeQuietly(caller);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
     }
 

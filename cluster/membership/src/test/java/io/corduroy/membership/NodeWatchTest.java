@@ -3,6 +3,10 @@ package io.corduroy.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.corduroy.transport.LinkOptions;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -20,6 +24,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.slf4j.LoggerFactory;
 
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT) // they mostly wait, each on its own ports
@@ -127,6 +134,35 @@ class NodeWatchTest {
         watch.member().leave();
 
         awaitView(2, 1);
+    }
+
+    @Test
+    @ResourceLock(Resources.GLOBAL) // the logger serves all nodes
+    void opensAnotherChannelAfterAnErrorInItsThread() throws Exception {
+        Logger log = (Logger) LoggerFactory.getLogger(NodeWatch.class);
+        NodeWatch watch = nodes.join(LoopbackNodes.impatient(nodes.config(1, LinkOptions.defaults())), views::add, 50);
+        awaitView(1);
+        AtomicBoolean thrown = new AtomicBoolean();
+        AppenderBase<ILoggingEvent> failing = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                if (event.getLevel() == Level.WARN && !thrown.getAndSet(true)) {
+                    throw new OutOfMemoryError("of a test");
+                }
+            }
+        };
+        failing.start();
+        log.addAppender(failing);
+        log.setLevel(Level.WARN);
+        try {
+            watch.member().leave();
+
+            awaitView(1);
+            assertThat(thrown).isTrue();
+        } finally {
+            log.setLevel(null);
+            log.detachAppender(failing);
+        }
     }
 
     @Test

@@ -3,7 +3,10 @@ package io.corduroy.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -11,9 +14,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Tasks, timers and turns of a loop. */
 @Timeout(30)
@@ -22,8 +29,11 @@ final class LoopsTest {
     private final Loops loops = Loops.start("test-loop", 2);
     private final Loop loop = loops.next();
 
+    private final Logger log = (Logger) LoggerFactory.getLogger(NettyLoop.class);
+
     @AfterEach
     void stop() {
+        log.setLevel(null);
         loops.close();
     }
 
@@ -166,6 +176,52 @@ final class LoopsTest {
         assertThat(after.await(Recorder.TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLoopOutlivesAFailureToLog(boolean forLackOfMemory) throws Exception {
+        log.setLevel(Level.ERROR);
+        AtomicInteger attempts = new AtomicInteger();
+        Runnable failing = () -> {
+            throw unloggable(
+                    forLackOfMemory ? new OutOfMemoryError("of a test") : new NoClassDefFoundError("of a test"),
+                    attempts);
+        };
+        CountDownLatch after = new CountDownLatch(4);
+
+        loop.execute(() -> {
+            loop.schedule(0, failing);
+            loop.schedule(0, after::countDown);
+            loop.atEndOfTurn(failing);
+            loop.atEndOfTurn(after::countDown);
+            ((NettyLoop) loop).flushAtEndOfTurn(failing);
+            ((NettyLoop) loop).flushAtEndOfTurn(after::countDown);
+        });
+        loop.execute(after::countDown);
+
+        assertThat(after.await(Recorder.TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
+        assertThat(attempts).hasValueGreaterThanOrEqualTo(3);
+    }
+
+    @Test
+    void aLoopOutlivesNettysFailureToLog() throws Exception {
+        assumeTrue(
+                ((NettyLoop) loop).netty().getClass().getName().startsWith(EventLoopGroups.class.getName()),
+                "Netty 4.1 may end the loop");
+        CompletableFuture<Boolean> reported = new CompletableFuture<>();
+        try (Loops watched = Loops.startForDirectWrites("test-watched", 1, () -> reported.complete(true))) {
+            Loop only = watched.next();
+
+            only.execute(() -> {
+                throw unloggable(new OutOfMemoryError("of a test"), new AtomicInteger());
+            });
+
+            assertThat(get(reported)).isTrue();
+            CompletableFuture<Boolean> ran = new CompletableFuture<>();
+            only.execute(() -> ran.complete(true));
+            assertThat(get(ran)).isTrue();
+        }
+    }
+
     @Test
     void refusesTasksAfterItWasStopped() {
         loops.close();
@@ -184,6 +240,17 @@ final class LoopsTest {
         });
 
         assertThat(get(returned)).isTrue();
+    }
+
+    /** A logger asks an exception for its message, and so fails with this error. */
+    private static RuntimeException unloggable(Error error, AtomicInteger attempts) {
+        return new IllegalStateException() {
+            @Override
+            public String getMessage() {
+                attempts.incrementAndGet();
+                throw error;
+            }
+        };
     }
 
     private static void fail() {

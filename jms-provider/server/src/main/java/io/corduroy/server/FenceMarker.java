@@ -67,7 +67,7 @@ final class FenceMarker {
             begun = true;
             gateway.execute(new MirrorRequest.DecideSwitch(attempt)).get();
             return true;
-        } catch (ExecutionException e) {
+        } catch (ExecutionException | Error e) {
             LOG.debug("cannot record the fence", e);
             return !begun && e.getCause() instanceof MirrorGateway.FenceConflict; // it is final already
         }

@@ -1,6 +1,7 @@
 package io.corduroy.server;
 
 import io.corduroy.transport.SharedThread;
+import io.corduroy.transport.TaskGuard;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -46,25 +47,20 @@ final class LoopWatchdog implements AutoCloseable {
         return probes.stream().flatMap(probe -> Stream.ofNullable(probe.stall)).findFirst();
     }
 
+    /** Never throws. */
     void check() {
-        probes.forEach(Probe::check);
+        for (int i = 0; i < probes.size(); i++) { // an iterator would need memory outside the guard
+            TaskGuard.run(LOG, "the check of an event loop", probes.get(i).check);
+        }
     }
 
     private void run() {
         try {
             while (!closed.await(timeoutMs / CHECKS_PER_TIMEOUT, TimeUnit.MILLISECONDS)) {
-                checkDespiteLowMemory();
+                check();
             }
-        } catch (InterruptedException | RejectedExecutionException e) {
-            LOG.debug("the watchdog ends with its event loops", e);
-        }
-    }
-
-    private void checkDespiteLowMemory() {
-        try {
-            check();
-        } catch (OutOfMemoryError e) {
-            // The next check tries again.
+        } catch (InterruptedException e) {
+            LOG.debug("the watchdog was interrupted and ends", e);
         }
     }
 
@@ -76,6 +72,7 @@ final class LoopWatchdog implements AutoCloseable {
     /** A task that is queued on one loop again and again. */
     private final class Probe implements Runnable {
         private final Executor loop;
+        private final Runnable check = this::check;
         private volatile @Nullable Thread thread;
         private volatile @Nullable String stall;
         private volatile long runs;
@@ -107,7 +104,11 @@ final class LoopWatchdog implements AutoCloseable {
                 LOG.info("event loop {} runs again", name());
             }
             missedChecks = 0;
-            loop.execute(this);
+            try {
+                loop.execute(this);
+            } catch (RejectedExecutionException e) {
+                LOG.debug("an event loop has ended, which counts as a stall", e);
+            }
             queued++;
         }
 

@@ -9,6 +9,7 @@ import io.corduroy.server.health.Problem;
 import io.corduroy.server.health.ProblemLog;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.transport.SharedThread;
+import io.corduroy.transport.TaskGuard;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -99,11 +100,12 @@ final class NodeHealth implements AutoCloseable {
 
     private void run() {
         try {
+            Runnable poll = this::poll;
             while (!closed.await(INTERVAL_MS, TimeUnit.MILLISECONDS)) {
-                poll();
+                TaskGuard.run(LOG, "a health report", poll);
             }
-        } catch (InterruptedException | RejectedExecutionException e) {
-            LOG.debug("health reports end with the node's threads", e);
+        } catch (InterruptedException e) {
+            LOG.debug("the health thread was interrupted and ends", e);
         }
     }
 
@@ -113,8 +115,11 @@ final class NodeHealth implements AutoCloseable {
             if (host.config().dataDirectory().isPresent() && measuring.compareAndSet(false, true)) {
                 host.disks.read().submit(this::measureSpace);
             }
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the node's threads have ended", e);
         } catch (OutOfMemoryError e) {
             measuring.set(false); // the next poll tries again
+            throw e;
         }
     }
 

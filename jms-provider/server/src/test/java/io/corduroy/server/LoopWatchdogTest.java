@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
 class LoopWatchdogTest {
@@ -43,6 +44,36 @@ class LoopWatchdogTest {
         }
 
         assertThat(stacks).isEmpty();
+    }
+
+    @Test
+    void goesOnWhenItsReportFails() {
+        LoopWatchdog mute = new LoopWatchdog(List.<Executor>of(tasks::add), 0, (text, stack) -> {
+            throw new NoClassDefFoundError("of a test's logger");
+        });
+        for (int i = 0; i <= LoopWatchdog.CHECKS_PER_TIMEOUT; i++) {
+            mute.check();
+        }
+        assertThat(mute.stall()).isPresent();
+
+        tasks.remove().run();
+        mute.check();
+
+        assertThat(mute.stall()).isEmpty();
+    }
+
+    @Test
+    void aLoopThatHasEndedIsStalled() {
+        Executor ended = task -> {
+            throw new RejectedExecutionException();
+        };
+        LoopWatchdog watching = new LoopWatchdog(List.of(ended), 0, (text, stack) -> stacks.add(stack));
+
+        for (int i = 0; i <= LoopWatchdog.CHECKS_PER_TIMEOUT; i++) {
+            watching.check();
+        }
+
+        assertThat(watching.stall()).isPresent();
     }
 
     private void check(int times) {

@@ -3,6 +3,7 @@ package io.corduroy.server.admin;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.transport.TaskGuard;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -35,8 +36,8 @@ final class AdminWorker {
                 result -> executor.execute(() -> {
                     try {
                         onDone.accept(result);
-                    } catch (RuntimeException e) {
-                        LOG.error("an administrative request failed", e);
+                    } catch (RuntimeException | Error e) {
+                        TaskGuard.report(LOG, "an administrative request", e);
                         onFailed.accept(Failure.refused(ErrorCode.INTERNAL, "internal error; see the server log"));
                     }
                 }),

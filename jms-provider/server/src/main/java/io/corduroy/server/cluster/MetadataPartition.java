@@ -213,8 +213,8 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
             }
             warnIfUnavailable(mine);
         });
-        repair.onTick(failure != null);
         disk.later(TICK_MS, this::tick);
+        repair.onTick(failure != null);
     }
 
     private void warnIfUnavailable(MetadataReplica mine) {

@@ -55,8 +55,8 @@ final class ReplicaMonitor {
 
     /** Sends this node's statuses to all others, now and periodically. */
     void broadcast() {
+        LoopTasks.schedule(loop, BROADCAST_MS, this::broadcast); // first, so that a failure does not end the series
         peers.noteAll(ReplicaStatus.SUBJECT, ReplicaStatus.encode(tracker.statusesOf(node, loop.nowNs())));
-        LoopTasks.schedule(loop, BROADCAST_MS, this::broadcast);
     }
 
     PartitionHealth health(int partition) {

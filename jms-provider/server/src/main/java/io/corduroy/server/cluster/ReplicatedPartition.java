@@ -220,8 +220,8 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
             }
         });
         if (!givenUp) {
-            repair.onTick(runner.failure().isPresent());
             disk.later(TICK_MS, this::tick);
+            repair.onTick(runner.failure().isPresent());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.corduroy.server.metrics;
 
 import io.corduroy.server.health.Problem;
+import io.corduroy.transport.TaskGuard;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
 import java.util.List;
@@ -126,7 +127,7 @@ public final class NodeMetrics implements AutoCloseable {
             return;
         }
         long startNs = System.nanoTime();
-        sample();
+        TaskGuard.run(LOG, "metrics sampling", this::sample);
         sampleIn(interval.after(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs)));
     }
 

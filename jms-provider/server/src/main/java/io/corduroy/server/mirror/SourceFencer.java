@@ -57,7 +57,7 @@ public final class SourceFencer implements AutoCloseable {
                     if (fence(address)) {
                         return;
                     }
-                } catch (IOException e) {
+                } catch (IOException | Error e) {
                     problem = String.valueOf(e.getMessage());
                     pauseMs = e instanceof SourceRefusedException refusal
                                     && refusal.code() == ErrorCode.AUTHENTICATION_FAILED

@@ -1,5 +1,6 @@
 package io.corduroy.server.partition;
 
+import io.corduroy.transport.TaskGuard;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class DiskQueue implements DiskTasks {
     private static final Logger LOG = LoggerFactory.getLogger(DiskQueue.class);
 
     private final String name;
+    private final String taskName;
     private final int maxThreads;
 
     // Guarded by this
@@ -33,6 +35,7 @@ public final class DiskQueue implements DiskTasks {
 
     private DiskQueue(String name, int maxThreads) {
         this.name = name;
+        this.taskName = "a task of " + name;
         this.maxThreads = maxThreads;
     }
 
@@ -93,25 +96,8 @@ public final class DiskQueue implements DiskTasks {
             if (task == null) {
                 wanted.acquireUninterruptibly();
             } else {
-                runGuarded(task);
+                TaskGuard.run(LOG, taskName, task); // at worst, a failure stalls the task's partition
             }
-        }
-    }
-
-    private void runGuarded(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException | Error e) {
-            // At worst this stalls the task's partition; the others continue.
-            logFailure(e);
-        }
-    }
-
-    private void logFailure(Throwable cause) {
-        try {
-            LOG.error("a task of {} failed", name, cause);
-        } catch (OutOfMemoryError e) {
-            // The thread must outlive a full heap: no other would take its place.
         }
     }
 

@@ -158,8 +158,8 @@ final class MirroredPartition {
     private void announce() {
         announcing = turns.isFenced();
         if (announcing) {
-            fence.announce(turns.loop);
             LoopTasks.schedule(turns.loop, NodeFence.NOTICE_INTERVAL_MS, this::announce);
+            fence.announce(turns.loop);
         }
     }
 }

@@ -369,9 +369,9 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         try {
             Backups.Written written = neighbours.backUp(label);
             turns.queue(running -> outcome.done(written.location(), written.endPositions()));
-        } catch (IOException | RuntimeException e) {
-            LOG.warn("backup failed: name={}", label, e);
+        } catch (IOException | RuntimeException | Error e) {
             turns.queue(running -> outcome.failed("backup failed: " + e.getMessage()));
+            LOG.warn("backup failed: name={}", label, e);
         }
     }
 

@@ -82,8 +82,12 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         @Override
         public void run() {
             Runnable present = what.get();
-            if (present != null) {
-                present.run();
+            try {
+                if (present != null) {
+                    present.run();
+                }
+            } catch (RuntimeException | Error e) {
+                // The actions log their own failures, so logging has failed. The timer serves all beans and must go on.
             }
         }
 
