@@ -2,6 +2,7 @@ package io.corduroy.transport;
 
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Divides one turn of a loop among the links that have input. They share an allowance of time and bytes. Once that is
@@ -15,10 +16,13 @@ final class InputTurn {
     private static final long SHARED_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long OWN_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
-    /** While links queue, turns are short: a consumer needs several turns per window, and must not be outrun meanwhile. */
-    private static final long QUEUED_NS = TimeUnit.MICROSECONDS.toNanos(500);
+    /** What the queue gets of a turn beside active consumers. Their windows take several turns to return, and must not be outrun. */
+    private static final long YIELDING_NS = TimeUnit.MICROSECONDS.toNanos(500);
+
+    private static final long ACTIVE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Loop loop;
+    private final @Nullable InputTurn consumers;
     private final ArrayDeque<Share> waiting = new ArrayDeque<>();
     private boolean running;
     private boolean wakeAsked;
@@ -28,7 +32,13 @@ final class InputTurn {
     private long bytes;
 
     InputTurn(Loop loop) {
+        this(loop, null);
+    }
+
+    /** @param consumers the allowance that this one yields to */
+    InputTurn(Loop loop, @Nullable InputTurn consumers) {
         this.loop = loop;
+        this.consumers = consumers;
     }
 
     private void end() {
@@ -46,6 +56,13 @@ final class InputTurn {
         return nowNs - startNs >= SHARED_NS || bytes >= SHARED_BYTES;
     }
 
+    private boolean mustYield(long nowNs) {
+        return nowNs - startNs >= YIELDING_NS
+                && consumers != null
+                && consumers.number > 0
+                && nowNs - consumers.startNs < ACTIVE_NS;
+    }
+
     /** A timer, because a queued task could run again and again within this turn. */
     private void askForWake() {
         if (!wakeAsked) {
@@ -58,7 +75,7 @@ final class InputTurn {
         try {
             do {
                 waiting.remove().serve();
-            } while (!waiting.isEmpty() && !isUsedUp(loop.nowNs()) && loop.nowNs() - startNs < QUEUED_NS);
+            } while (!waiting.isEmpty() && !isUsedUp(loop.nowNs()) && !mustYield(loop.nowNs()));
         } finally {
             wakeAsked = false;
             if (!waiting.isEmpty()) {

@@ -34,8 +34,8 @@ public final class NettyLoop implements Loop {
     private final FrameBatch batch = new FrameBatch();
     private final SpareBuffer spareBuffer = new SpareBuffer();
     private final JdkChannel.ReadBuffer readBuffer = new JdkChannel.ReadBuffer();
-    private final InputTurn producersTurn = new InputTurn(this);
     private final InputTurn consumersTurn = new InputTurn(this);
+    private final InputTurn producersTurn = new InputTurn(this, consumersTurn);
     private final OutputTurn outputTurn = new OutputTurn(this::askForEndOfTurn);
     private boolean endOfTurnAsked;
 

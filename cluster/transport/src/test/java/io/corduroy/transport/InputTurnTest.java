@@ -16,7 +16,8 @@ class InputTurnTest {
     private static final long FRAME_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final ManualLoop loop = new ManualLoop();
-    private final InputTurn turn = new InputTurn(loop);
+    private final InputTurn consumers = new InputTurn(loop);
+    private final InputTurn turn = new InputTurn(loop, consumers);
     private final List<Integer> handled = new ArrayList<>();
 
     private static final class ManualLoop implements Loop {
@@ -88,7 +89,7 @@ class InputTurnTest {
 
         for (int turns = 1; turns < 200; turns++) {
             loop.nextTurn();
-            assertThat(handled).hasSize(5 + turns);
+            assertThat(handled).hasSize(5 * (turns + 1));
         }
         assertThat(handled.subList(5, 105))
                 .isEqualTo(IntStream.range(0, 100).boxed().toList());
@@ -98,11 +99,12 @@ class InputTurnTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 4, 20})
     void aConsumerKeepsUpWithPipeliningProducers(int turnsPerWindow) {
-        InputTurn consumers = new InputTurn(loop);
-        List<Peer> producers = Stream.generate(() -> new Peer(consumers, 1_000, 50_000, 20))
-                .limit(32)
-                .toList();
-        Peer consumer = new Peer(consumers, 200, 25_000, 0);
+
+        List<Peer> producers =
+                Stream.generate(() -> new Peer(1_000, 50_000, 20)).limit(32).toList();
+        Peer consumer = new Peer(200, 25_000, 0);
+        consumer.writtenBytes = 1_000;
+        consumer.send(1); // it subscribes
         producers.forEach(producer -> producer.send(1_000_000));
         long delivered = 0;
 
@@ -133,7 +135,7 @@ class InputTurnTest {
         long read;
         long writtenBytes;
 
-        Peer(InputTurn consumers, int frameBytes, long frameNs, int responseBytes) {
+        Peer(int frameBytes, long frameNs, int responseBytes) {
             this.shares = new InputShares(turn, consumers, this::read);
             this.frameBytes = frameBytes;
             this.frameNs = frameNs;
