@@ -9,9 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
- * Deletes or recycles dead segments, then prepares spares. Immutable. Run it once on the background thread and
+ * Deletes or recycles dead segments, then prepares spares. Run it once on the background thread and
  * pass the result to {@link PartitionLog#onMaintained} on the owner's thread. Errors are reported in the result.
  */
 public final class MaintenanceTask {
@@ -25,6 +26,7 @@ public final class MaintenanceTask {
     private final long toPrepareBytes;
     private final boolean preallocate;
     private final AtomicLong zeroedBytes = new AtomicLong();
+    private volatile boolean hurried;
 
     /** A dead segment. It is deleted if {@code recycleAs} is empty. */
     record Condemned(Segment segment, String recycleAs) {}
@@ -87,6 +89,15 @@ public final class MaintenanceTask {
 
     /** Runs the task. Blocks on the disk for as long as zeroing a segment takes. */
     public Result run() {
+        return run(() -> true);
+    }
+
+    /**
+     * The same, but zeroes in small steps, which delay other fsyncs less, while the log has room and no other task waits.
+     *
+     * @param isThreadWanted whether another task waits for this thread
+     */
+    public Result run(BooleanSupplier isThreadWanted) {
         Result result = new Result();
         try {
             removeCondemned(result);
@@ -98,7 +109,7 @@ public final class MaintenanceTask {
         }
         try {
             for (Spare spare : toPrepare) {
-                prepare(storage, spare, preallocate, zeroedBytes);
+                prepare(storage, spare, preallocate, zeroedBytes, () -> hurried || isThreadWanted.getAsBoolean());
                 result.prepared = true;
                 if (preallocate) {
                     result.spares.add(spare);
@@ -129,17 +140,24 @@ public final class MaintenanceTask {
         result.spares.addAll(recycled); // usable only now: a crash must not restore the old name after reuse
     }
 
+    /** Makes the task zero the rest in large steps. Any thread. */
+    void hurry() {
+        hurried = true;
+    }
+
     /** How much of its spares the task has zeroed, from 0 to 1. Any thread. */
     double progress() {
         return toPrepare.isEmpty() || !preallocate ? 0 : (double) zeroedBytes.get() / toPrepareBytes;
     }
 
     /** Zero-fills a file under a temporary name, fsyncs it and renames it. */
-    static void prepare(Storage storage, Spare spare, boolean preallocate, AtomicLong zeroedBytes) throws IOException {
+    static void prepare(
+            Storage storage, Spare spare, boolean preallocate, AtomicLong zeroedBytes, BooleanSupplier isUrgent)
+            throws IOException {
         String temporary = spare.name + FileNames.TEMPORARY;
         storage.delete(temporary); // left by a failed attempt
         try (LogFile file = storage.create(temporary)) {
-            IncrementalFsync steps = new IncrementalFsync(file);
+            IncrementalFsync steps = new IncrementalFsync(file, isUrgent);
             ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(ZEROS_BYTES, spare.sizeBytes));
             for (long at = 0; at < spare.sizeBytes; at += zeros.capacity()) {
                 zeros.clear().limit((int) Math.min(zeros.capacity(), spare.sizeBytes - at));

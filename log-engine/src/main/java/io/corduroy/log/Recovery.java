@@ -370,7 +370,7 @@ final class Recovery {
     private void prepareFirst(SegmentSpace space) throws IOException {
         MaintenanceTask.Spare first = new MaintenanceTask.Spare(space.nextSpareName(), config.firstSegmentBytes());
         try {
-            MaintenanceTask.prepare(storage, first, true, new AtomicLong());
+            MaintenanceTask.prepare(storage, first, true, new AtomicLong(), () -> true);
             space.add(first);
         } catch (DiskFullException e) {
             LOG.warn("disk full, the log can be read but not appended to: directory={}", storage.location(), e);

@@ -61,6 +61,7 @@ final class SegmentMaintenance {
     @Nullable
     MaintenanceTask begin(long nowMs, long appliedPosition, long keptFrom, long usableBytes) {
         if (maintenance != null) {
+            hurryIfNeeded(usableBytes);
             return null;
         }
         List<Segment> dead = removeDead(appliedPosition, keptFrom);
@@ -75,11 +76,20 @@ final class SegmentMaintenance {
             maintenance = dispose(dead, surplus);
         }
         usableAtStartBytes = usableBytes;
+        hurryIfNeeded(usableBytes);
         return maintenance;
+    }
+
+    /** An eighth of the space, so that the task is at full speed before {@link #isBehind} holds up writers. */
+    private void hurryIfNeeded(long usableBytes) {
+        if (maintenance != null && 8 * usableBytes <= 7 * usableAtStartBytes) {
+            maintenance.hurry();
+        }
     }
 
     /** A quarter of the space is free to use at once, half in step with the preallocation, and the rest is for light clients. */
     boolean isBehind(long usableBytes) {
+        hurryIfNeeded(usableBytes);
         return maintenance != null && usableBytes < usableAtStartBytes * (0.75 - 0.5 * maintenance.progress());
     }
 

@@ -16,10 +16,41 @@ class IncrementalFsyncTest {
 
     @Test
     void preparesASegmentInSteps() throws IOException {
-        MaintenanceTask.prepare(disk, new MaintenanceTask.Spare("spare-000001", SEGMENT_BYTES), true, new AtomicLong());
+        MaintenanceTask.prepare(
+                disk, new MaintenanceTask.Spare("spare-000001", SEGMENT_BYTES), true, new AtomicLong(), () -> true);
 
         assertThat(disk.mostBytes()).isBetween(1L << 20, 10L << 20);
         assertThat(disk.bytes()).isZero();
+    }
+
+    @Test
+    void preparesASegmentInSmallStepsWhileNothingWaitsForIt() {
+        newTask().run(() -> false);
+
+        assertThat(disk.mostBytes()).isEqualTo(IncrementalFsync.SMALL_STEP_BYTES);
+        assertThat(disk.bytes()).isZero();
+    }
+
+    @Test
+    void takesLargeStepsWhileAnotherTaskWaits() {
+        newTask().run(() -> true);
+
+        assertThat(disk.mostBytes()).isEqualTo(IncrementalFsync.STEP_BYTES);
+    }
+
+    @Test
+    void takesLargeStepsOnceTheLogNeedsTheSegment() {
+        MaintenanceTask task = newTask();
+
+        task.hurry();
+        task.run(() -> false);
+
+        assertThat(disk.mostBytes()).isEqualTo(IncrementalFsync.STEP_BYTES);
+    }
+
+    private MaintenanceTask newTask() {
+        return new MaintenanceTask(
+                disk, List.of(), List.of(), List.of(new MaintenanceTask.Spare("spare-000001", SEGMENT_BYTES)), true);
     }
 
     @Test
