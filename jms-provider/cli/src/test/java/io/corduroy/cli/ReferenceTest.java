@@ -77,6 +77,7 @@ class ReferenceTest {
         addMetrics(page, "Group", "`partition` (the coordinating log partition), `group`, `topic`");
         addMetrics(page, "Certificate", "`listener` (`client`, which includes Kafka and HTTP, or `cluster`)");
         addMetrics(page, "Protocol", "`protocol` (`corduroy`, `kafka`, `openwire`, `amqp` or `stomp`)");
+        addMetrics(page, "Stall", "`stage` (see [Latency spikes](../monitoring.md#latency-spikes))");
         addMetrics(page, "Problem", "`node_id`, `kind` (see [Problems](../monitoring.md#problems)), `severity`");
         page.block("## Mirror")
                 .block(

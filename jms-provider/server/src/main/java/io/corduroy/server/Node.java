@@ -30,6 +30,7 @@ import io.corduroy.server.metrics.Availability;
 import io.corduroy.server.metrics.NodeMetrics;
 import io.corduroy.server.metrics.NodeSnapshot;
 import io.corduroy.server.metrics.PartitionSnapshot;
+import io.corduroy.server.metrics.Stalls;
 import io.corduroy.server.mirror.Source;
 import io.corduroy.server.mirror.SourceFencer;
 import io.corduroy.server.mirror.StoredSource;
@@ -382,6 +383,8 @@ public final class Node implements AutoCloseable {
     }
 
     private CompletableFuture<NodeSnapshot> snapshot(Map<String, Instant> certificates) {
+        Stalls stalls = host.neighbours().stalls();
+        stalls.watchCollections(); // not at the start, which would then load more classes
         int maxDestinations = config.get(Settings.METRICS_MAX_DESTINATIONS);
         return partitionSnapshots()
                 .thenApply(own -> new NodeSnapshot(
@@ -398,7 +401,8 @@ public final class Node implements AutoCloseable {
                         kafkaAddress().isEmpty() ? List.of() : groupLags.sample(maxDestinations),
                         certificates,
                         List.of(),
-                        acceptor.connectionsByProtocol()));
+                        acceptor.connectionsByProtocol(),
+                        stalls.snapshot(System.nanoTime())));
     }
 
     /** A partition without a local replica has no snapshot. */

@@ -10,6 +10,7 @@ import io.corduroy.server.admin.AdministrationBean;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.RawClient;
+import io.corduroy.server.metrics.Stage;
 import io.corduroy.transport.LocalPorts;
 import io.corduroy.transport.Loops;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -95,6 +96,13 @@ class NodeMetricsTest {
         assertThat(jmx.getAttribute(others, "Messages")).isEqualTo(1L);
         assertThat(jmx.getAttribute(new ObjectName("io.corduroy:type=Node" + place), "Connections"))
                 .isEqualTo(1L);
+    }
+
+    @Test
+    void everyStageHasItsStallsFromTheStart() {
+        for (Stage stage : Stage.values()) {
+            assertThat(node.metrics().text()).contains("corduroy_stall_longest_ms{stage=\"" + stage.key() + "\"}");
+        }
     }
 
     @Test

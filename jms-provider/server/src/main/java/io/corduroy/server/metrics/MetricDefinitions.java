@@ -217,6 +217,14 @@ final class MetricDefinitions {
             "Open client connections of one protocol; absent while there are none.",
             Integer::intValue));
 
+    static final List<Metric<StallSnapshot>> OF_STALL = List.of(
+            counter("events", "Delays above 10 ms in this stage.", StallSnapshot::count),
+            counter("time.ms", "Time spent in these delays.", StallSnapshot::totalMs),
+            gauge(
+                    "longest.ms",
+                    "Longest of them in the last one to two minutes; 0 for none.",
+                    StallSnapshot::longestMs));
+
     static final List<Metric<Instant>> OF_CERTIFICATE = List.of(gauge(
             "expiry.timestamp.seconds",
             "Earliest expiry in the certificate chain that the node presents, in seconds since 1970.",

@@ -27,6 +27,7 @@ record MetricFamily<S>(String type, List<Metric<S>> metrics, Function<NodeSnapsh
             new MetricFamily<>("Group", MetricDefinitions.OF_GROUP, MetricFamily::groups),
             new MetricFamily<>("Certificate", MetricDefinitions.OF_CERTIFICATE, MetricFamily::certificates),
             new MetricFamily<>("Protocol", MetricDefinitions.OF_PROTOCOL, MetricFamily::protocols),
+            new MetricFamily<>("Stall", MetricDefinitions.OF_STALL, MetricFamily::stalls),
             new MetricFamily<>("Problem", MetricDefinitions.OF_PROBLEM, MetricFamily::problems));
 
     private static final int SHORTENED_CHARACTERS = 200;
@@ -77,6 +78,12 @@ record MetricFamily<S>(String type, List<Metric<S>> metrics, Function<NodeSnapsh
     private static Map<Tags, Integer> protocols(NodeSnapshot node) {
         Map<Tags, Integer> all = new LinkedHashMap<>();
         node.protocols().forEach((protocol, count) -> all.put(Tags.of("protocol", protocol), count));
+        return all;
+    }
+
+    private static Map<Tags, StallSnapshot> stalls(NodeSnapshot node) {
+        Map<Tags, StallSnapshot> all = new LinkedHashMap<>();
+        node.stalls().forEach(each -> all.put(Tags.of("stage", each.stage().key()), each));
         return all;
     }
 

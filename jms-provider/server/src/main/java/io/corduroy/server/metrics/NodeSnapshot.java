@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param certificates when the certificate chain of each TLS listener expires
  * @param problems of all nodes, as this node knows them
  * @param protocols open links by protocol
+ * @param stalls the delays of each stage
  */
 public record NodeSnapshot(
         int connections,
@@ -34,7 +35,38 @@ public record NodeSnapshot(
         List<GroupSnapshot> groups,
         Map<String, Instant> certificates,
         List<Problem> problems,
-        Map<String, Integer> protocols) {
+        Map<String, Integer> protocols,
+        List<StallSnapshot> stalls) {
+
+    /** A node without stalls. */
+    public NodeSnapshot(
+            int connections,
+            long accepted,
+            long refused,
+            long lost,
+            long diskFreeBytes,
+            long uptimeMs,
+            List<PartitionSnapshot> partitions,
+            Availability availability,
+            List<GroupSnapshot> groups,
+            Map<String, Instant> certificates,
+            List<Problem> problems,
+            Map<String, Integer> protocols) {
+        this(
+                connections,
+                accepted,
+                refused,
+                lost,
+                diskFreeBytes,
+                uptimeMs,
+                partitions,
+                availability,
+                groups,
+                certificates,
+                problems,
+                protocols,
+                List.of());
+    }
 
     /** A node without problems. */
     public NodeSnapshot(
@@ -117,6 +149,7 @@ public record NodeSnapshot(
         certificates = Map.copyOf(certificates);
         problems = List.copyOf(problems);
         protocols = Map.copyOf(protocols);
+        stalls = List.copyOf(stalls);
     }
 
     /** One partition; empty if this node currently has no replica of it. */
@@ -140,7 +173,8 @@ public record NodeSnapshot(
                 groups,
                 certificates,
                 problems,
-                protocols);
+                protocols,
+                stalls);
     }
 
     /** The same with consumer groups. */
@@ -157,7 +191,8 @@ public record NodeSnapshot(
                 measured,
                 certificates,
                 problems,
-                protocols);
+                protocols,
+                stalls);
     }
 
     /** The same with certificates. */
@@ -174,7 +209,8 @@ public record NodeSnapshot(
                 groups,
                 expiry,
                 problems,
-                protocols);
+                protocols,
+                stalls);
     }
 
     NodeSnapshot withProblems(List<Problem> current) {
@@ -190,6 +226,7 @@ public record NodeSnapshot(
                 groups,
                 certificates,
                 current,
-                protocols);
+                protocols,
+                stalls);
     }
 }

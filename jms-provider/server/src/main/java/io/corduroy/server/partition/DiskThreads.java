@@ -39,6 +39,11 @@ public record DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background,
         background.submit(() -> flush.submit(() -> background.submit(task)));
     }
 
+    /** Whether the running background task should end as soon as it can, because others wait. */
+    boolean isBackgroundWanted() {
+        return !(background instanceof DiskQueue queue) || queue.waiting() > 0;
+    }
+
     /** Runs the queued tasks and stops. */
     @Override
     public void close() {

@@ -7,6 +7,7 @@ import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;
 import io.corduroy.log.ReadTask;
 import io.corduroy.server.metrics.FlushMeter;
+import io.corduroy.server.metrics.Stage;
 import io.corduroy.server.partition.EngineTurns.Step;
 import io.corduroy.transport.Loop;
 import java.io.IOException;
@@ -44,15 +45,20 @@ final class EngineDisk {
 
     private Step outcome(LogName name, FlushTask task) {
         long startNs = loop.nowNs();
+        long mark = turns.stalls.mark();
+        Stage before = turns.stalls.diskStage();
         try {
             FlushTask.Result result = task.run();
             long endNs = loop.nowNs();
             if (name == LogName.DURABLE) {
                 durableFlushes.record(task, endNs - startNs);
             }
+            turns.stalls.record(before == Stage.FSYNC ? turns.stalls.diskStage() : before, startNs, endNs, mark);
             return running -> {
+                turns.stalls.record(Stage.EVENT_LOOP, endNs, loop.nowNs(), mark);
                 running.onFlushed(name, result, turns.clockMs.getAsLong());
                 if (name == LogName.DURABLE) {
+                    turns.onFsynced(running, result.endPosition());
                     turns.role.onFlushed(running);
                 }
             };
@@ -98,8 +104,8 @@ final class EngineDisk {
     // Background tasks
 
     void maintain(LogName name, MaintenanceTask task) {
-        inBackground(() -> {
-            MaintenanceTask.Result result = task.run();
+        inBackground(Stage.SEGMENT_PREPARATION, () -> {
+            MaintenanceTask.Result result = task.run(threads::isBackgroundWanted);
             mirrors.onMaintained(result.diskFull(), turns.clockMs.getAsLong());
             return running -> running.onMaintained(name, result);
         });
@@ -107,7 +113,7 @@ final class EngineDisk {
 
     void checkpoint(CheckpointTask task) {
         checkpointing = true;
-        inBackground(() -> {
+        inBackground(Stage.CHECKPOINT, () -> {
             CheckpointTask.Result result = task.run();
             return running -> {
                 running.onCheckpointed(result);
@@ -116,10 +122,11 @@ final class EngineDisk {
         });
     }
 
-    private void inBackground(Supplier<Step> task) {
+    private void inBackground(Stage stage, Supplier<Step> task) {
         PartitionEngine asking = turns.engine;
         threads.background().submit(() -> {
             Step outcome;
+            turns.stalls.setDiskStage(stage);
             try {
                 outcome = task.get();
             } catch (RuntimeException | Error e) {
@@ -127,6 +134,7 @@ final class EngineDisk {
                     throw e;
                 };
             }
+            turns.stalls.setDiskStage(Stage.FSYNC);
             turns.queueFor(asking, outcome);
         });
     }

@@ -3,6 +3,8 @@ package io.corduroy.server.partition;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.server.access.NodeAccess;
+import io.corduroy.server.metrics.Stage;
+import io.corduroy.server.metrics.Stalls;
 import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.Loop;
 import java.util.ArrayDeque;
@@ -54,6 +56,7 @@ final class EngineTurns {
 
     final Loop loop;
     final LongSupplier clockMs;
+    final Stalls stalls;
 
     // Set by the runner. The engine and its log are null while the partition is not open.
     @Nullable
@@ -65,14 +68,20 @@ final class EngineTurns {
     ReplicaRole role = FixedRole.NO_REPLICA;
 
     private final NodeAccess access;
+    private final QuorumWait quorumWait;
     private final Consumer<Throwable> whenFailed;
     private final Queue<Step> atNextTurnEnd = new ArrayDeque<>();
     private @Nullable Cancellable timer;
     private long timerAtMs = NEVER;
     private boolean endOfTurnAsked;
+    private boolean inTurn;
+    private long turnStartNs;
+    private long turnMark;
     private volatile @Nullable Throwable failure;
 
-    EngineTurns(Loop loop, LongSupplier clockMs, NodeAccess access, Consumer<Throwable> whenFailed) {
+    EngineTurns(Loop loop, LongSupplier clockMs, NodeAccess access, Stalls stalls, Consumer<Throwable> whenFailed) {
+        this.stalls = stalls;
+        this.quorumWait = new QuorumWait(stalls);
         this.loop = loop;
         this.clockMs = clockMs;
         this.access = access;
@@ -85,6 +94,7 @@ final class EngineTurns {
         if (failure != null || running == null) {
             return;
         }
+        beginTurn();
         try {
             step.run(running);
             askForEndOfTurn();
@@ -93,7 +103,23 @@ final class EngineTurns {
         }
     }
 
+    private void beginTurn() {
+        if (!inTurn) {
+            inTurn = true;
+            turnStartNs = loop.nowNs();
+            turnMark = stalls.mark();
+        }
+    }
+
+    /** The durable log has fsynced up to a position. */
+    void onFsynced(PartitionEngine running, long position) {
+        if (role != FixedRole.STANDALONE && running.isLeading()) {
+            quorumWait.begin(position, loop.nowNs());
+        }
+    }
+
     void askForEndOfTurn() {
+        beginTurn();
         if (!endOfTurnAsked) {
             endOfTurnAsked = true;
             loop.atEndOfTurn(this::endTurn);
@@ -102,6 +128,9 @@ final class EngineTurns {
 
     private void endTurn() {
         endOfTurnAsked = false;
+        inTurn = false;
+        long startNs = turnStartNs;
+        long mark = turnMark;
         PartitionEngine running = engine;
         if (failure != null || running == null) {
             return;
@@ -113,6 +142,11 @@ final class EngineTurns {
             role.onTurnEnd(running);
             while (!atNextTurnEnd.isEmpty()) {
                 atNextTurnEnd.remove().run(running);
+            }
+            long nowNs = loop.nowNs();
+            stalls.record(Stage.EVENT_LOOP, startNs, nowNs, mark);
+            if (log != null) {
+                quorumWait.onApplied(running.isLeading(), log.appliedPosition(), nowNs);
             }
         } catch (RuntimeException | Error e) {
             whenFailed.accept(e);

@@ -7,6 +7,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.disk.DiskWatch;
+import io.corduroy.server.metrics.Stalls;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ public final class Neighbours {
     private final Optional<Backups> backups;
     private final LogHolder ownLogs;
     private final DiskWatch disk = new DiskWatch();
+    private final Stalls stalls = new Stalls();
     private final NodeAccess access = new NodeAccess();
     private final NodeFence fence = new NodeFence();
     private final MirrorBudget mirrorBudget = new MirrorBudget();
@@ -64,6 +66,11 @@ public final class Neighbours {
     /** The watch of the node's disk. */
     public DiskWatch disk() {
         return disk;
+    }
+
+    /** The delays of all partitions. */
+    public Stalls stalls() {
+        return stalls;
     }
 
     /** Sets the route to other cluster nodes. */

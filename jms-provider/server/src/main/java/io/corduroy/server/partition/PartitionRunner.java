@@ -74,7 +74,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         this.loop = loop;
         this.disks = disks;
         this.neighbours = neighbours;
-        this.turns = new EngineTurns(loop, clockMs, neighbours.access(), this::failed);
+        this.turns = new EngineTurns(loop, clockMs, neighbours.access(), neighbours.stalls(), this::failed);
         this.metrics = new PartitionMetrics(number, turns);
         this.backupHold = new BackupHold(number, turns);
         this.clients = new PartitionClients(number, turns, neighbours.access(), backupHold, metrics.sends);

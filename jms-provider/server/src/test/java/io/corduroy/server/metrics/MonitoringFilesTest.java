@@ -49,7 +49,19 @@ class MonitoringFilesTest {
         Availability cluster = new Availability(0, 0, List.of(new Availability.Replica(1, 1, true, 0)));
 
         NodeSnapshot node = new NodeSnapshot(
-                0, 0, 0, 0, 0, 0, List.of(partition), cluster, List.of(), Map.of("client", Instant.EPOCH));
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                List.of(partition),
+                cluster,
+                List.of(),
+                Map.of("client", Instant.EPOCH),
+                List.of(),
+                Map.of(),
+                new Stalls().snapshot(0));
         StringJoiner page = new StringJoiner("\n");
 
         PrometheusText.page(node.withProblems(List.of(new Problem(1, ProblemKind.FENCED, ""))), page::add);
