@@ -61,6 +61,9 @@ final class JmsLoadConsumer implements Provider.LoadConsumer, MessageListener {
     public void onMessage(@Nullable Message message) {
         try {
             BytesMessage received = (BytesMessage) Objects.requireNonNull(message);
+            if (workload.workMs() > 0) {
+                Thread.sleep(workload.workMs());
+            }
             arrivals.arrived(JmsProvider.letter(received), received.getJMSRedelivered());
             if (workload.acknowledgeEvery() > 0) {
                 last = ++unacknowledged == workload.acknowledgeEvery() ? null : received;

@@ -1,5 +1,9 @@
 package io.corduroy.load;
 
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.HdrHistogram.Histogram;
 
@@ -9,15 +13,24 @@ final class Receiver implements Provider.Arrivals {
     /** Passed as the start time to record the gaps between arrivals as latencies. */
     static final long GAPS = Long.MIN_VALUE;
 
+    private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** The first of the messages that one pause held back. */
+    record Delay(Instant arrival, long latencyNs) {}
+
+    private final List<Delay> delays = new ArrayList<>();
+    private final boolean logsDelays;
     private final Histogram latencies = new Histogram(3); // ns
     private final Receipts receipts;
     private final AtomicReference<Exception> failure = new AtomicReference<>();
     private volatile long fromNs = Long.MAX_VALUE;
     private volatile long count;
     private volatile long lastNs;
+    private long delayEndNs = Long.MIN_VALUE;
 
     Receiver(Workload workload) {
         this.receipts = new Receipts(workload.destinationsPerProducer());
+        this.logsDelays = workload.ratePerSecond() > 0;
     }
 
     /** Excludes the messages due earlier, as warm-up, from the latencies. */
@@ -33,6 +46,10 @@ final class Receiver implements Provider.Arrivals {
             latencies.recordValue(lastNs == 0 ? 0 : Math.max(0, nowNs - lastNs));
         } else if (letter.dueNs() >= fromNs) {
             latencies.recordValue(Math.max(0, nowNs - letter.dueNs()));
+            if (logsDelays && nowNs - letter.dueNs() > DELAY_NS && letter.dueNs() > delayEndNs) {
+                delayEndNs = nowNs;
+                delays.add(new Delay(Instant.now(), nowNs - letter.dueNs()));
+            }
         }
         lastNs = nowNs;
         count = receipts.count();
@@ -57,6 +74,11 @@ final class Receiver implements Provider.Arrivals {
 
     Histogram latencies() {
         return latencies;
+    }
+
+    /** The delays above 10 ms at a fixed rate. */
+    List<Delay> delays() {
+        return delays;
     }
 
     Receipts receipts() {

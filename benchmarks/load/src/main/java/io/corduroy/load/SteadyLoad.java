@@ -6,7 +6,8 @@ import org.HdrHistogram.Histogram;
 /** Sends and receives concurrently, and measures the messages due after the warm-up. */
 record SteadyLoad(Provider provider, Workload workload, BenchCallbacks conductor) implements Load {
 
-    private static final long LEAD_NS = TimeUnit.MILLISECONDS.toNanos(500); // to connect
+    /** The time to connect, for each producer. */
+    private static final long LEAD_NS = TimeUnit.MILLISECONDS.toNanos(15);
 
     @Override
     public Result run() throws Exception {
@@ -15,7 +16,7 @@ record SteadyLoad(Provider provider, Workload workload, BenchCallbacks conductor
         Verifier judge;
         Histogram sends;
         try (inlets) {
-            span = SendPeriod.of(workload, System.nanoTime() + LEAD_NS);
+            span = SendPeriod.of(workload, System.nanoTime() + LEAD_NS * workload.producers());
             inlets.start(span.fromNs());
             Producers outlets = new Producers(provider, workload, span, Long.MAX_VALUE);
             SendSchedule.awaitNs(span.fromNs());
@@ -33,6 +34,11 @@ record SteadyLoad(Provider provider, Workload workload, BenchCallbacks conductor
             }
             inlets.await(judge.arrivals());
             conductor.ask(BenchCallbacks.Request.END);
+        }
+        for (Receiver receiver : inlets.receivers()) { // into the log that the servers write to
+            receiver.delays()
+                    .forEach(each -> System.err.println(
+                            each.arrival() + " a message was delayed: ms=" + each.latencyNs() / 1_000_000));
         }
         long counted = inlets.receivers().stream()
                 .mapToLong(receiver -> receiver.latencies().getTotalCount())

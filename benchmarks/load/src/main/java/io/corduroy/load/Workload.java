@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
  * @param consumers likewise; on a topic each receives every message. With none, confirmed sends are counted
  * @param style how producers send
  * @param window messages per transaction, or the limit on unconfirmed ones with {@link Style#WINDOW}
+ * @param largeEvery if not 0, one in this many bodies has 256 times {@code bodyBytes}
+ * @param workMs how long a listener sleeps for each message
  * @param text whether bodies are realistic JSON instead of zeros
  * @param ratePerSecond total over all producers; 0 is unthrottled
  * @param acknowledgeEvery 0: {@code AUTO_ACKNOWLEDGE}; otherwise {@code CLIENT_ACKNOWLEDGE} after so many messages
@@ -41,6 +43,8 @@ public record Workload(
         int window,
         boolean persistent,
         int bodyBytes,
+        int largeEvery,
+        int workMs,
         boolean text,
         int ratePerSecond,
         int acknowledgeEvery,
@@ -59,6 +63,8 @@ public record Workload(
     public static final String PREFIX_PROPERTY = "load.prefix";
 
     private static final String PREFIX = System.getProperty(PREFIX_PROPERTY, "load") + ".";
+
+    private static final int LARGE_FACTOR = 256;
 
     /** The kind of load. */
     public enum Shape {
@@ -115,6 +121,8 @@ public record Workload(
                 1,
                 true,
                 1024,
+                0,
+                0,
                 false,
                 0,
                 0,
@@ -144,7 +152,8 @@ public record Workload(
 
     /** The body of a message. */
     public byte[] body(Letter letter) {
-        byte[] body = letter.body(bodyBytes);
+        boolean isLarge = largeEvery > 0 && letter.number() % largeEvery == largeEvery - 1;
+        byte[] body = letter.body(isLarge ? LARGE_FACTOR * bodyBytes : bodyBytes);
         if (text) {
             JsonOrders.fill(body, Letter.HEADER_BYTES, letter.number());
         }
@@ -193,6 +202,8 @@ public record Workload(
         options.put("window", Integer.toString(window));
         options.put("persistent", Boolean.toString(persistent));
         options.put("body-bytes", Integer.toString(bodyBytes));
+        options.put("large-every", Integer.toString(largeEvery));
+        options.put("work-ms", Integer.toString(workMs));
         options.put("text", Boolean.toString(text));
         options.put("rate", Integer.toString(ratePerSecond));
         options.put("acknowledge-every", Integer.toString(acknowledgeEvery));
@@ -228,6 +239,8 @@ public record Workload(
                 Integer.parseInt(all.get("window")),
                 Boolean.parseBoolean(all.get("persistent")),
                 Integer.parseInt(all.get("body-bytes")),
+                Integer.parseInt(all.get("large-every")),
+                Integer.parseInt(all.get("work-ms")),
                 Boolean.parseBoolean(all.get("text")),
                 Integer.parseInt(all.get("rate")),
                 Integer.parseInt(all.get("acknowledge-every")),

@@ -32,6 +32,8 @@ import org.apache.kafka.tools.ProducerPerformance;
  * Runs Kafka's producer and consumer performance tools against Kafka without fsync and Corduroy with fsync, in alternating
  * order, and prints medians. The tools run in this JVM, and a first round warms up both them and the servers.
  *
+ * <p>With {@code -Dreplay=true}, a {@link BatchReplay} takes the place of the producer tool.
+ *
  * <p>Arguments: producer configs as {@code name=value}. System properties: {@code rounds}, {@code sizes}, {@code mib} (per
  * run), {@code partitions} and {@code seconds}, for which a consumer reads the topic again and again. Run it in the project's root.
  */
@@ -41,13 +43,18 @@ public final class PerformanceTools {
     private static final int PARTITIONS = Integer.getInteger("partitions", 1);
     private static final long RUN_BYTES = Long.getLong("mib", 250) << 20;
     private static final int CONSUME_S = Integer.getInteger("seconds", 0);
+    private static final boolean REPLAY = Boolean.getBoolean("replay");
     private static final Pattern PRODUCED = Pattern.compile("(?m)^(\\d+) records sent, ([\\d.]+) records/sec.*99.9th");
     /** The record count and the last column, whose rate excludes joining the group. */
     private static final Pattern CONSUMED = Pattern.compile("(?m)^\\d(?:[^,]+, ){4}(\\d+), .*, ([\\d.]+)$");
 
     private record Run(double perSecond, double serverNsPerRecord) {}
 
-    private record Server(Process process, String address, Map<String, List<Run>> runs) implements AutoCloseable {
+    private record Server(Process process, int port, Map<String, List<Run>> runs) implements AutoCloseable {
+        String address() {
+            return "127.0.0.1:" + port;
+        }
+
         long cpuNs() {
             return process.info().totalCpuDuration().orElseThrow().toNanos();
         }
@@ -120,7 +127,7 @@ public final class PerformanceTools {
         builder.environment().putIfAbsent("JAVA_OPTS", "-Xms1g -Xmx1g");
         Process process = builder.start();
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        return new Server(process, "127.0.0.1:" + port, new LinkedHashMap<>());
+        return new Server(process, port, new LinkedHashMap<>());
     }
 
     /** Otherwise the kernel writes Kafka's dirty pages during the next server's run. */
@@ -133,7 +140,7 @@ public final class PerformanceTools {
 
     private static void produceAndConsume(Server server, int round, int size, String configs) throws Exception {
         String topic = "load-" + round + "-" + size;
-        long count = RUN_BYTES / size;
+        long count = RUN_BYTES / size / BatchReplay.RECORDS_PER_BATCH * BatchReplay.RECORDS_PER_BATCH;
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", server.address()))) {
             admin.createTopics(List.of(new NewTopic(topic, PARTITIONS, (short) 1)))
                     .all()
@@ -143,13 +150,15 @@ public final class PerformanceTools {
                     .get();
         }
         String common = "--bootstrap-server " + server.address() + " --topic " + topic + " --num-records " + count;
-        Run produced = measure(
-                server,
-                ProducerPerformance::main,
-                common + " --throughput -1 --record-size " + size
-                        + (configs.isEmpty() ? "" : " --command-property " + configs),
-                PRODUCED,
-                count);
+        Run produced = REPLAY
+                ? replay(server, topic, size, count)
+                : measure(
+                        server,
+                        ProducerPerformance::main,
+                        common + " --throughput -1 --record-size " + size
+                                + (configs.isEmpty() ? "" : " --command-property " + configs),
+                        PRODUCED,
+                        count);
         Run consumed = consume(server, common + " --group " + topic, count);
         if (round > 0) {
             server.runs()
@@ -159,6 +168,16 @@ public final class PerformanceTools {
                     .computeIfAbsent("consume " + size + " B", load -> new ArrayList<>())
                     .add(consumed);
         }
+    }
+
+    private static Run replay(Server server, String topic, int size, long count) throws IOException {
+        BatchReplay replay = new BatchReplay(topic, size);
+        long cpuNs = server.cpuNs();
+        long startNs = System.nanoTime();
+        replay.run(server.port(), count / BatchReplay.RECORDS_PER_BATCH);
+        return new Run(
+                1e9 * (double) count / (double) (System.nanoTime() - startNs),
+                (server.cpuNs() - cpuNs) / (double) count);
     }
 
     private static Run consume(Server server, String arguments, long count) throws Exception {

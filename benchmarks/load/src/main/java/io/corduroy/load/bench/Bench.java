@@ -33,7 +33,7 @@ public final class Bench implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "SCENARIO",
-            description = "Scenarios to run, one or more of: ${SCENARIOS}.")
+            description = "Scenarios to run, one or more of: ${SCENARIOS}. NAME:KEY=VALUE sets a workload option.")
     private List<String> scenarios = List.of();
 
     @Option(
@@ -93,6 +93,11 @@ public final class Bench implements Callable<Integer> {
     @Option(names = "--unbound", description = "Do not pin the server and the client to one CPU each.")
     private boolean unbound;
 
+    @Option(
+            names = "--reuse",
+            description = "Run all scenarios in the same processes, which then need one long warm-up.")
+    private boolean reuse;
+
     private final PrintStream out = System.out;
 
     /** Runs the command line. */
@@ -122,7 +127,8 @@ public final class Bench implements Callable<Integer> {
         delays.prepare();
         BenchSettings round = new BenchSettings(classPaths, directory, vm, options, delays);
         boolean right = true;
-        for (List<Scenario> group : Scenario.groups(scenarios)) {
+        for (List<Scenario> group :
+                reuse ? List.of(Scenario.sharingProcesses(scenarios)) : Scenario.groups(scenarios)) {
             try (ScenarioRunner runner = new ScenarioRunner(round, this::failed)) {
                 for (Scenario named : group) {
                     right &= compare(runner, named.needsHalfRate() ? named.at(halfRate(round, all)) : named, all);
@@ -152,6 +158,9 @@ public final class Bench implements Callable<Integer> {
                 one.ifPresent(measured::add);
                 one.ifPresent(this::report);
                 right &= one.isPresent() && one.get().result().isRight();
+            }
+            if (scenario.hasRate() && fsyncMs == 0) {
+                out.printf("%-20s round %d  %s%n", scenario.name(), number, BareFsyncs.measure(directory));
             }
         }
         if (profile && !scenario.driverStarts() && able.contains(all.get(0))) {

@@ -17,7 +17,7 @@ final class Comparison {
     /** One line per contender. Ratios compare the first with each other one. */
     String table(List<String> contenders) {
         StringBuilder table = new StringBuilder(String.format(
-                "%-14s %12s %9s %9s %9s %9s %10s %10s %10s %10s %9s %9s%n",
+                "%-14s %12s %9s %9s %9s %9s %10s %10s %10s %10s %10s %9s %9s%n",
                 "",
                 "messages/s",
                 "p50 µs",
@@ -25,6 +25,7 @@ final class Comparison {
                 "p99.9 µs",
                 "send p99",
                 "CPU µs/msg",
+                "client CPU",
                 "waits/msg",
                 "fsyncs/msg",
                 "bytes/msg",
@@ -33,7 +34,7 @@ final class Comparison {
         for (String contender : contenders) {
             table.append(String.format(
                     Locale.ROOT,
-                    "%-14s %,12.0f %,9.0f %,9.0f %,9.0f %,9.0f %10.1f %10.2f %10s %10s %,9.0f %9s%n",
+                    "%-14s %,12.0f %,9.0f %,9.0f %,9.0f %,9.0f %10.1f %10.1f %10.2f %10s %10s %,9.0f %9s%n",
                     contender,
                     median(contender, m -> m.result().perSecond()),
                     median(contender, m -> m.p(50)),
@@ -41,6 +42,7 @@ final class Comparison {
                     median(contender, m -> m.p(99.9)),
                     median(contender, Measurement::sendP99),
                     median(contender, m -> perMessage(m, m.server().cpuMs() * 1_000)),
+                    median(contender, m -> perMessage(m, m.driver().cpuMs() * 1_000)),
                     median(contender, m -> perMessage(m, m.server().waits())),
                     fsyncs(contender),
                     written(contender),

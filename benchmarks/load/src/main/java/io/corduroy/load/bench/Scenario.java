@@ -81,6 +81,17 @@ record Scenario(String name, Durability durability, List<String> options) {
                     "body-bytes=100",
                     "messages=" + messages);
         }
+        add("mixed-sizes", Durability.FSYNC, "style=WINDOW", "window=256", "large-every=100");
+        add(
+                "slow-consumers",
+                Durability.FSYNC,
+                BACKLOG,
+                "messages=8000",
+                "consumers=8",
+                "work-ms=2",
+                "warmup-ms=0",
+                "style=WINDOW",
+                "window=256");
         add("fan-out-10", Durability.FSYNC, "destination=TOPIC", "consumers=10");
         add("fan-out-10-durable", Durability.FSYNC, "destination=DURABLE", "consumers=10");
         add("client-acknowledge-1", Durability.FSYNC, "producers=8", "acknowledge-every=1");
@@ -215,12 +226,29 @@ record Scenario(String name, Durability durability, List<String> options) {
                 : List.of("-XX:+UseG1GC", "-Xms1g", "-Xmx1g");
     }
 
-    static Scenario named(String name) {
-        Scenario found = ALL.get(name);
+    /** Finds a scenario. In {@code NAME:KEY=VALUE:KEY=VALUE} the options override its own. */
+    static Scenario named(String text) {
+        List<String> words = List.of(text.split(":", -1));
+        Scenario found = ALL.get(words.get(0));
         if (found == null) {
-            throw new IllegalArgumentException("unknown scenario " + name + "; expected one of " + names());
+            throw new IllegalArgumentException("unknown scenario " + words.get(0) + "; expected one of " + names());
         }
-        return found;
+        List<String> options = new ArrayList<>(found.options);
+        options.addAll(words.subList(1, words.size()));
+        return new Scenario(found.name, found.durability, options);
+    }
+
+    /** The scenarios with these names as one group. */
+    static List<Scenario> sharingProcesses(List<String> names) {
+        List<Scenario> all = groups(names).stream().flatMap(List::stream).toList();
+        for (Scenario each : all) {
+            if (each.durability != all.get(0).durability
+                    || each.processes() != all.get(0).processes()) {
+                throw new IllegalArgumentException(
+                        "--reuse: " + each.name + " needs other processes than " + all.get(0).name);
+            }
+        }
+        return all;
     }
 
     static String names() {

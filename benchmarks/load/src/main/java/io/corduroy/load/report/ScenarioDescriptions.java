@@ -29,6 +29,8 @@ final class ScenarioDescriptions {
         say("window-(\\d+)-rate-(\\d+)", "One producer of $2 messages a second, with at most $1 unconfirmed.");
         say("transacted-(\\d+)", "One producer that commits synchronously after every $1 messages.");
         say("non-persistent", "One producer of non-persistent messages.");
+        say("mixed-sizes", "One asynchronous producer; one body in a hundred has 256 KiB, the others 1 KiB.");
+        say("slow-consumers", "The rate at which eight listeners that sleep 2 ms per message drain a backlog.");
         say("fan-out-(\\d+)", "A topic with $1 subscribers; each delivery is counted.");
         say("fan-out-(\\d+)-durable", "A topic with $1 durable subscribers; each delivery is counted.");
         say("queues-(\\d+)", "Round-robin sends to $1 queues.");

@@ -36,6 +36,22 @@ class ScenarioTest {
     }
 
     @Test
+    void optionsAfterTheNameFollowThoseOfTheScenario() {
+        Scenario scenario = Scenario.named("blocking-8:producers=9:warmup-ms=1");
+
+        assertThat(scenario.name()).isEqualTo("blocking-8");
+        assertThat(scenario.options()).containsExactly("producers=8", "producers=9", "warmup-ms=1");
+    }
+
+    @Test
+    void scenariosThatNeedDifferentServersCannotShareThem() {
+        assertThat(Scenario.sharingProcesses(List.of("blocking-1", "empty-poll")))
+                .hasSize(2);
+        assertThatThrownBy(() -> Scenario.sharingProcesses(List.of("blocking-1", "blocking-1-os")))
+                .hasMessageContaining("blocking-1-os needs other processes");
+    }
+
+    @Test
     void onlyConsecutiveCallPatternsShareTheirProcesses() {
         assertThat(Scenario.groups(List.of("empty-poll", "xa-forward", "blocking-1", "blocking-8", "patterns")))
                 .map(List::size)
