@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * starts with a new controller.
  */
 public final class Controller {
+    /** After this long without a sign of life, a node counts as failed. */
+    public static final int FAILURE_TIMEOUT_MS = 5_000;
+
     private static final long MS = 1_000_000L;
     /** Time for a nominee to start serving. */
     private static final long NOMINEE_NS = 500 * MS;
@@ -47,10 +50,10 @@ public final class Controller {
     /** A node that sends no report for two leases no longer counts as a leader. */
     private static final long SILENT_NS = 1_600 * MS;
     /** A node that is in the view but sends no reports has gone: another process, which its peers reject, may have its ID. */
-    private static final long GONE_NS = 5_000 * MS;
+    private static final long GONE_NS = FAILURE_TIMEOUT_MS * MS;
 
-    /** How long a node must be online and not draining before leadership moves back to it. */
-    private static final long SETTLED_NS = 10_000 * MS;
+    /** Its own node reports more often, so the controller was not running for the rest of a longer gap between events. */
+    private static final long LONGEST_GAP_NS = 300 * MS;
     /** Limits what one late write adds to a turn. */
     private static final long LONGEST_WRITE_NS = 10_000 * MS;
     /** The smallest increase in copy progress that is recorded. */
@@ -58,12 +61,16 @@ public final class Controller {
 
     private final long beganNs;
     private final Map<Integer, NodeReport> heard = new TreeMap<>();
-    private final Map<Integer, Long> presentSinceNs = new TreeMap<>();
+    private final Map<Integer, Steadiness> steadiness = new TreeMap<>();
     private final Map<Integer, NominationAttempt> turns = new TreeMap<>();
     private final Map<Integer, Long> vacantSinceNs = new TreeMap<>();
     private List<Integer> view = List.of();
     private List<Integer> votersOfZero = List.of();
     private long nowNs;
+    private long lastEventNs;
+
+    /** The total time in which this node was paused or short of CPU. It does not count as silence of the others. */
+    private long pausedNs;
 
     /** Whether the records of the last decision are on their way through the log. */
     private boolean awaitsRecords;
@@ -71,6 +78,7 @@ public final class Controller {
     /** How long the latest records took. An election needs several such writes, so slow disks lengthen a nominee's turn. */
     private long writeNs;
 
+    /** @param atNs without {@link #pausedNs} */
     private record NodeReport(Report report, Map<Integer, OfReplica> replicas, long atNs) {}
 
     /**
@@ -84,6 +92,7 @@ public final class Controller {
     public Controller(long beganNs) {
         this.beganNs = beganNs;
         nowNs = beganNs;
+        lastEventNs = beganNs;
     }
 
     /** Sets the live nodes. */
@@ -98,10 +107,16 @@ public final class Controller {
 
     /** Stores a node's report and returns whether it changed. */
     public boolean onReport(Report report, long atNs) {
+        onEvent(atNs);
         Map<Integer, OfReplica> replicas = new TreeMap<>();
         report.replicas().forEach(replica -> replicas.put(replica.partition(), replica));
-        NodeReport before = heard.put(report.node(), new NodeReport(report, replicas, atNs));
+        NodeReport before = heard.put(report.node(), new NodeReport(report, replicas, atNs - pausedNs));
         return before == null || !before.report().equals(report);
+    }
+
+    private void onEvent(long atNs) {
+        pausedNs += Math.max(0, atNs - lastEventNs - LONGEST_GAP_NS);
+        lastEventNs = atNs;
     }
 
     /**
@@ -110,6 +125,7 @@ public final class Controller {
      * @param image the current image, including this epoch's records
      */
     public List<Fact> decide(ClusterImage image, long atNs) {
+        onEvent(atNs);
         nowNs = atNs;
         List<Fact> records = new ArrayList<>();
         comparePresence(image, records);
@@ -152,17 +168,38 @@ public final class Controller {
                     && image.releases().areReadBy(from.report().release())) {
                 Report report = from.report();
                 records.add(new NodeCame(number, report.incarnation(), report.clientAddress(), report.peerAddress()));
-                presentSinceNs.put(number, nowNs);
+                steadinessOf(number).onUnavailable(nowNs);
             }
         }
         for (Node node : image.nodes().values()) {
-            if (node.draining()) {
-                presentSinceNs.put(node.number(), nowNs);
+            if (node.draining() || !isReady(node.number())) {
+                steadinessOf(node.number()).onUnavailable(nowNs);
+            }
+            if (node.present() && !isHeard(node.number())) {
+                onFault(image, node.number());
             }
             if (node.present() && (!view.contains(node.number()) || silentNs(node.number()) >= GONE_NS)) {
                 records.add(new NodeWent(node.number()));
                 heard.remove(node.number());
             }
+        }
+    }
+
+    private Steadiness steadinessOf(int node) {
+        return steadiness.computeIfAbsent(node, key -> new Steadiness(beganNs));
+    }
+
+    private boolean isReady(int node) {
+        NodeReport from = heard.get(node);
+        return from == null || from.report().ready();
+    }
+
+    /** A drain or an announced stop is no fault. */
+    private void onFault(ClusterImage image, int number) {
+        Node node = image.node(number);
+        NodeReport from = heard.get(number);
+        if (node != null && !node.draining() && (from == null || !from.report().leaving())) {
+            steadinessOf(number).onFault(nowNs);
         }
     }
 
@@ -322,7 +359,7 @@ public final class Controller {
                 && voters.stream()
                                 .map(heard::get)
                                 .filter(from -> from != null
-                                        && atNs - from.atNs() < SILENT_NS
+                                        && atNs - pausedNs - from.atNs() < SILENT_NS
                                         && from.report().disk().isFarBetterThan(own))
                                 .count()
                         > voters.size() / 2;
@@ -417,8 +454,24 @@ public final class Controller {
                         || replica.leadingEpoch() > 0
                         || partition.nominatedEpoch() <= partition.epoch()
                         || isUnfit(replica.better(), partition) // the others can elect one of them
+                        || isDispensable(replica.better(), partition)
                 ? ClusterImage.NOBODY
                 : replica.better();
+    }
+
+    /** Whether a node is on probation, and a majority of the voters is online and is not. */
+    private boolean isDispensable(int node, Partition partition) {
+        List<Integer> voters = partition.candidates();
+        return isOnProbation(node)
+                && voters.stream()
+                                .filter(each -> isHeard(each) && !isOnProbation(each))
+                                .count()
+                        > voters.size() / 2;
+    }
+
+    private boolean isOnProbation(int node) {
+        Steadiness known = steadiness.get(node);
+        return known != null && known.isOnProbation(nowNs);
     }
 
     /** The nominee for a partition without a leader; none while the partition may still recover by itself. */
@@ -429,6 +482,9 @@ public final class Controller {
         long sinceNs = vacantSinceNs.computeIfAbsent(partition.number(), key -> nowNs);
         if (partition.leader() >= 0 && isHeard(partition.leader()) && nowNs - sinceNs < VACANT_NS) {
             return ClusterImage.NOBODY;
+        }
+        if (partition.leader() >= 0 && partition.nominatedEpoch() <= partition.epoch()) {
+            onFault(image, partition.leader()); // its pause may have ended before this controller began
         }
         int better = better(partition);
         if (better >= 0 && image.isPresent(better) && isHeard(better)) {
@@ -464,7 +520,7 @@ public final class Controller {
 
     private long silentNs(int node) {
         NodeReport from = heard.get(node);
-        return nowNs - (from == null ? beganNs : from.atNs());
+        return nowNs - pausedNs - (from == null ? beganNs : from.atNs());
     }
 
     /** The successor of a leader that is unfit, draining, leaving or stopping; otherwise none. */
@@ -477,10 +533,15 @@ public final class Controller {
                 : next(image, partition, partition.leader(), node -> mayLead(image, node));
     }
 
-    /** The next eligible candidate in order, starting after a failed nominee. Those in the leader zone come first. */
+    /**
+     * The next eligible candidate in order, starting after a failed nominee. Those that are on probation or not ready come last,
+     * and otherwise those outside the leader zone.
+     */
     private int next(ClusterImage image, Partition partition, int except, IntPredicate mayLead) {
         List<Integer> candidates = partition.candidates().stream()
-                .sorted(Comparator.comparing(node -> !image.zones().isInLeaderZone(node)))
+                .sorted(Comparator.comparing(
+                                (Integer node) -> partition.epoch() > 0 && (isOnProbation(node) || !isReady(node)))
+                        .thenComparing(node -> !image.zones().isInLeaderZone(node)))
                 .toList();
         boolean hadItsTurn = partition.nominatedEpoch() > partition.epoch();
         int after = hadItsTurn ? candidates.indexOf(partition.nominee()) : -1;
@@ -512,16 +573,17 @@ public final class Controller {
     private void balance(ClusterImage image, List<Nomination> nominations) {
         for (Partition partition : image.partitions().values()) {
             int home = partition.replicas().get(0);
-            long sinceNs = presentSinceNs.getOrDefault(home, beganNs);
+
             if (partition.leader() != home
                     && !partition.isMoving()
                     && mayLead(image, home)
                     && diskOf(home).state() == DiskCondition.State.OK
                     && partition.copies().behind().isEmpty() // a new leader would restart their full copy
                     && partition.replicas().stream().allMatch(this::isHeard)
-                    && nowNs - sinceNs >= SETTLED_NS
+                    && steadinessOf(home).isSettled(nowNs)
                     && !transferFailedRecently(partition)) {
                 nominations.add(nomination(partition, home, MOVE_NS));
+                steadinessOf(home).onLeadershipReturned();
                 return;
             }
         }
@@ -530,6 +592,8 @@ public final class Controller {
     /** Whether a recent transfer failed, for example because the successor's disk is full. */
     private boolean transferFailedRecently(Partition partition) {
         NominationAttempt turn = turns.get(partition.number());
-        return turn != null && turn.epoch() > partition.epoch() && nowNs - turn.untilNs() < SETTLED_NS;
+        return turn != null
+                && turn.epoch() > partition.epoch()
+                && nowNs - turn.untilNs() < Steadiness.FIRST_PROBATION_NS;
     }
 }

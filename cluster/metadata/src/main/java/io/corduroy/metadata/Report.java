@@ -17,6 +17,7 @@ import java.util.Map;
  * @param listeners the {@code host:port} of each additional listener, by name
  * @param zone empty if it has none
  * @param disk the condition of its disk
+ * @param ready whether it has caught up since its start and nothing stalls it
  */
 public record Report(
         int node,
@@ -28,7 +29,8 @@ public record Report(
         Release release,
         Map<String, String> listeners,
         String zone,
-        DiskCondition disk) {
+        DiskCondition disk,
+        boolean ready) {
 
     /**
      * The status of one replica.
@@ -45,6 +47,21 @@ public record Report(
     public Report {
         replicas = List.copyOf(replicas);
         listeners = Map.copyOf(listeners);
+    }
+
+    /** The report of a node that is ready. */
+    public Report(
+            int node,
+            long incarnation,
+            boolean leaving,
+            String clientAddress,
+            String peerAddress,
+            List<OfReplica> replicas,
+            Release release,
+            Map<String, String> listeners,
+            String zone,
+            DiskCondition disk) {
+        this(node, incarnation, leaving, clientAddress, peerAddress, replicas, release, listeners, zone, disk, true);
     }
 
     /** The report of a node with a healthy disk. */
@@ -114,7 +131,7 @@ public record Report(
                 replica.copies().write(out);
             }
             Releases.write(release, out);
-            boolean hasDisk = !disk.equals(DiskCondition.HEALTHY);
+            boolean hasDisk = !disk.equals(DiskCondition.HEALTHY) || !ready;
             if (!listeners.isEmpty() || !zone.isEmpty() || hasDisk) {
                 FieldCodec.writeTexts(out, listeners);
             }
@@ -124,6 +141,9 @@ public record Report(
             if (hasDisk) {
                 out.writeByte(disk.state().code);
                 out.writeInt(disk.slowestCallMs());
+            }
+            if (!ready) {
+                out.writeBoolean(true);
             }
         });
     }
@@ -156,6 +176,7 @@ public record Report(
                         in.hasRemaining() ? FieldCodec.readText(in) : "",
                         in.hasRemaining()
                                 ? new DiskCondition(DiskCondition.State.of(in.get()), in.getInt())
-                                : DiskCondition.HEALTHY));
+                                : DiskCondition.HEALTHY,
+                        !in.hasRemaining() || in.get() == 0));
     }
 }

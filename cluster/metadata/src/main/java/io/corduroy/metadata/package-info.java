@@ -37,7 +37,8 @@
  *
  * report of a node   node:4  incarnation:8  leaving:1  clientAddress:text  peerAddress:text
  *                    count:4 { partition:4  promisedEpoch:8  leadingEpoch:8 (0 if it does not lead)  logId:8  better:4 (-1 if none)  copies }  release
- *                    listeners  zone:text  disk (trailing ones are absent if they are empty or all zero)
+ *                    listeners  zone:text  disk  notReady:1 (from level 5)
+ *                    (trailing ones are absent if they are empty or all zero)
  *
  * disk               state:1 (0 ok, 1 probation, 2 slow, 3 stalled, 4 full, 5 failing)  slowestCallMs:4          from level 4
  * </pre>

@@ -29,6 +29,7 @@ final class ClusterTwin {
     private final TreeSet<Integer> up = new TreeSet<>();
     private final TreeSet<Integer> silent = new TreeSet<>();
     final TreeSet<Integer> leaving = new TreeSet<>();
+    final TreeSet<Integer> notReady = new TreeSet<>();
     /** Nodes that lack something, and cannot take over. */
     final TreeSet<Integer> behind = new TreeSet<>();
 
@@ -82,6 +83,10 @@ final class ClusterTwin {
     /** It is in view, and does and says nothing. */
     void stop(int node) {
         silent.add(node);
+    }
+
+    void resume(int node) {
+        silent.remove(node);
     }
 
     /** Replaces the controller with one that knows only the image. */
@@ -227,7 +232,8 @@ final class ClusterTwin {
                 releases.getOrDefault(node, release(1)),
                 Map.of(),
                 zones.getOrDefault(node, ""),
-                disks.getOrDefault(node, DiskCondition.HEALTHY));
+                disks.getOrDefault(node, DiskCondition.HEALTHY),
+                !notReady.contains(node));
     }
 
     /** Whether every partition with an online quorum has an online leader, and the image records it. */

@@ -29,8 +29,8 @@ public final class QuorumWitness {
             lastSentNs = request.sentNs();
             observedNs = 0;
         } else if (request.sentNs() - lastSentNs > 0) {
-            // A gap proves nothing: a paused leader sends once more before it steps down.
-            observedNs += Math.min(request.sentNs() - lastSentNs, 2 * config.heartbeatNs());
+            // A gap proves nothing: a leader does not count its own pauses.
+            observedNs += Math.min(request.sentNs() - lastSentNs, config.longestGapNs());
             lastSentNs = request.sentNs();
         }
     }

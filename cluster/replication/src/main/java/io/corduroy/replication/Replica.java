@@ -45,6 +45,10 @@ public final class Replica {
     private @Nullable LeaderState leadership;
     private @Nullable CopyReceiver fetching;
     private boolean responseDue;
+    private long tickedNs;
+
+    /** How long this leader has run without a response from a quorum. Its own pauses do not count. */
+    private long unheardNs;
 
     /**
      * Creates a follower with no known leader.
@@ -81,6 +85,7 @@ public final class Replica {
         transfer = new LeadershipTransfer(copy, config);
         elections = new Elections(this, self, config, rules, copy, outbox, saved, log.cutMarker(), nowNs);
         commitPosition = log.appliedPosition();
+        tickedNs = nowNs;
     }
 
     // Queries
@@ -282,7 +287,12 @@ public final class Replica {
         } else {
             elections.askIfDue(nowNs);
         }
-        if (leadership != null && leadership.sinceHeardNs(nowNs) > 2 * config.leaseNs()) {
+        // After a pause the lease has expired, which is all that safety needs. The next responses show whether it still
+        // leads.
+        long ranNs = Math.min(nowNs - tickedNs, config.longestGapNs());
+        tickedNs = nowNs;
+        unheardNs = leadership == null ? 0 : Math.min(unheardNs + ranNs, leadership.sinceHeardNs(nowNs));
+        if (unheardNs > 2 * config.leaseNs()) {
             become(Role.FOLLOWER, "no response from a quorum for two leases");
         }
     }

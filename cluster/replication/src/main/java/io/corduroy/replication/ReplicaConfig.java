@@ -80,6 +80,11 @@ public record ReplicaConfig(
         return 150 * leaseNs;
     }
 
+    /** The rest of a longer gap between a leader's ticks or requests is a pause of its process. */
+    long longestGapNs() {
+        return 2 * heartbeatNs;
+    }
+
     /** How long a voter honors a lease. Its clock may run an eighth faster than the leader's. */
     long boundNs() {
         return leaseNs + leaseNs / 8;

@@ -11,6 +11,7 @@ public final class Succession {
     private final long stepNs;
     private List<Integer> nodes = List.of();
     private long vacantSinceNs;
+    private boolean wasLed;
 
     /**
      * Starts with an empty view.
@@ -36,8 +37,13 @@ public final class Succession {
     public boolean isDue(int leader, Membership membership, long nowNs) {
         if (nodes.contains(leader)) {
             vacantSinceNs = nowNs;
+            wasLed = true;
             return false;
         }
+        if (wasLed && leader < 0 && nowNs - vacantSinceNs > stepNs) {
+            vacantSinceNs = nowNs + stepNs; // this node was paused, and has yet to read the leader's heartbeats
+        }
+        wasLed = false;
         List<Integer> candidates = nodes.stream().filter(membership::isVoter).toList();
         int turn = candidates.indexOf(self);
         if (turn < 0 || candidates.size() < membership.majority() || nowNs - vacantSinceNs < turn * stepNs) {

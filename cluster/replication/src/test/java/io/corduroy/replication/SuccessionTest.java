@@ -43,6 +43,15 @@ class SuccessionTest {
     }
 
     @Test
+    void aNodeThatWasPausedFirstListensForTheLeader() {
+        Succession first = of(2, 2, 1, 3);
+        first.isDue(3, THREE, 0);
+
+        assertThat(first.isDue(-1, THREE, 1_000)).isFalse();
+        assertThat(first.isDue(-1, THREE, 1_100)).isTrue();
+    }
+
+    @Test
     void aMinorityDoesNotTry() {
         assertThat(of(2, 2).isDue(-1, THREE, 1_000)).isFalse();
     }

@@ -3,6 +3,7 @@ package io.corduroy.transport;
 import io.corduroy.transport.CloseReason.Kind;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -29,6 +30,9 @@ public final class TcpErrors {
         Throwable cause = thrown instanceof DecoderException && thrown.getCause() != null ? thrown.getCause() : thrown;
         if (cause instanceof StrangerException) {
             return new CloseReason(Kind.STRANGER, messageOf(cause));
+        }
+        if (cause instanceof SslHandshakeTimeoutException) {
+            return new CloseReason(Kind.HANDSHAKE_TIMEOUT, "TLS " + messageOf(cause));
         }
         if (cause instanceof NotSslRecordException) {
             return new CloseReason(Kind.TLS_FAILED, "expected TLS, but the peer sent plaintext");

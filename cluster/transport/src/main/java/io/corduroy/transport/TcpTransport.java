@@ -23,6 +23,7 @@ public final class TcpTransport<F> {
 
     private final FrameCodec<F> codec;
     private final LinkOptions options;
+    private volatile int tlsTimeoutMs;
     private final @Nullable ReloadingTls connectingTls;
     private final @Nullable SocketLimit guestSockets;
     private volatile @Nullable GuestProtocol guest;
@@ -160,10 +161,15 @@ public final class TcpTransport<F> {
         return tls;
     }
 
+    /** Gives the TLS handshakes of later connections more time than {@link LinkOptions#connectTimeoutMs()}. */
+    public void raiseTlsTimeout(int timeoutMs) {
+        tlsTimeoutMs = timeoutMs;
+    }
+
     /** Builds a socket's pipeline: TLS, the shared-secret handshake, then the link. */
     private void prepare(Channel socket, @Nullable SslHandler tls, TcpLink<F> link, boolean connects) {
         if (tls != null) {
-            tls.setHandshakeTimeoutMillis(options.connectTimeoutMs());
+            tls.setHandshakeTimeoutMillis(Math.max(options.connectTimeoutMs(), tlsTimeoutMs));
             socket.pipeline().addLast(tls);
         }
         options.secret()

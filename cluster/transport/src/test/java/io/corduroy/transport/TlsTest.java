@@ -7,6 +7,7 @@ import io.corduroy.transport.CloseReason.Kind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -136,6 +137,20 @@ final class TlsTest {
     void aPlainClientOnATlsPortIsTurnedAway() throws Exception {
         assertThat(connect(over(listener()), PLAIN).reason().kind()).isIn(Kind.PEER, Kind.PROTOCOL_ERROR);
         assertThat(accepted).isEmpty();
+    }
+
+    @Test
+    void aSilentListenerIsATimeoutAndNoTlsFailure() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Recorder handler = new Recorder();
+            new TcpTransport<>(new Note.Codec(1_000), over(client()).withConnectTimeoutMs(500))
+                    .connect(
+                            loops.next(),
+                            new InetSocketAddress(silent.getInetAddress(), silent.getLocalPort()),
+                            handler);
+
+            assertThat(handler.reason().kind()).isEqualTo(Kind.HANDSHAKE_TIMEOUT);
+        }
     }
 
     @Test

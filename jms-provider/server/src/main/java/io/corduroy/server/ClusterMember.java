@@ -14,6 +14,7 @@ import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.health.Problem;
+import io.corduroy.server.health.ProblemKind;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.LinkContext.ClusterDoor;
 import io.corduroy.transport.Loop;
@@ -62,6 +63,7 @@ final class ClusterMember implements NodeMode {
                 Optional.of(host));
         resources.onClose("the links to other nodes", cluster);
         readiness = new Readiness(node);
+        cluster.setReady(false);
         topology = new Topology(node, config.get(Settings.NODE_ZONE), cluster::image, Optional.of(cluster));
         if (countsOnPower) {
             afterLastWrite.onClose(
@@ -128,6 +130,9 @@ final class ClusterMember implements NodeMode {
     public void onHealthPoll(List<Problem> own) {
         cluster.share(own);
         readiness.observe(cluster.health());
+        boolean isStalled =
+                own.stream().map(Problem::kind).anyMatch(kind -> kind.failsReadiness() && kind != ProblemKind.FENCED);
+        cluster.setReady(readiness.hasCaughtUp() && !isStalled);
     }
 
     @Override

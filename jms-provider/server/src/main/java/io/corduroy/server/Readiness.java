@@ -23,6 +23,10 @@ final class Readiness {
         }
     }
 
+    boolean hasCaughtUp() {
+        return caughtUp;
+    }
+
     /** Empty if the node is ready. */
     Optional<String> problem(ClusterHealth health) {
         List<Integer> offline = health.offlinePartitions();

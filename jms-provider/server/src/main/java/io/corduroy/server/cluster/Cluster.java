@@ -96,6 +96,7 @@ public final class Cluster implements AutoCloseable {
 
     private volatile String clientAddress = "";
     private volatile boolean leaving;
+    private volatile boolean ready = true;
     private volatile Map<String, String> listeners = Map.of();
     private volatile BiConsumer<Integer, ByteBuffer> tunnels = (from, note) -> {};
     /** Whether the cluster has excluded this node. */
@@ -360,7 +361,8 @@ public final class Cluster implements AutoCloseable {
                 release,
                 listeners,
                 zone,
-                disk);
+                disk,
+                ready || !Feature.REPORTED_READINESS.isAt(level()));
     }
 
     // Metadata
@@ -464,6 +466,11 @@ public final class Cluster implements AutoCloseable {
         if (Feature.PEER_PROBLEMS.isAt(level())) {
             peers.noteAll(PeerProblems.SUBJECT, PeerProblems.encode(own));
         }
+    }
+
+    /** Says whether this node is ready. Leadership does not move back to it while it is not. */
+    public void setReady(boolean value) {
+        ready = value;
     }
 
     /** The handler of cluster administration commands. */

@@ -52,7 +52,8 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
 
     private static final Logger LOG = LoggerFactory.getLogger(MetadataPartition.class);
     private static final int TICK_MS = 25;
-    private static final int TICKS_PER_REPORT = 8;
+    /** By the clock: on a busy node, ticks are late. */
+    private static final long REPORT_NS = 200_000_000L;
     /** After this long without a leader, the operator is warned. */
     private static final long NO_LEADER_WARNING_NS = 20_000_000_000L;
 
@@ -80,7 +81,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
     /** The position of the newest published image. A reopened replica replays older ones. */
     private long publishedPosition;
 
-    private int ticks;
+    private long reportedNs;
     private long complaintNs;
     private boolean reportAsked;
     private boolean decommissioned;
@@ -126,6 +127,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
         disk = new ReplicaDisk(NUMBER, this.storage, around::newIdentity, disks, loop);
         List<Integer> founders = Placement.voters(nodes);
         complaintNs = loop.nowNs() + NO_LEADER_WARNING_NS;
+        reportedNs = loop.nowNs();
         first = new Membership(
                 founders,
                 nodes.stream().filter(each -> !founders.contains(each)).toList());
@@ -207,7 +209,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
             if (leader == node && now != node) {
                 diskWatch.onLeadershipEnded(NUMBER);
             }
-            if (now != leader || ++ticks % TICKS_PER_REPORT == 0) {
+            if (now != leader || loop.nowNs() - reportedNs >= REPORT_NS) {
                 leader = now;
                 reportNow(mine);
             }
@@ -264,6 +266,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
 
     private void reportNow(MetadataReplica mine) {
         reportAsked = false;
+        reportedNs = loop.nowNs();
         if (leader == node) {
             mine.onReport(report.get(), nowMs(), loop.nowNs());
         } else if (leader >= 0) {

@@ -1,6 +1,7 @@
 package io.corduroy.server.cluster;
 
 import io.corduroy.metadata.ClusterImage;
+import io.corduroy.metadata.Controller;
 import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.wire.PeerCodec;
 import io.corduroy.replication.wire.PeerFrame;
@@ -99,6 +100,7 @@ final class PeerLinks implements Peers, PeerPort {
                 .withIdle(READ_TIMEOUT_MS, HEARTBEAT_MS)
                 .withWaterMarks(8 << 20, 64 << 20);
         transport = new TcpTransport<>(new PeerCodec(maxFrameBytes), options);
+        transport.raiseTlsTimeout(Controller.FAILURE_TIMEOUT_MS); // a busy node is not a failed one
         this.secured = secured;
         this.loops = loops;
         own = Objects.requireNonNull(nodes.get(hello.node()));
@@ -239,6 +241,7 @@ final class PeerLinks implements Peers, PeerPort {
 
         private int duplicateRefusals;
         private boolean wasAccepted;
+        private boolean wasSlow;
 
         Outgoing(int node, ListenAddress address, Loop loop) {
             this.node = node;
@@ -308,6 +311,7 @@ final class PeerLinks implements Peers, PeerPort {
                 return;
             }
             wasAccepted = true;
+            wasSlow = false;
             refusal = "";
             if (open == null) {
                 open = link;
@@ -350,6 +354,13 @@ final class PeerLinks implements Peers, PeerPort {
                 LOG.warn(
                         "TLS or shared-secret handshake with node {} at {} failed: {}; check cluster.tls and"
                                 + " cluster.secret on both nodes",
+                        node,
+                        address,
+                        reason);
+            } else if (reason.kind() == Kind.HANDSHAKE_TIMEOUT && !closed && !wasSlow) {
+                wasSlow = true;
+                LOG.warn(
+                        "node {} at {} accepts connections but does not respond in time: {}; one of the two nodes is paused or short of CPU, or the network loses packets",
                         node,
                         address,
                         reason);

@@ -16,6 +16,7 @@ import io.corduroy.transport.TlsOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -103,6 +104,17 @@ class PeerSecurityTest {
 
         assertIsHeard(one, 2, 1);
         assertIsHeard(two, 1, 2);
+    }
+
+    @Test
+    void waitsForTheTlsHandshakeOfABusyPeer() throws Exception {
+        links(1, TLS);
+
+        try (Socket busy = new Socket(InetAddress.getLoopbackAddress(), first.port())) {
+            busy.setSoTimeout(1_500);
+
+            assertThatThrownBy(() -> busy.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
+        }
     }
 
     private static String[] chain(String name, String... more) {

@@ -22,7 +22,7 @@ final class SimulatedFailureDetector {
     /** The detection times for a dead process and for a silent one. */
     private final long goneUs;
 
-    private final long silentUs;
+    private long silentUs;
     private final Map<Integer, Detector> eyes = new HashMap<>();
 
     /** One process's failure detector. */
@@ -44,6 +44,10 @@ final class SimulatedFailureDetector {
         chance = world.chance("views");
         goneUs = chance.between(50_000L, 1_000_000L);
         silentUs = chance.between(500_000L, 4_000_000L);
+    }
+
+    void detectSilenceAfter(long timeoutUs) {
+        silentUs = timeoutUs;
     }
 
     /** Sends views to a process until its node restarts. */
