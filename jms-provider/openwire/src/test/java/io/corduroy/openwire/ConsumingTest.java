@@ -25,6 +25,7 @@ import org.apache.activemq.ActiveMQSession;
 import org.apache.activemq.ActiveMQXAConnectionFactory;
 import org.apache.activemq.command.XATransactionId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -141,8 +142,9 @@ class ConsumingTest extends ListenerFixture {
     }
 
     /** Many small messages exceed the gateway's window by their count, and large ones on other partitions by their bytes. */
+    @Timeout(60)
     @ParameterizedTest
-    @CsvSource({"1, 1100, 1", "16, 6, 60000"})
+    @CsvSource({"1, 1100, 1", "16, 6, 60000", "4, 20, 60000"})
     void aRolledBackBranchGetsItsMessagesBackBeforeAnUrgentBacklog(int partitions, int count, int bytes)
             throws Exception {
         createQueue(Map.of("partitions", String.valueOf(partitions)));

@@ -2,6 +2,7 @@ package io.corduroy.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.link.ConnectionCore;
@@ -9,14 +10,19 @@ import io.corduroy.client.session.CorduroySession;
 import io.corduroy.conformance.Broker.Reach;
 import io.corduroy.conformance.container.AppServer;
 import io.corduroy.harness.Delay;
+import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
+import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -56,6 +62,30 @@ class PrefetchTest {
         assertThat(bufferedBytes()).isBetween(10_000L, LIMIT + 11_000L);
         receive(40);
         assertThat(bufferedBytes()).isZero();
+    }
+
+    @Test
+    void aPartitionedQueueOfLargeMessagesIsBrowsedAndPolledWithinTheBytes() throws JMSException {
+        Queue partitioned = new CorduroyQueue("partitioned");
+        ((AdminConnection) broker.connect())
+                .administer(AdminVerb.QUEUE_CREATE, Map.of("name", "partitioned", "partitions", "3"));
+        MessageProducer producer = session.createProducer(partitioned);
+        for (int i = 0; i < 24; i++) {
+            Message message = session.createTextMessage("x".repeat(i % 3 == 0 ? 10 : LIMIT + 1_000));
+            message.setStringProperty("JMSXGroupID", "g" + i);
+            producer.send(message);
+        }
+        session.commit();
+
+        try (QueueBrowser browser = session.createBrowser(partitioned)) {
+            Enumeration<?> shown = browser.getEnumeration();
+            assertThat(Collections.list(shown)).hasSize(24);
+        }
+        MessageConsumer polling = session.createConsumer(partitioned);
+        for (int i = 0; i < 24; i++) {
+            assertThat(polling.receiveNoWait()).as("message " + i).isNotNull();
+        }
+        assertThat(polling.receiveNoWait()).isNull();
     }
 
     @Test

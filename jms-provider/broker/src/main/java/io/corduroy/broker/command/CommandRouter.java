@@ -280,6 +280,8 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         Consumer consumer = client().consumers.get(command.consumerId());
         if (consumer == null || consumer.isClosed()) { // another thread may have closed its session
             client().link.send(new ServerFrame.Drained(partition, command.requestId(), command.consumerId()));
+        } else if (command.lentBytes() > 0) {
+            consumer.borrow(partition, command.requestId(), command.lentBytes());
         } else {
             consumer.drain(partition, command.requestId());
         }

@@ -117,7 +117,7 @@ public final class Subscriptions {
                 ofQueue ? selector : null,
                 command.credit(),
                 redelivery);
-        consumer.limitBytes(byteLimit);
+        consumer.limitBytes(byteLimit, options.hasStrictByteLimit());
         List<Subscription> replaced =
                 ofQueue || !spec.kind().isDurable() ? List.of() : replacedBy(client, destination, command);
         if (!replaced.isEmpty()) {
@@ -322,7 +322,7 @@ public final class Subscriptions {
                 selector,
                 command.credit(),
                 RedeliveryPolicy.OF_DESTINATION);
-        consumer.limitBytes(byteLimit);
+        consumer.limitBytes(byteLimit, options.hasStrictByteLimit());
         client.consumers.put(consumer.id(), consumer);
         client.link.done(command.requestId());
         if (shown != null) {

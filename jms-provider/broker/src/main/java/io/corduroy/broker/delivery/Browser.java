@@ -149,6 +149,9 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
         view.of(message, dispatcher.port.logId()).movedFrom(origin);
         Verdict verdict =
                 consumer.progress.test(consumer.selector(), number, sequence, view, dispatcher.selectorBudget);
+        if (verdict == Verdict.MATCH && !consumer.admits(dispatcher.port.partition(), message)) {
+            return true;
+        }
         if (verdict != Verdict.UNDECIDED) {
             order.pass();
         }

@@ -1,5 +1,6 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.SelectorProgress;
 import io.corduroy.protocol.LaneRange;
@@ -37,8 +38,7 @@ public final class Consumer implements Holder {
     private @Nullable SubscriptionDelivery delivery;
     private @Nullable Browser browser;
     private int credit;
-    private long sentBytes;
-    private long byteLimit = Long.MAX_VALUE;
+    private final ByteLimit bytes = new ByteLimit();
     /** Whether it wants to hear of a message while it has no credit, and whether it ever did. */
     private boolean watches;
 
@@ -215,13 +215,43 @@ public final class Consumer implements Holder {
 
     /** 0 while it is at its byte limit. */
     int credit() {
-        return sentBytes < byteLimit ? credit : 0;
+        return bytes.isReached() ? 0 : credit;
     }
 
-    /** It gets a message only while the earlier ones have fewer bytes than this in all. */
+    /** Sets its first {@link ByteLimit}. */
+    public void limitBytes(long totalBytes, boolean strict) {
+        bytes.strict = strict;
+        limitBytes(totalBytes);
+    }
+
+    /** Moves its {@link ByteLimit}. */
     public void limitBytes(long totalBytes) {
-        byteLimit = totalBytes;
+        bytes.moveTo(totalBytes);
         signal();
+    }
+
+    /** Lets one message exceed a strict limit. The request gets its response when that is sent, or there is none. */
+    public void borrow(int partition, long requestId, int lentBytes) {
+        endLoan(partition);
+        bytes.borrow(requestId, lentBytes);
+        signal();
+    }
+
+    private void endLoan(int partition) {
+        if (bytes.hasLoan()) {
+            link.send(new ServerFrame.Drained(partition, bytes.endLoan(), id));
+        }
+    }
+
+    /** Whether a message is within its byte limit. If not, the client is told the size, and it gets nothing until that responds. */
+    boolean admits(int partition, MessageRecord message) {
+        int size = bytes.strict ? ServerFrame.Deliver.bufferBytesOf(message.message()) : 0;
+        boolean admitted = bytes.admit(size);
+        if (!admitted) {
+            endLoan(partition);
+            link.send(new ServerFrame.Drained(partition, 0, id, size));
+        }
+        return admitted;
     }
 
     /** Adds credit, or takes unused credit away, and leaves a watch as it is. */
@@ -257,8 +287,9 @@ public final class Consumer implements Holder {
 
     void deliver(ServerFrame.Deliver frame) {
         credit--;
-        sentBytes += frame.bufferBytes();
+        bytes.onSent(frame.bufferBytes());
         link.send(frame);
+        endLoan(frame.partition());
     }
 
     /** Requests a response once all deliverable messages are sent. */
@@ -279,8 +310,13 @@ public final class Consumer implements Holder {
         return drains.isEmpty();
     }
 
-    /** Completes all pending drain requests. */
+    boolean awaitsResponse() {
+        return !drains.isEmpty() || bytes.hasLoan();
+    }
+
+    /** Completes all pending drain requests, and ends a loan. */
     void completeDrains(int partition) {
+        endLoan(partition);
         if (watches && !drains.isEmpty()) {
             credit = 0;
         }
@@ -301,7 +337,7 @@ public final class Consumer implements Holder {
     }
 
     boolean canTake() {
-        return (credit > 0 || watches) && sentBytes < byteLimit && !closed && !recalls.recalled && link.isWritable();
+        return (credit > 0 || watches) && !bytes.isReached() && !closed && !recalls.recalled && link.isWritable();
     }
 
     /** Whether a recall awaits its response. */

@@ -190,7 +190,7 @@ public final class Consumers {
     /** Completes the drain requests of consumers without messages or credit. */
     void completeDrains(int partition) {
         for (Consumer each : all) {
-            if (!each.isDrained() && (each.exhausted || each.credit() <= 0)) {
+            if (each.awaitsResponse() && (each.exhausted || each.credit() <= 0)) {
                 each.completeDrains(partition);
             }
         }

@@ -171,6 +171,9 @@ final class DispatchStep {
             consumer.announce(dispatcher.port.partition());
             return Step.ANNOUNCED;
         }
+        if (!consumer.admits(dispatcher.port.partition(), message)) {
+            return Step.LOOKED;
+        }
         deliver(consumer, progress, lane, sequence, group, origin);
         return Step.DELIVERED;
     }

@@ -4,13 +4,19 @@ package io.corduroy.client.engine;
  * The bytes that one share's leader may still send. The leader enforces them, since only it knows the size of the next message.
  * Both sides count from the share's latest OpenConsumer.
  *
- * <p>A share gets an equal part of what the buffer leaves of the prefetch bytes. A leader may exceed that by one message, and a
- * share keeps its part while others fill the buffer. So the buffer stays below twice the prefetch bytes, plus one message per share.
+ * <p>A share gets an equal part of what the buffer leaves of the prefetch bytes, and keeps it while others fill the buffer. A sole share's
+ * leader may exceed the limit by one message. One of several announces the size instead, and gets more room: at most a full part, or else a
+ * loan from {@link ByteGrants}. So the buffer stays below twice the prefetch bytes, plus one message.
  */
 final class ByteAllowance {
     private final long prefetchBytes;
     private long received;
     private long limit = Long.MAX_VALUE;
+
+    /** The size of the message that the leader has announced, until that gets room. */
+    private int needed;
+
+    private int lent;
 
     ByteAllowance(long prefetchBytes) {
         this.prefetchBytes = prefetchBytes;
@@ -18,12 +24,14 @@ final class ByteAllowance {
 
     /** The share opens on a leader that knows no byte limits. */
     void openUnlimited() {
+        needed = 0;
         received = 0;
         limit = Long.MAX_VALUE;
     }
 
     /** Returns the first limit. */
     long open(long bufferedBytes, int shares) {
+        needed = 0;
         received = 0;
         limit = partOf(bufferedBytes, shares);
         return limit;
@@ -43,17 +51,56 @@ final class ByteAllowance {
 
     /** Whether {@link #renew} is worth a look at the buffer. */
     boolean isLow(int shares) {
-        return limit - received <= prefetchBytes / shares / 2;
+        return needed > 0 || limit - received <= prefetchBytes / shares / 2;
     }
 
     /** Raises the limit if that is worth a frame, and returns whether it did. */
     boolean renew(long bufferedBytes, int shares) {
         long part = partOf(bufferedBytes, shares);
-        boolean due = 4 * bufferedBytes <= 3 * prefetchBytes && part >= 2 * (limit - received);
+        boolean answers = needed > 0 && !needsLoan(shares);
+        boolean due = hasRoom(bufferedBytes) && (answers || (needed == 0 && part >= 2 * (limit - received)));
         if (due) {
-            limit = received + part;
+            limit = Math.max(limit, received + Math.max(part, needed));
+            needed = 0;
         }
         return due;
+    }
+
+    boolean hasRoom(long bufferedBytes) {
+        return 4 * bufferedBytes <= 3 * prefetchBytes;
+    }
+
+    /** An announcement that has crossed a loan is void: the leader ends a loan before it announces again. */
+    void onNeeded(int bytes) {
+        needed = lent == 0 ? bytes : 0;
+    }
+
+    int needed() {
+        return needed;
+    }
+
+    boolean needsLoan(int shares) {
+        return needed > prefetchBytes / shares;
+    }
+
+    /** Whether a message waits at the leader for room, or may be on its way with a loan. */
+    boolean isAwaited() {
+        return needed > 0 || lent > 0;
+    }
+
+    /** Lends what is needed, and returns that. */
+    int lend() {
+        lent = needed;
+        needed = 0;
+        return lent;
+    }
+
+    int lent() {
+        return lent;
+    }
+
+    void onLoanEnded() {
+        lent = 0;
     }
 
     private long partOf(long bufferedBytes, int shares) {

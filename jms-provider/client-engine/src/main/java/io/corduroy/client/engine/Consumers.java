@@ -349,11 +349,12 @@ final class Consumers {
         if (window.isOfSeveral()) {
             credits.grantAll(consumerId, true); // without prefetch only one may have been asked
         } else {
-            credits.grantBytes(shares.get(0));
+            credits.bytes.grant(shares.get(0));
         }
         long exchanges = window.exchanges;
         Completion<Nothing> responded = completion.after(all -> {
-            if (credits.exact.mayHaveMore(window, consumerId, exchanges)) {
+            if ((credits.exact.mayHaveMore(window, consumerId, exchanges) && credits.bytes.hasRoom(shares.get(0)))
+                    || credits.bytes.mayHaveMore(shares, exchanges)) {
                 drain(consumerId, completion);
             } else {
                 completion.onDone(all);

@@ -1,7 +1,6 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.WireFeature;
-import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,16 +12,16 @@ import java.util.TreeMap;
 final class Credits {
 
     final ExactCredit exact;
+    final ByteGrants bytes;
     private final PendingRequests requests;
     private final Registry registry;
-    private final EngineOutbox outbox;
     private boolean stopped;
 
     Credits(PendingRequests requests, Registry registry, EngineOutbox outbox) {
-        this.outbox = outbox;
         this.requests = requests;
         this.registry = registry;
-        exact = new ExactCredit(requests, registry);
+        bytes = new ByteGrants(requests, outbox, consumerId -> grantAll(consumerId, false));
+        exact = new ExactCredit(requests, registry, bytes);
     }
 
     /**
@@ -31,7 +30,7 @@ final class Credits {
      * @param atOnce whether to grant even a single credit
      */
     void grant(ConsumerState consumer, boolean atOnce) {
-        grantBytes(consumer);
+        bytes.grant(consumer);
         if (!exact.serves(consumer)) {
             grantOwnPart(consumer, atOnce);
         } else if (consumer.granted() == 0) {
@@ -49,7 +48,7 @@ final class Credits {
     void grantAll(int consumerId, boolean atOnce) {
         boolean[] anyExact = {false};
         registry.forEachShare(consumerId, share -> {
-            grantBytes(share);
+            bytes.grant(share);
             if (exact.serves(share)) {
                 anyExact[0] = true;
             } else {
@@ -58,24 +57,6 @@ final class Credits {
         });
         if (anyExact[0]) {
             exact.grant(consumerId);
-        }
-    }
-
-    /** Adds the first byte limit to the options that a share opens with, if its leader knows byte limits. */
-    ConsumerOptions withByteLimit(ConsumerState share, ConsumerOptions options) {
-        if (!WireFeature.BYTE_LIMITS.isIn(requests.uplink.version(share.partition()))) {
-            share.bytes.openUnlimited();
-            return options;
-        }
-        return options.withByteLimit(share.bytes.open(outbox.bufferedBytes(share.id()), share.window.shares()));
-    }
-
-    void grantBytes(ConsumerState share) {
-        int shares = share.window.shares();
-        if (share.bytes.isLow(shares)
-                && isReachable(share)
-                && share.bytes.renew(outbox.bufferedBytes(share.id()), shares)) {
-            sendByteLimit(share, 0);
         }
     }
 
@@ -88,7 +69,7 @@ final class Credits {
                 && share.bytes.limit() > 0
                 && isReachable(share)) {
             share.onGranted(-surplus);
-            sendByteLimit(share, (int) surplus);
+            bytes.sendLimit(share, (int) surplus);
         }
     }
 
@@ -99,11 +80,6 @@ final class Credits {
                 && WireFeature.SUSPENSION.isIn(requests.uplink.version(share.partition()))) {
             suspend(List.of(share));
         }
-    }
-
-    private void sendByteLimit(ConsumerState share, int withdrawn) {
-        requests.uplink.send(
-                new ClientFrame.Credit(share.partition(), share.wireId(), 0, share.bytes.limit(), withdrawn));
     }
 
     private boolean isReachable(ConsumerState share) {

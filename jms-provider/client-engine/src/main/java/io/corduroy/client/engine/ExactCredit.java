@@ -11,13 +11,17 @@ import java.util.List;
  * <p>Each share gets an equal part, which may be 0. A share without credit <i>watches</i>: its leader announces a message instead of
  * sending it. That share then gets credit, which the others yield if there is no more.
  */
-record ExactCredit(PendingRequests requests, Registry registry) {
+record ExactCredit(PendingRequests requests, Registry registry, ByteGrants bytes) {
     /** What one share knows about its leader. A recall or a new link resets it. */
     static final class Watch {
         private boolean armed;
         private boolean announced;
         /** It has given up its credit, but messages may still be on their way. */
         private boolean yielding;
+
+        boolean isYielding() {
+            return yielding;
+        }
     }
 
     /** Whether a share's credit comes from here. */
@@ -64,7 +68,7 @@ record ExactCredit(PendingRequests requests, Registry registry) {
         }
         if (starves) {
             shares.stream()
-                    .filter(share -> share.granted() > part && !share.watch.yielding)
+                    .filter(share -> share.granted() > part && !share.watch.yielding && !share.bytes.isAwaited())
                     .forEach(this::reclaim);
         }
     }
@@ -83,9 +87,16 @@ record ExactCredit(PendingRequests requests, Registry registry) {
         drain(share, () -> {
             if (share.watch == watch) {
                 watch.yielding = false;
-                share.onGranted(-share.granted());
+                if (share.bytes.isAwaited() && share.granted() > 0) {
+                    send(
+                            share,
+                            share.granted()); // it has a message; else credit and loan could miss each other for ever
+                } else {
+                    share.onGranted(-share.granted());
+                }
                 grant(share.id());
             }
+            bytes.grant(share);
         });
     }
 

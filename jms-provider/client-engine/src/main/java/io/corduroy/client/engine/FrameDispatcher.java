@@ -183,7 +183,10 @@ final class FrameDispatcher implements ServerFrame.Handler {
 
     @Override
     public void onDrained(ServerFrame.Drained frame) {
-        if (frame.requestId() == 0) {
+        if (frame.neededBytes() > 0) {
+            registry.consumer(frame.consumerId(), frame.partition())
+                    .ifPresent(share -> credits.bytes.onNeeded(share, frame.neededBytes()));
+        } else if (frame.requestId() == 0) {
             registry.consumer(frame.consumerId(), frame.partition()).ifPresent(this::onUnrequestedDrain);
         } else {
             requests.onResponse(frame.requestId(), frame);

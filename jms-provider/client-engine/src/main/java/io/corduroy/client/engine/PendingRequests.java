@@ -98,7 +98,7 @@ final class PendingRequests {
         for (int partition : partitions) {
             List<Request> again = new ArrayList<>();
             for (Request request : inFlight(partition).drain()) {
-                if (request.repetition() == Repetition.NEVER) {
+                if (request.repetition() == Repetition.NEVER || request.repetition() == Repetition.FAILS_WITH_LINK) {
                     lost.add(request);
                 } else if (request.repetition() != Repetition.PER_LINK) {
                     again.add(request);

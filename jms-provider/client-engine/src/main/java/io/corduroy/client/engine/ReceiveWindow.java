@@ -21,11 +21,16 @@ final class ReceiveWindow {
     /** The least room within that limit, whatever the size. */
     int leastRoom;
 
-    /** Whether {@link ExactCredit} divides it. The next two are that one's: a share's index, and a count of frames. */
+    /** Whether {@link ExactCredit} divides it. The next two are a share's index, and a count of the frames that may make a drain incomplete. */
     boolean exact;
 
     int lastServed;
     long exchanges;
+
+    /** The shares that wait for a loan from {@link ByteGrants}, in order, and those that have one. */
+    final List<ConsumerState> borrowers = new ArrayList<>(0);
+
+    final List<ConsumerState> debtors = new ArrayList<>(0);
 
     final Pace pace = new Pace();
 

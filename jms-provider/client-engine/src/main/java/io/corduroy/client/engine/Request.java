@@ -28,6 +28,8 @@ final class Request {
         DECISION,
         /** Dropped with its link; resumption sends a new one if necessary. */
         PER_LINK,
+        /** Fails when its link is lost or its leader is no longer one. */
+        FAILS_WITH_LINK,
         /** Fails, because it is not idempotent. */
         NEVER
     }

@@ -354,7 +354,7 @@ final class Resumption {
     }
 
     private Map<String, String> optionsOf(ConsumerState consumer) {
-        ConsumerOptions options = credits.withByteLimit(consumer, consumer.spec.options());
+        ConsumerOptions options = credits.bytes.withLimit(consumer, consumer.spec.options());
         boolean opening = consumer.state == ConsumerState.State.OPENING;
         if (opening
                 && consumer.window.extended

@@ -214,7 +214,11 @@ final class ClientFrameReader {
     }
 
     static ClientFrame drain(FieldReader in) throws MalformedFrameException {
-        return new ClientFrame.Drain(in.number("partition"), in.longNumber("requestId"), in.number("consumerId"));
+        return new ClientFrame.Drain(
+                in.number("partition"),
+                in.longNumber("requestId"),
+                in.number("consumerId"),
+                in.hasLastField() ? in.number("lentBytes") : 0);
     }
 
     static ClientFrame closeConsumer(FieldReader in) throws MalformedFrameException {

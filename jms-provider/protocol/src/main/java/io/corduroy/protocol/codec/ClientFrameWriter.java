@@ -214,6 +214,9 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
     @Override
     public void onDrain(ClientFrame.Drain command) {
         out.number("requestId", command.requestId()).number("consumerId", command.consumerId());
+        if (command.lentBytes() != 0) {
+            out.number("lentBytes", command.lentBytes());
+        }
     }
 
     @Override

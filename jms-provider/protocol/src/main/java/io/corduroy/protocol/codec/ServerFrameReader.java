@@ -181,7 +181,11 @@ final class ServerFrameReader {
     }
 
     static ServerFrame drained(FieldReader in) throws MalformedFrameException {
-        return new ServerFrame.Drained(in.number("partition"), in.longNumber("requestId"), in.number("consumerId"));
+        return new ServerFrame.Drained(
+                in.number("partition"),
+                in.longNumber("requestId"),
+                in.number("consumerId"),
+                in.hasLastField() ? in.number("neededBytes") : 0);
     }
 
     static ServerFrame chunk(FieldReader in) throws MalformedFrameException {

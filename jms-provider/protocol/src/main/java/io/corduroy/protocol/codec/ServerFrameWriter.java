@@ -178,6 +178,9 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     @Override
     public void onDrained(ServerFrame.Drained frame) {
         request(frame.partition(), frame.requestId()).number("consumerId", frame.consumerId());
+        if (frame.neededBytes() != 0) {
+            out.number("neededBytes", frame.neededBytes());
+        }
     }
 
     @Override

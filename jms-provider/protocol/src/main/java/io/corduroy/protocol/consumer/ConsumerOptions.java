@@ -26,6 +26,7 @@ public record ConsumerOptions(Map<String, String> map) {
     private static final String REOPENS = "consumer.reopens";
     private static final String KEEPS_COPIES = "consumer.keeps-copies";
     private static final String BYTE_LIMIT = "consumer.byte-limit";
+    private static final String STRICT_BYTE_LIMIT = "consumer.strict-byte-limit";
     private static final Pattern BYTES = Pattern.compile("[0-9]{1,18}");
     private static final String FOR_READER = OpenConsumer.FOR_READER_OPTION;
     private static final String EXTENDS = "wildcard.extends";
@@ -44,7 +45,15 @@ public record ConsumerOptions(Map<String, String> map) {
         if (rest.remove(StreamStart.OPTION) != null) {
             rest.remove(START_OFFSETS);
         }
-        List.of(OpenConsumer.NO_CREDIT_YET_OPTION, SEEN_CLAIMS, REOPENS, EXTENDS, FOR_READER, KEEPS_COPIES, BYTE_LIMIT)
+        List.of(
+                        OpenConsumer.NO_CREDIT_YET_OPTION,
+                        SEEN_CLAIMS,
+                        REOPENS,
+                        EXTENDS,
+                        FOR_READER,
+                        KEEPS_COPIES,
+                        BYTE_LIMIT,
+                        STRICT_BYTE_LIMIT)
                 .forEach(rest::remove);
         return rest;
     }
@@ -150,6 +159,15 @@ public record ConsumerOptions(Map<String, String> map) {
 
     public ConsumerOptions withByteLimit(long bytes) {
         return with(BYTE_LIMIT, String.valueOf(bytes));
+    }
+
+    /** Since version 5: the leader {@linkplain io.corduroy.protocol.frame.ServerFrame.Drained#neededBytes announces} a message that would exceed the byte limit, instead of sending it. */
+    public boolean hasStrictByteLimit() {
+        return map.containsKey(STRICT_BYTE_LIMIT);
+    }
+
+    public ConsumerOptions withStrictByteLimit() {
+        return with(STRICT_BYTE_LIMIT, "true");
     }
 
     /** Since version 5: a virtual topic's binding is opened to consume from its queue or to create it, and not to send to it. */

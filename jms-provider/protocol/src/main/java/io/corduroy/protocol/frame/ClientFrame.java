@@ -827,8 +827,22 @@ public sealed interface ClientFrame extends Frame {
     /**
      * Requests the messages that are available now. {@link ServerFrame.Drained} follows the last delivery that the
      * credit allows, so that receiveNoWait can be sure that there is none.
+     *
+     * @param lentBytes since version 5, and 0 for none: until the response, the consumer may get one message of up to this size beyond a
+     *     {@linkplain io.corduroy.protocol.consumer.ConsumerOptions#hasStrictByteLimit strict} byte limit. The response then follows that
+     *     message, or says that the leader has none to send
      */
-    record Drain(int partition, long requestId, int consumerId) implements Command {
+    record Drain(int partition, long requestId, int consumerId, int lentBytes) implements Command {
+        /** Lends nothing. */
+        public Drain(int partition, long requestId, int consumerId) {
+            this(partition, requestId, consumerId, 0);
+        }
+
+        @Override
+        public int sinceVersion() {
+            return lentBytes == 0 ? ProtocolVersion.OLDEST : ProtocolVersion.V5;
+        }
+
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onDrain(this);

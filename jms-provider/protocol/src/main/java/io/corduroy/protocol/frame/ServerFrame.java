@@ -517,6 +517,11 @@ public sealed interface ServerFrame extends Frame {
 
         /** What it counts toward a consumer's {@linkplain ClientFrame.Credit#byteLimit byte limit}. */
         public int bufferBytes() {
+            return bufferBytesOf(message);
+        }
+
+        /** The same for a message that has no frame yet. */
+        public static int bufferBytesOf(ByteBuffer message) {
             return message.remaining() + 128;
         }
 
@@ -529,8 +534,21 @@ public sealed interface ServerFrame extends Frame {
     /**
      * Everything deliverable has been delivered. With request 0, a browser is at its end, and a consumer that
      * {@linkplain ClientFrame.Credit watches} could take a message.
+     *
+     * @param neededBytes since version 5, and 0 for none: instead, the next message has this size and exceeds a strict byte limit. The
+     *     consumer gets nothing before its next limit or {@linkplain ClientFrame.Drain#lentBytes loan}
      */
-    record Drained(int partition, long requestId, int consumerId) implements ServerFrame {
+    record Drained(int partition, long requestId, int consumerId, int neededBytes) implements ServerFrame {
+        /** Needs no bytes. */
+        public Drained(int partition, long requestId, int consumerId) {
+            this(partition, requestId, consumerId, 0);
+        }
+
+        @Override
+        public int sinceVersion() {
+            return neededBytes == 0 ? ProtocolVersion.OLDEST : ProtocolVersion.V5;
+        }
+
         @Override
         public void dispatch(Handler handler) {
             handler.onDrained(this);

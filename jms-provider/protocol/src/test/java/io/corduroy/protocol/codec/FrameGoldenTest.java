@@ -16,6 +16,7 @@ import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Named;
@@ -86,6 +87,23 @@ class FrameGoldenTest {
 
         assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
         assertThat(receiverOf(credit).decode(golden)).isEqualTo(credit);
+    }
+
+    @Test
+    void drainFramesCarryNeededAndLentBytesFromVersion5() throws MalformedFrameException {
+        Map<String, Frame> samples = Map.of(
+                "frame/Drained-needed-bytes", new ServerFrame.Drained(1, 0, 30, 70_000),
+                "frame/Drain-lent-bytes", new ClientFrame.Drain(1, 205, 30, 70_000));
+        for (Map.Entry<String, Frame> sample : samples.entrySet()) {
+            Frame frame = sample.getValue();
+            ByteBuffer encoded = BytesOutput.encode(receiverOf(frame), frame);
+
+            ByteBuffer golden = Golden.read(sample.getKey(), encoded);
+
+            assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
+            assertThat(receiverOf(frame).decode(golden)).isEqualTo(frame);
+            assertThat(frame.sinceVersion()).isEqualTo(5);
+        }
     }
 
     @Test

@@ -38,6 +38,9 @@ final class JobQueue {
     final int shares;
     final List<Job> jobs = new ArrayList<>();
 
+    /** The share of each job, in the order in which they were begun. */
+    final List<Integer> begunShares = new ArrayList<>();
+
     private final Stage stage;
     private final List<Worker> workers = new ArrayList<>();
     private @Nullable Publisher publisher;

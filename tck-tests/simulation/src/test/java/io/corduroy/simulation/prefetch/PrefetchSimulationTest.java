@@ -8,6 +8,8 @@ import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,6 +50,34 @@ class PrefetchSimulationTest {
         queue.finish();
 
         assertThat(world.violations()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void partitionsTakeTurnsWithMessagesThatExceedTheBytes(Acknowledging mode) {
+        JobQueue queue = new JobQueue(new World(1, false), 3, 5 * MS);
+        queue.send(30, 20_000, 2 * MS);
+
+        queue.add(new Plan(mode, 10, 1, 1_024, 1_000));
+        queue.finish();
+
+        assertThat(queue.begunShares.subList(0, 6)).contains(0, 1, 2);
+    }
+
+    @Test
+    void competitorsShareMessagesThatExceedAPartitionsPartOfTheBytes() {
+        JobQueue queue = new JobQueue(new World(1, false), 3, DISTANT_US);
+        List<Worker> workers = Stream.of(1_000, 30_000, 50_000)
+                .map(bytes -> queue.add(new Plan(Acknowledging.AUTOMATIC, 1, 1, 1_024, bytes)))
+                .toList();
+
+        for (int i = 0; i < 20; i++) {
+            queue.send(1 + i % 5, 20_000, 40 * MS);
+            queue.send(i % 2, 10, 10);
+            queue.finish();
+        }
+
+        assertThat(workers).allMatch(worker -> worker.begun > 0);
     }
 
     private static Plan planOf(Chance chance) {

@@ -89,7 +89,7 @@ final class Worker implements ScriptedConnection.Listener {
         largestBytes =
                 Math.max(largestBytes, connection.unseen.get(buffered() - 1).sizeBytes());
         long bytes = connection.bufferedBytes(ID);
-        if (bytes > 2L * plan.prefetchBytes + (long) queue.shares * largestBytes) {
+        if (bytes > 2L * plan.prefetchBytes + largestBytes) {
             queue.world.violated(this + " buffers " + bytes + " bytes");
         }
         if (!busy) {
@@ -116,6 +116,7 @@ final class Worker implements ScriptedConnection.Listener {
             queue.world.violated(this + " gets job " + job.number + " twice or out of order");
         }
         job.begun = true;
+        queue.begunShares.add(job.share);
         begun++;
         excusedUs = queue.world.nowUs();
         latestJob[job.share] = job.number;
