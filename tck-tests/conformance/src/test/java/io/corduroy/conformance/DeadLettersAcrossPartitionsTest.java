@@ -103,6 +103,26 @@ class DeadLettersAcrossPartitionsTest {
     }
 
     @Test
+    void movedMessagesWhoseOriginReplacesALongerOneDoNotUseUpThePrefetchBytes() throws JMSException {
+        Queue from = queueOn(1);
+        Queue to = queueOn(2);
+        for (int i = 0; i < 20; i++) {
+            Message sent = session.createMessage();
+            sent.setStringProperty("_AMQ_DUPL_ID", "id" + i);
+            sent.setStringProperty(Origin.DESTINATION_PROPERTY, "queue://" + "x".repeat(200));
+            session.createProducer(from).send(sent);
+        }
+        move(from, to, 20);
+        broker.factory.setOption("prefetchBytes", "1000");
+
+        MessageConsumer consumer = broker.connect().createSession().createConsumer(to);
+
+        for (int i = 0; i < 20; i++) {
+            assertThat(consumer.receive(WAIT_MS)).as("message " + i).isNotNull();
+        }
+    }
+
+    @Test
     void expiredMessagesOfBothDeliveryModesReachTheExpiryQueue() throws JMSException {
         for (int partition = 1; partition <= PARTITIONS; partition++) {
             MessageProducer producer = session.createProducer(queueOn(partition));

@@ -181,7 +181,7 @@ public final class AttachedClient {
         @Override
         public void send(ServerFrame frame) {
             if (open) {
-                shell.send(instance, FrameVersions.fit(stripOpaque(markMoved(frame)), protocolVersion));
+                shell.send(instance, FrameVersions.fit(stripOpaque(frame), protocolVersion));
             }
         }
 
@@ -192,9 +192,10 @@ public final class AttachedClient {
                     : frame;
         }
 
-        private ServerFrame markMoved(ServerFrame frame) {
-            return frame instanceof ServerFrame.Deliver moved && moved.origin().isElsewhere() && !isInternal()
-                    ? moved.with(moved.origin(), DuplicateDetection.markMoved(moved.message(), moved.origin()))
+        @Override
+        public ServerFrame.Deliver markMoved(ServerFrame.Deliver frame) {
+            return frame.origin().isElsewhere() && !isInternal()
+                    ? frame.with(frame.origin(), DuplicateDetection.markMoved(frame.message(), frame.origin()))
                     : frame;
         }
 

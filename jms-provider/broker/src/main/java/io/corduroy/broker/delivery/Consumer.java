@@ -75,6 +75,11 @@ public final class Consumer implements Holder {
             return ProtocolVersion.NEWEST;
         }
 
+        /** A delivery as the client gets it. Both sides must count the same bytes, so this precedes {@link #send}. */
+        default ServerFrame.Deliver markMoved(ServerFrame.Deliver frame) {
+            return frame;
+        }
+
         /** Sends a frame. */
         void send(ServerFrame frame);
     }
@@ -285,7 +290,8 @@ public final class Consumer implements Holder {
         link.send(new ServerFrame.Drained(partition, 0, id));
     }
 
-    void deliver(ServerFrame.Deliver frame) {
+    void deliver(ServerFrame.Deliver stored) {
+        ServerFrame.Deliver frame = link.markMoved(stored);
         credit--;
         bytes.onSent(frame.bufferBytes());
         link.send(frame);
