@@ -173,6 +173,23 @@ class ConsumingTest extends ListenerFixture {
         }
     }
 
+    /** Such a message needs both the consumer's only credit and a loan of bytes, while the other partitions ask for them too. */
+    @Timeout(60)
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void messagesAboveAPartitionsPartOfTheBytesArriveWithLittleCredit(int prefetch) throws JMSException {
+        createQueue(Map.of("partitions", "16"));
+        sendUrgent(8, 2, 100_000);
+
+        MessageConsumer consumer = classic("jms.prefetchPolicy.all=" + prefetch)
+                .createSession(false, Session.AUTO_ACKNOWLEDGE)
+                .createConsumer(queue);
+
+        for (int i = 0; i < 16; i++) {
+            assertThat(show(next(consumer))).hasSize(100_000);
+        }
+    }
+
     private void sendUrgent(int sessions, int count, int bytes) throws JMSException {
         Connection connection = classic("");
         for (int i = 0; i < sessions; i++) {

@@ -14,14 +14,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What consumers hold, by counts in simulated time. {@code -Dmixes=N} runs more seeds. */
+/** What consumers hold, by counts in simulated time. {@code -Dmixes=N} runs more seeds, from {@code -Dfirst}. */
 class PrefetchSimulationTest {
     private static final long MS = 1_000;
     private static final long NEAR_US = 200;
     private static final long DISTANT_US = 80 * MS;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("mixes", 6));
+        return LongStream.iterate(Long.getLong("first", 1), seed -> seed + 1).limit(Long.getLong("mixes", 6));
     }
 
     @ParameterizedTest
