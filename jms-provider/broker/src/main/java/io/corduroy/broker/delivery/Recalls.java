@@ -162,18 +162,22 @@ final class Recalls {
     }
 
     /**
-     * Whether the idle consumer has received nothing later than the held messages. Any consumer may have received those
+     * Whether the idle consumer has received nothing later than the held messages, or than several of them. Any consumer may have received those
      * dispatched before a restart.
      */
     private static boolean comesBefore(List<LaneRange> held, Consumer idle, Subscription subscription) {
+        boolean all = true;
+        long inOrder = 0;
         for (LaneRange range : held) {
             LaneProgress progress = subscription.lane(range.lane());
             long before = progress == null ? 0 : progress.redeliveredBelow();
             if (range.firstSequence() < before || idle.order.isLate(range.lane(), range.firstSequence())) {
-                return false;
+                all = false;
+            } else {
+                inOrder += range.count();
             }
         }
-        return true;
+        return all || inOrder > 2;
     }
 
     private static boolean takesAllOf(@Nullable Selector idle, @Nullable Selector slow) {

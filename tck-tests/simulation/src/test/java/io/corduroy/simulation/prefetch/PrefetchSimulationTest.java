@@ -80,6 +80,11 @@ class PrefetchSimulationTest {
         assertThat(workers).allMatch(worker -> worker.begun > 0);
     }
 
+    @Test
+    void idleWorkersGetTheLaterPartOfWhatASlowOneHolds() {
+        buffersStayWithinTheirBytesAndNoWorkerIdlesBesideABacklog(104);
+    }
+
     private static Plan planOf(Chance chance) {
         return new Plan(
                 chance.pick(List.of(Acknowledging.values())),
