@@ -12,6 +12,7 @@ final class InputShares {
     /** Enough that confirmations do not make a producer a consumer. */
     static final long MAX_DEBT_BYTES = 64 << 10;
 
+    private final InputTurn consumers;
     private final InputTurn.Share asProducer;
     private final InputTurn.Share asConsumer;
     private InputTurn.Share current;
@@ -22,6 +23,7 @@ final class InputShares {
 
     /** @param resume offers the link's held input again */
     InputShares(InputTurn producers, InputTurn consumers, Runnable resume) {
+        this.consumers = consumers;
         asProducer = producers.new Share(resume);
         asConsumer = consumers.new Share(resume);
         current = asProducer;
@@ -33,7 +35,11 @@ final class InputShares {
      * @param totalWrittenBytes all output of the link so far
      */
     boolean mayRead(long inputBytes, long totalWrittenBytes) {
-        leadBytes = Math.min(MAX_LEAD_BYTES, leadBytes + totalWrittenBytes - writtenBytes);
+        long newBytes = totalWrittenBytes - writtenBytes;
+        leadBytes = Math.min(MAX_LEAD_BYTES, leadBytes + newBytes);
+        if (leadBytes > 0 && newBytes > 0) {
+            consumers.onConsumed(newBytes);
+        }
         writtenBytes = totalWrittenBytes;
         current = leadBytes > 0 ? asConsumer : asProducer;
         return current.mayRead(inputBytes);

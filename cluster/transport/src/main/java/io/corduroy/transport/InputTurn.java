@@ -19,7 +19,10 @@ final class InputTurn {
     /** What the queue gets of a turn beside active consumers. Their windows take several turns to return, and must not be outrun. */
     private static final long YIELDING_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
-    private static final long ACTIVE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** Consumers count as active in proportion to what they take, so that a slow one costs the producers little. */
+    private static final long ACTIVE_NS_PER_BYTE = 500;
+
+    private static final long MAX_ACTIVE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Loop loop;
     private final @Nullable InputTurn consumers;
@@ -29,6 +32,7 @@ final class InputTurn {
     private final Runnable end = this::end;
     private long number;
     private long startNs;
+    private long activeUntilNs;
     private long bytes;
 
     InputTurn(Loop loop) {
@@ -39,6 +43,7 @@ final class InputTurn {
     InputTurn(Loop loop, @Nullable InputTurn consumers) {
         this.loop = loop;
         this.consumers = consumers;
+        activeUntilNs = loop.nowNs();
     }
 
     private void end() {
@@ -57,10 +62,14 @@ final class InputTurn {
     }
 
     private boolean mustYield(long nowNs) {
-        return nowNs - startNs >= YIELDING_NS
-                && consumers != null
-                && consumers.number > 0
-                && nowNs - consumers.startNs < ACTIVE_NS;
+        return nowNs - startNs >= YIELDING_NS && consumers != null && consumers.activeUntilNs - nowNs > 0;
+    }
+
+    /** A link of this allowance has responded to so much output. */
+    void onConsumed(long outputBytes) {
+        long nowNs = loop.nowNs();
+        activeUntilNs =
+                nowNs + Math.min(MAX_ACTIVE_NS, Math.max(0, activeUntilNs - nowNs) + outputBytes * ACTIVE_NS_PER_BYTE);
     }
 
     /** A timer, because a queued task could run again and again within this turn. */

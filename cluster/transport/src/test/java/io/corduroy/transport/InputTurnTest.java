@@ -119,10 +119,29 @@ class InputTurnTest {
             }
             assertThat(sent - consumer.read)
                     .as("the backlog after turn %d", turns)
-                    .isLessThanOrEqualTo(1_000);
+                    .isLessThanOrEqualTo(
+                            turns > 100 ? 1_000 : 3_000); // until it has taken a window, it may be a slow one
         }
 
         assertThat(producers).allMatch(producer -> producer.read > 200);
+    }
+
+    @Test
+    void aSlowConsumerShortensFewTurns() {
+        Stream.generate(() -> new Peer(1_000, 50_000, 20)).limit(32).forEach(producer -> producer.send(1_000_000));
+        Peer consumer = new Peer(200, 25_000, 0);
+        long startNs = loop.nowNs;
+        int turns = 0;
+
+        for (int job = 1; job <= 100; job++) {
+            consumer.writtenBytes += 1_000;
+            consumer.send(1);
+            for (; loop.nowNs - startNs < TimeUnit.MILLISECONDS.toNanos(10L * job); turns++) {
+                loop.nextTurn();
+            }
+        }
+
+        assertThat(turns).as("of 5 ms, in a second").isLessThan(400);
     }
 
     /** A link that is sent a response to each frame. */
