@@ -27,6 +27,7 @@ final class AdminCall implements Callable<Integer> {
     /** A table omits these columns unless the server fills them; JSON keeps every field. */
     private static final List<AdminColumn> OPTIONAL_COLUMNS = List.of(
             AdminColumn.BYTES,
+            AdminColumn.PASSWORD_USED,
             AdminColumn.PROBLEMS,
             AdminColumn.ZONE,
             AdminColumn.ZONE_RISK,

@@ -70,6 +70,7 @@ final class AdminCommands {
             corduroy cluster leave 2
             corduroy cluster leave 2 --force  # accept fewer replicas
             corduroy cluster upgrade  # when all servers run the new release
+            corduroy connection close-all --of-user billing --dry-run
             corduroy subscription create news archive --client-id ops
             """;
 
@@ -79,7 +80,7 @@ final class AdminCommands {
     static void addTo(CommandLine root, Predicate<String> wanted) {
         for (AdminVerb verb : AdminVerb.values()) {
             String[] words = verb.key().split("\\.", 2);
-            if (wanted.test(words[0])) {
+            if (wanted.test(words[0]) && !verb.isOfUsers()) { // those also edit files
                 group(root, words[0]).addSubcommand(words[1], new CommandLine(command(verb)));
             }
         }

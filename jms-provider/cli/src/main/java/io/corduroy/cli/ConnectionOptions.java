@@ -34,6 +34,18 @@ final class ConnectionOptions {
 
     private boolean literalNames;
 
+    ConnectionOptions() {}
+
+    /** For a command that has a --password of its own, and so logs in by the environment or the URL. */
+    ConnectionOptions(Optional<String> url) {
+        this.url = url;
+    }
+
+    /** Whether an option or the environment names a server or a user. */
+    boolean isNamed() {
+        return givenUrl().isPresent() || !user().isEmpty();
+    }
+
     /** Turns the option {@code routing} off, whatever the URL says. */
     ConnectionOptions withLiteralNames() {
         literalNames = true;

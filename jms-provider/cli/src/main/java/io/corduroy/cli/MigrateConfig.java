@@ -111,7 +111,12 @@ final class MigrateConfig extends Action {
         passwords.put(ConfigImport.ADMINISTRATOR, Base64.getUrlEncoder().encodeToString(secret));
         Users users = Users.none();
         for (Map.Entry<String, String> user : passwords.entrySet()) {
-            users = users.with(user.getKey(), PasswordHash.of(user.getValue(), PasswordHash.ITERATIONS, random));
+            String password = user.getValue();
+            users = users.with(
+                    user.getKey(),
+                    PasswordHash.isOfArtemis(password)
+                            ? PasswordHash.parse(password)
+                            : PasswordHash.of(password, PasswordHash.ITERATIONS, random));
         }
         write(PASSWORD_FILE, passwords.get(ConfigImport.ADMINISTRATOR) + "\n");
         Files.deleteIfExists(directory.resolve(ConfigImport.USERS)); // or its mode would be kept

@@ -1,21 +1,22 @@
 package io.corduroy.cli;
 
-import io.corduroy.server.config.NodeConfig;
-import io.corduroy.server.config.Settings;
-import io.corduroy.server.login.PasswordHash;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.server.login.Account;
 import io.corduroy.server.login.Users;
+import io.corduroy.server.text.Printable;
 import io.corduroy.server.text.TextLines;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,98 +24,48 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** {@code corduroy user}: edits a local users file. */
+/** {@code corduroy user}: manages the users of a cluster or of a local file. */
 @Command(
         name = "user",
-        description = "Manage the users file (login.users). Changes apply without a restart.",
+        description =
+                "Manage the users of the cluster, or of a users file (login.users). Changes apply without a restart.",
         subcommands = {
             UserCommand.Add.class,
             UserCommand.Password.class,
+            UserCommand.DropOld.class,
+            UserCommand.Disable.class,
+            UserCommand.Enable.class,
             UserCommand.Remove.class,
+            UserCommand.Import.class,
             UserCommand.ListNames.class
         },
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  corduroy user add alice --users /etc/corduroy.users",
+            "  corduroy user add admin --users /etc/corduroy.users",
             "  printf %%s \"$SECRET\" | corduroy user add orders --users users.txt --password-stdin",
+            "  corduroy user add orders --generate > orders.password",
+            "  corduroy user password orders --generate --keep-old > new.password",
             "  corduroy user list --config /etc/corduroy.yaml"
         })
 final class UserCommand extends CommandGroup {
-
-    /** The options that locate the users file. */
-    static final class UsersFile {
-
-        @Option(names = "--users", paramLabel = "FILE", description = "Users file. Default: $CORDUROY_LOGIN_USERS.")
-        private Optional<Path> file = Optional.empty();
-
-        @Option(
-                names = "--config",
-                paramLabel = "FILE",
-                description = "Configuration file from which to read login.users.")
-        private Optional<Path> config = Optional.empty();
-
-        Path path(CommandSpec spec) {
-            if (file.isEmpty()) {
-                file = Optional.of(configured(spec)); // once: the configuration may come from standard input
-            }
-            return file.get();
-        }
-
-        private Path configured(CommandSpec spec) {
-            return config.map(ConfigSources::readFile)
-                    .orElseGet(NodeConfig::defaults)
-                    .withEnvironment(System.getenv())
-                    .get(Settings.LOGIN_USERS)
-                    .orElseThrow(() -> new ParameterException(
-                            spec.commandLine(), "--users FILE is missing, and no configuration names login.users"));
-        }
-
-        Users read(CommandSpec spec) {
-            return FileArgument.withInput(path(spec), path -> read(path, false));
-        }
-
-        /** Reads a file that the command writes afterwards. */
-        Users edit(CommandSpec spec, boolean mayBeNew) {
-            if (FileArgument.isStandard(path(spec))) {
-                throw new ParameterException(spec.commandLine(), "--users -: standard input cannot be edited");
-            }
-            return read(path(spec), mayBeNew);
-        }
-
-        private static Users read(Path path, boolean mayBeNew) {
-            try {
-                return mayBeNew && !Files.exists(path) ? Users.none() : Users.read(path);
-            } catch (NoSuchFileException e) {
-                throw new CommandFailure(
-                        ExitCode.NOT_FOUND, "cannot read the users file: " + path + " does not exist", e);
-            } catch (IOException e) {
-                throw new CommandFailure(ExitCode.FAILED, "cannot read the users file: " + e.getMessage(), e);
-            }
-        }
-
-        void write(CommandSpec spec, Users users) {
-            Path path = path(spec);
-            try {
-                users.write(path);
-            } catch (IOException e) {
-                throw new CommandFailure(ExitCode.FAILED, "cannot write " + path + ": " + e, e);
-            }
-        }
-    }
-
     /** The options that supply the password. */
     static final class NewPassword {
-
         @Option(
                 names = "--password",
                 paramLabel = "PASSWORD",
-                description = "Password; visible in the process list. Omit it to be prompted, or use --password-stdin.")
+                description =
+                        "The new password; visible in the process list. Omit it to be prompted, or use --password-stdin.")
         private Optional<String> given = Optional.empty();
 
         @Option(names = "--password-stdin", description = "Read the password from the first line of standard input.")
         private boolean fromInput;
+
+        @Option(
+                names = "--generate",
+                description = "Make a random password and print it. Its logins need no slow hash.")
+        private boolean generates;
 
         @Option(
                 names = "--scram",
@@ -123,17 +74,18 @@ final class UserCommand extends CommandGroup {
                         "Also store keys for Kafka clients that use SCRAM. Default: only if the user has them; --no-scram removes them.")
         private Optional<Boolean> scram = Optional.empty();
 
-        /** The users with this password for one of them. */
-        Users setIn(Users users, String name, CommandSpec spec) {
-            String password = given.orElseGet(() -> fromInput ? readLine(spec) : ask(spec));
-            if (password.isEmpty()) {
-                throw new ParameterException(spec.commandLine(), "the password is empty");
+        Map<String, String> arguments(CommandSpec spec) {
+            Map<String, String> arguments = new LinkedHashMap<>();
+            scram.ifPresent(value -> arguments.put(AdminArgument.SCRAM.key(), value.toString()));
+            if (generates && (given.isPresent() || fromInput)) {
+                throw new ParameterException(spec.commandLine(), "give either a password or --generate");
+            } else if (generates) {
+                arguments.put(AdminArgument.GENERATE.key(), "true");
+            } else {
+                arguments.put(
+                        AdminArgument.PASSWORD.key(), given.orElseGet(() -> fromInput ? readLine(spec) : ask(spec)));
             }
-            SecureRandom random = new SecureRandom();
-            PasswordHash hash = PasswordHash.of(password, PasswordHash.ITERATIONS, random);
-            return scram.orElse(users.hasScram(name))
-                    ? users.withScram(name, hash, password, random)
-                    : users.with(name, hash);
+            return arguments;
         }
 
         private static String readLine(CommandSpec spec) {
@@ -159,95 +111,166 @@ final class UserCommand extends CommandGroup {
 
     /** What the commands about one user have in common. */
     abstract static class OfUser extends Subcommand implements Runnable {
-
         @Mixin
-        final UsersFile file = new UsersFile();
+        final UserStore store = new UserStore();
 
         @Parameters(paramLabel = "NAME", description = "The user's name.")
         @SuppressWarnings("NullAway.Init") // set by picocli
         String name;
-    }
 
-    private static void requireThere(Users users, String name) {
-        if (!users.names().contains(name)) {
-            throw new CommandFailure(ExitCode.NOT_FOUND, "there is no user \"" + name + "\"");
+        private final AdminVerb verb;
+        private final String done;
+
+        OfUser(AdminVerb verb, String done) {
+            this.verb = verb;
+            this.done = done;
+        }
+
+        Map<String, String> arguments() {
+            return Map.of();
+        }
+
+        /** A generated password is alone on standard output, so that it can be redirected into a file. */
+        @Override
+        public void run() {
+            String generated = store.change(spec, verb, name, this::arguments);
+            say(spec, generated.isEmpty() ? done + " \"" + name + "\"" : generated);
         }
     }
 
-    /** {@code corduroy user add}. */
-    @Command(name = "add", description = "Add a user, creating the file if necessary.", mixinStandardHelpOptions = true)
+    @Command(name = "add", description = "Add a user. A missing file is created.", mixinStandardHelpOptions = true)
     static final class Add extends OfUser {
-
         @Mixin
         private final NewPassword password = new NewPassword();
 
+        Add() {
+            super(AdminVerb.USER_ADD, "added");
+        }
+
         @Override
-        public void run() {
-            Users users = file.edit(spec, true);
-            if (users.names().contains(name)) {
-                throw new CommandFailure(
-                        ExitCode.CONFLICT,
-                        "user \"" + name + "\" already exists; \"corduroy user password\" changes the password");
-            }
-            try {
-                file.write(spec, password.setIn(users, name, spec));
-            } catch (IllegalArgumentException e) {
-                throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
-            }
-            say(spec, "added \"" + name + "\"");
+        Map<String, String> arguments() {
+            return password.arguments(spec);
         }
     }
 
-    /** {@code corduroy user password}. */
     @Command(
             name = "password",
             description = "Change a user's password. Open connections are not affected.",
             mixinStandardHelpOptions = true)
     static final class Password extends OfUser {
-
         @Mixin
         private final NewPassword password = new NewPassword();
 
+        @Option(names = "--keep-old", description = "Let the present password work too, until \"user drop-old\".")
+        private boolean keepsOld;
+
+        Password() {
+            super(AdminVerb.USER_PASSWORD, "changed the password of");
+        }
+
         @Override
-        public void run() {
-            Users users = file.edit(spec, false);
-            requireThere(users, name);
-            file.write(spec, password.setIn(users, name, spec));
-            say(spec, "changed the password of \"" + name + "\"");
+        Map<String, String> arguments() {
+            Map<String, String> arguments = password.arguments(spec);
+            arguments.put(AdminArgument.KEEP_OLD.key(), String.valueOf(keepsOld));
+            return arguments;
         }
     }
 
-    /** {@code corduroy user remove}. */
+    @Command(
+            name = "drop-old",
+            description = "End a rotation: only the newer password works. Open connections stay.",
+            mixinStandardHelpOptions = true)
+    static final class DropOld extends OfUser {
+        DropOld() {
+            super(AdminVerb.USER_DROP_OLD, "dropped the old password of");
+        }
+    }
+
+    @Command(
+            name = "disable",
+            description = "Refuse a user's logins and end their connections, but keep the password.",
+            mixinStandardHelpOptions = true)
+    static final class Disable extends OfUser {
+        Disable() {
+            super(AdminVerb.USER_DISABLE, "disabled");
+        }
+    }
+
+    @Command(name = "enable", description = "Let a disabled user log in again.", mixinStandardHelpOptions = true)
+    static final class Enable extends OfUser {
+        Enable() {
+            super(AdminVerb.USER_ENABLE, "enabled");
+        }
+    }
+
     @Command(
             name = "remove",
-            description = "Remove a user. Open connections are not affected.",
+            description = "Remove a user and end their connections. Their access rules stay.",
             mixinStandardHelpOptions = true)
     static final class Remove extends OfUser {
-
-        @Override
-        public void run() {
-            Users users = file.edit(spec, false);
-            requireThere(users, name);
-            file.write(spec, users.without(name));
-            say(spec, "removed \"" + name + "\"");
+        Remove() {
+            super(AdminVerb.USER_REMOVE, "removed");
         }
     }
 
-    /** {@code corduroy user list}. */
+    @Command(
+            name = "import",
+            description =
+                    "Copy the users of a file into the cluster, with their hashes. Stored users and superusers are skipped.",
+            mixinStandardHelpOptions = true)
+    static final class Import extends Subcommand implements Runnable {
+        @Mixin
+        private final ConnectionOptions server = new ConnectionOptions();
+
+        @Parameters(paramLabel = "FILE", description = "Users file, or - for standard input.")
+        @SuppressWarnings("NullAway.Init") // set by picocli
+        private Path file;
+
+        @Override
+        public void run() {
+            Users users = UserStore.read(file);
+            server.run(connection -> {
+                Set<String> skipped = connection.administer(AdminVerb.USER_LIST, Map.of()).stream()
+                        .filter(row -> "true".equals(row.get(AdminColumn.IN_CLUSTER.key()))
+                                || "true".equals(row.get(AdminColumn.SUPERUSER.key())))
+                        .map(row -> row.get(AdminColumn.USER_NAME.key()))
+                        .collect(Collectors.toSet());
+                for (String name : users.names()) {
+                    if (!skipped.contains(name)) {
+                        Account account = users.accountOf(name).orElseThrow();
+                        connection.administer(
+                                AdminVerb.USER_ADD,
+                                Map.of(AdminArgument.USER.key(), name, AdminArgument.HASH.key(), account.toText()));
+                    }
+                    say(spec, (skipped.contains(name) ? "skipped \"" : "added \"") + Printable.line(name) + "\"");
+                }
+                return ExitCode.OK;
+            });
+        }
+    }
+
     @Command(name = "list", description = "List the users.", mixinStandardHelpOptions = true)
     static final class ListNames extends Subcommand implements Runnable {
-
         @Mixin
-        private final UsersFile file = new UsersFile();
+        private final UserStore store = new UserStore();
 
         @Mixin
         private final OutputOption output = new OutputOption();
 
         @Override
         public void run() {
-            List<Map<String, String>> rows = new ArrayList<>();
-            file.read(spec).names().forEach(name -> rows.add(Map.of("user", name)));
-            output.print(List.of("user"), rows, spec);
+            Optional<Path> file = store.file(spec);
+            if (file.isPresent()) {
+                List<Map<String, String>> rows = UserStore.read(file.get()).names().stream()
+                        .map(name -> Map.of("user", name))
+                        .toList();
+                output.print(List.of("user"), rows, spec);
+                return;
+            }
+            store.server().read(connection -> {
+                output.print(AdminVerb.USER_LIST.columns(), connection.administer(AdminVerb.USER_LIST, Map.of()), spec);
+                return ExitCode.OK;
+            });
         }
     }
 

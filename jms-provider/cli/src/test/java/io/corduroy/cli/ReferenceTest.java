@@ -175,8 +175,8 @@ class ReferenceTest {
             {"Topics in a Kafka request to produce, create or alter", "kafka.wire.RequestReader.MAX_MASKED_ENTRIES"},
             {"Bytes in a Kafka request besides its records", "kafka.wire.RequestReader.MAX_COPIED_BYTES"},
             {"Characters in a user name", "server.login.Users.MAX_NAME"},
-            {"Pending authentications per node", "server.login.FileAuthenticator.MAX_WAITING"},
-            {"Pending authentications per client host", "server.login.FileAuthenticator.MAX_WAITING_OF_HOST"},
+            {"Pending authentications per node", "server.login.PasswordChecks.MAX_WAITING"},
+            {"Pending authentications per client host", "server.login.PasswordChecks.MAX_WAITING_OF_HOST"},
             {"Bytes per line for `message send --lines`", "server.text.TextLines.MAX_LINE_BYTES"},
             {"Bytes of a BytesMessage shown by `message peek`", "cli.MessageBody.MAX_PREVIEW_BYTES"}
         };

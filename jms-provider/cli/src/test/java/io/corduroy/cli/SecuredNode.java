@@ -19,6 +19,8 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -79,8 +81,11 @@ final class SecuredNode implements AutoCloseable {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         commandLine.setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
-        int status = commandLine.execute(
-                (command + " --url " + url + " --user " + user + " --password " + PASSWORD).split(" +", -1));
+        String login = command.startsWith("user ") // their --password is the new one
+                ? "?user=" + URLEncoder.encode(user, StandardCharsets.UTF_8).replace("+", "%20") + "&password="
+                        + PASSWORD
+                : " --user " + user + " --password " + PASSWORD;
+        int status = commandLine.execute((command + " --url " + url + login).split(" +", -1));
         return new CommandRun(status, out.toString(), err.toString());
     }
 

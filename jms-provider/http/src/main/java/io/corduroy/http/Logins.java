@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 final class Logins {
     static final String DISABLED =
             "the HTTP API and the console are disabled: http.address is not a loopback address and authentication is off; set login.users";
-    private static final long RECHECK_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long RECHECK_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long IDLE_NS = TimeUnit.MINUTES.toNanos(30);
     private static final int MAX_SESSIONS = 1_000;
     private static final Pattern TOKEN = Pattern.compile("(\\d{1,9})\\.[0-9a-f-]{36}");

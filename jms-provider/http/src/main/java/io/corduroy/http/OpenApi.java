@@ -52,13 +52,7 @@ final class OpenApi {
                 objectOf(),
                 List.of(),
                 rows(NodeListings.RESOURCE_COLUMNS));
-        add(
-                paths,
-                "user.list",
-                "List this node's local users and superusers.",
-                objectOf(),
-                Paging.FIELDS,
-                rows(NodeListings.USER_COLUMNS));
+
         add(
                 paths,
                 "session.open",

@@ -69,7 +69,7 @@ final class Router implements AutoCloseable {
         NodeListings nodes = new NodeListings(context, commands);
         operations.put(
                 API + "node/resources", (caller, body, query) -> nodes.resources(caller, withoutQuery(body, query)));
-        operations.put(API + "user/list", nodes::users);
+
         MessageSending sending = new MessageSending(context);
         operations.put(API + "message/send", (caller, body, query) -> sending.send(caller, withoutQuery(body, query)));
         operations.put(

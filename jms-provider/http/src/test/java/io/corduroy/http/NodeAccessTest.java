@@ -75,7 +75,7 @@ class NodeAccessTest {
         assertThat(response.column("name")).containsExactly("ann", "prometheus", "rescue", "root");
         assertThat(response.column("local")).containsExactly("true", "true", "false", "true");
         assertThat(response.column("superuser")).containsExactly("false", "false", "true", "true");
-        assertThat(response.rows()).allMatch(row -> row.size() == 3);
+        assertThat(response.text()).doesNotContain("pbkdf2");
         assertThat(node.ok("user/list?search=RO&count=1").column("name")).containsExactly("prometheus");
     }
 

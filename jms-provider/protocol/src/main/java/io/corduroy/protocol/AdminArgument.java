@@ -74,12 +74,22 @@ public enum AdminArgument {
             "The first position to keep: an offset, a time such as 2026-03-01T08:00:00Z, or latest to keep nothing."),
     ZONE("zone", Type.ZONE, "A zone, as in node.zone; none removes the preference."),
     MIRROR("mirror", Type.TEXT, "ID of the mirror, as shown by \"mirror list\"."),
-    UNREAD("unread", Type.FLAG, "Delete a stream even if it has unread records, but not if it has subscriptions.");
+    UNREAD("unread", Type.FLAG, "Delete a stream even if it has unread records, but not if it has subscriptions."),
+    USER("name", Type.TEXT, "Name of the user."),
+    PASSWORD("password", Type.SECRET, "The new password."),
+    GENERATE("generate", Type.FLAG, "Make a random password and return it, once. Its logins need no slow hash."),
+    HASH("hash", Type.SECRET, "Instead of a password: what follows the colon in a users file."),
+    SCRAM("scram", Type.FLAG, "Also store keys for Kafka clients that use SCRAM. Default: only if the user has them."),
+    KEEP_OLD("keep-old", Type.FLAG, "Let the present password work too, until \"user drop-old\"."),
+    OF_USER("of-user", Type.RESTRICTION, "Only connections of this user."),
+    ADDRESS("address", Type.RESTRICTION, "Only connections from this IP address, as shown by \"connection list\".");
 
     private enum Type {
         POINT,
         MESSAGE_ID,
         TEXT,
+        /** Text that no log or error message may show. */
+        SECRET,
         /** Text that limits a change. A blank one, as from an unset shell variable, must not mean "all". */
         RESTRICTION,
         DESTINATION,
@@ -119,6 +129,11 @@ public enum AdminArgument {
         return type == Type.FLAG;
     }
 
+    /** Whether the value must not be shown. */
+    public boolean isSecret() {
+        return type == Type.SECRET;
+    }
+
     /** Whether the value names a queue or topic, which determines the partition. */
     boolean isDestination() {
         return type == Type.DESTINATION;
@@ -126,7 +141,7 @@ public enum AdminArgument {
 
     void check(String value) throws InvalidArgumentException {
         switch (type) {
-            case TEXT -> {}
+            case TEXT, SECRET -> {}
             case RESTRICTION -> {
                 if (value.isBlank()) {
                     throw new InvalidArgumentException("argument \"" + key + "\" is empty; give it a value or omit it");

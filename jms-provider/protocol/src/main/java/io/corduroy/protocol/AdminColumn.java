@@ -132,7 +132,18 @@ public enum AdminColumn {
     MIRROR("mirror", "ID of the mirror."),
     CUT_AGE_MS("cut-age-ms", "Age of the last cut that the mirror has reported as stored."),
     LAST_CONTACT_MS("last-contact-ms", "Time since the mirror last asked for a cut."),
-    COPYING("copying", "Whether the mirror then began to copy whole logs.");
+    COPYING("copying", "Whether the mirror then began to copy whole logs."),
+    USER_NAME("name", "Name of the user."),
+    LOCAL("local", "Whether the user is in this node's login.users, which takes precedence."),
+    SUPERUSER("superuser", "Whether the user is in this node's login.superusers."),
+    IN_CLUSTER("in-cluster", "Whether the cluster stores the user."),
+    DISABLED("disabled", "Whether the user's logins are refused."),
+    OLD_PASSWORD("old-password", "Whether the previous password works too."),
+    SCRAM("scram", "Whether the user can log in with SCRAM."),
+    GENERATED("generated-password", "The password that was generated, if any. It cannot be read again."),
+    PASSWORD_USED(
+            "password-used",
+            "Which of its user's passwords the connection has logged in with: current, old or replaced.");
 
     private final String key;
     private final String description;
@@ -288,7 +299,11 @@ public enum AdminColumn {
                 PARTITION,
                 CONSUMERS,
                 IN_FLIGHT,
-                PROTOCOL);
+                PROTOCOL,
+                PASSWORD_USED);
+        static final List<String> USER_LIST =
+                keys(USER_NAME, LOCAL, SUPERUSER, IN_CLUSTER, DISABLED, OLD_PASSWORD, SCRAM);
+        static final List<String> USER_PASSWORD = keys(USER_NAME, GENERATED);
         static final List<String> CONSUMER_LIST = keys(
                 NAME,
                 KIND,

@@ -58,6 +58,18 @@ public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
         return settings;
     }
 
+    /** The arguments for a log, with secrets masked. */
+    public String describeArguments() {
+        Map<String, String> shown = new LinkedHashMap<>(arguments);
+        verb.optional().stream().filter(AdminArgument::isSecret).forEach(secret -> shown.replace(secret.key(), "***"));
+        return shown.toString();
+    }
+
+    @Override
+    public String toString() {
+        return "AdminRequest[verb=" + verb + ", arguments=" + describeArguments() + "]";
+    }
+
     /** The queue or topic that the verb acts on; the name is empty if there is no single one. */
     public DestinationName destination() {
         return new DestinationName(

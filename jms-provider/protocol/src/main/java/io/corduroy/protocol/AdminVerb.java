@@ -500,7 +500,56 @@ public enum AdminVerb {
     MIRROR_FORGET(
             "mirror.forget",
             "Stop expecting a retired mirror and keeping logs for it.",
-            changes(ALL_PARTITIONS, ADMIN, EACH_LOG, FREE).requires(AdminArgument.MIRROR));
+            changes(ALL_PARTITIONS, ADMIN, EACH_LOG, FREE).requires(AdminArgument.MIRROR)),
+    /** Returns the connections. New ones may be opened. */
+    CONNECTION_CLOSE_ALL(
+            "connection.close-all",
+            "Close all connections of a user or an address.",
+            changes(CONNECTIONS, ADMIN, SERVICE, FREE)
+                    .accepts(AdminArgument.OF_USER, AdminArgument.ADDRESS, DRY_RUN)
+                    .returns(Columns.CONNECTION_LIST)),
+    /** Those of the cluster, and this node's local users and superusers. */
+    USER_LIST(
+            "user.list",
+            "List the users.",
+            lists(VerbSpec.Scope.USERS, ADMIN, SERVICE, FREE).returns(Columns.USER_LIST)),
+    /** Returns when every partition has applied the change. */
+    USER_ADD(
+            "user.add",
+            "Add a user.",
+            changes(VerbSpec.Scope.USERS, ADMIN, SERVICE, FREE)
+                    .requires(AdminArgument.USER)
+                    .accepts(AdminArgument.PASSWORD, AdminArgument.GENERATE, AdminArgument.SCRAM, AdminArgument.HASH)
+                    .returns(Columns.USER_PASSWORD)),
+    /** Returns when every partition has applied the change. */
+    USER_PASSWORD(
+            "user.password",
+            "Change a user's password. Open connections are not affected.",
+            changes(VerbSpec.Scope.USERS, ADMIN, SERVICE, FREE)
+                    .requires(AdminArgument.USER)
+                    .accepts(
+                            AdminArgument.PASSWORD, AdminArgument.GENERATE, AdminArgument.SCRAM, AdminArgument.KEEP_OLD)
+                    .returns(Columns.USER_PASSWORD)),
+    /** Returns nothing. */
+    USER_DROP_OLD(
+            "user.drop-old",
+            "End a rotation: only the newer password works. Open connections stay.",
+            changes(VerbSpec.Scope.USERS, ADMIN, SERVICE, FREE).requires(AdminArgument.USER)),
+    /** Returns nothing. */
+    USER_DISABLE(
+            "user.disable",
+            "Refuse a user's logins and end their connections, but keep the password.",
+            changes(VerbSpec.Scope.USERS, ADMIN, SERVICE, FREE).requires(AdminArgument.USER)),
+    /** Returns nothing. */
+    USER_ENABLE(
+            "user.enable",
+            "Let a disabled user log in again.",
+            changes(VerbSpec.Scope.USERS, ADMIN, SERVICE, FREE).requires(AdminArgument.USER)),
+    /** Returns nothing. */
+    USER_REMOVE(
+            "user.remove",
+            "Remove a user and end their connections. Their access rules stay.",
+            changes(VerbSpec.Scope.USERS, ADMIN, SERVICE, FREE).requires(AdminArgument.USER));
 
     private final String key;
     private final String description;
@@ -586,6 +635,11 @@ public enum AdminVerb {
     /** Whether it reads or changes the access rules. */
     public boolean isOfAccessRules() {
         return spec.scope == ACCESS_RULES;
+    }
+
+    /** Whether it reads or changes the users. */
+    public boolean isOfUsers() {
+        return spec.scope == VerbSpec.Scope.USERS;
     }
 
     /** Whether the request goes to the cluster, addressed as partition 0 on any node. */

@@ -54,7 +54,9 @@ public enum ErrorCode {
     /** The destination is full and its policy is {@code block}; the client waits for room and sends again. */
     SEND_BLOCKED(24),
     /** The access token has expired, or a renewed one has other groups; the client reconnects with a current token. */
-    TOKEN_OUTDATED(25);
+    TOKEN_OUTDATED(25),
+    /** The password waits for its check, whose result the node keeps; the client asks again. */
+    LOGIN_PENDING(26);
 
     private static final ErrorCode[] BY_NUMBER = byNumber();
 
@@ -75,7 +77,11 @@ public enum ErrorCode {
 
     /** Whether the error is transient, so that a retry on this or another node can succeed. */
     public boolean passes() {
-        return this == NOT_LEADER || this == PARTITION_FAILED || this == SHUTTING_DOWN || this == TOKEN_OUTDATED;
+        return this == NOT_LEADER
+                || this == PARTITION_FAILED
+                || this == SHUTTING_DOWN
+                || this == TOKEN_OUTDATED
+                || this == LOGIN_PENDING;
     }
 
     /**

@@ -18,6 +18,7 @@ public final class VerbSpec {
         /** The cluster's metadata, addressed as partition 0 on any node. */
         CLUSTER,
         ACCESS_RULES,
+        USERS,
         CONNECTIONS,
         GROUPS
     }

@@ -44,7 +44,9 @@ public enum WireFeature {
     /** A delivery says whether its count includes one that may not have happened. */
     PRESUMED_DELIVERIES(5),
     /** The client says when it binds a consumer queue for a reader, and not for a send. */
-    BINDING_PURPOSE(5);
+    BINDING_PURPOSE(5),
+    /** The client reconnects with the proof of its login, and asks again while its password waits for the check. */
+    LOGIN_PROOFS(5);
 
     private final int since;
 

@@ -8,6 +8,7 @@ import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.admin.AdminService;
 import io.corduroy.server.admin.AdministrationBean;
 import io.corduroy.server.admin.BlockingClient;
+import io.corduroy.server.admin.ClusterLogins;
 import io.corduroy.server.admin.GroupLagSampler;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.admin.NodeResources;
@@ -83,6 +84,7 @@ public final class Node implements AutoCloseable {
     private final InternalClients internalClients;
     private final GroupLagSampler groupLags;
     private final AdminService administration;
+    private final ClusterLogins logins;
     private final ProtocolCodec codec;
     private final InVmTransport<Frame> inVm;
 
@@ -141,10 +143,12 @@ public final class Node implements AutoCloseable {
         acceptor.serveMirrors(new MirrorGateway(
                 host.neighbours(), () -> ThreadLocalRandom.current().nextLong()));
         this.groupLags = new GroupLagSampler(host.node(), internalClients, mode::image);
-        this.administration = new AdminService(
-                context.cluster(),
-                internalClients,
-                new PolicySource(access, partitions, mode::image, internalClients, authenticator.vouches()));
+        PolicySource policies =
+                new PolicySource(access, partitions, mode::image, internalClients, authenticator.vouches());
+        this.logins = new ClusterLogins(policies, context.cluster()::level, host.clockMs);
+        authenticator.directory().ifPresent(directory -> directory.join(logins));
+        this.administration =
+                new AdminService(context.cluster(), internalClients, policies, logins, authenticator.directory());
     }
 
     /**
@@ -281,6 +285,10 @@ public final class Node implements AutoCloseable {
         }
         startListeners();
         partitions.forEach(partition -> partition.setServing(true));
+        authenticator
+                .directory()
+                .ifPresent(directory ->
+                        resources.own("the watch of the users", new LoginWatch(directory, logins, acceptor)));
         if (kafkaAddress().isPresent()) {
             groupLags.sample(0); // the first run loads many classes on an event loop, which would delay clients later
         }

@@ -5,15 +5,16 @@ import io.corduroy.protocol.AdminColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
- * All grants, role assignments and limits. Immutable. The stored text is {@code on} or {@code off}, followed by one line per
+ * All grants, role assignments, limits and logins. Immutable. The stored text is {@code on} or {@code off}, followed by one line per
  * entry: principal, rule and value, separated by tabs.
  *
  * @param version a higher one replaces a lower one
  * @param enforced false permits everything
  */
-public record AccessPolicy(long version, boolean enforced, List<Entry> entries) {
+public record AccessPolicy(long version, boolean enforced, List<Entry> entries, LoginTable logins) {
     /** The policy before the first change. */
     public static final AccessPolicy NONE = new AccessPolicy(0, false, List.of());
 
@@ -39,6 +40,11 @@ public record AccessPolicy(long version, boolean enforced, List<Entry> entries) 
         entries = RuleTable.of(entries);
     }
 
+    /** Without logins. */
+    public AccessPolicy(long version, boolean enforced, List<Entry> entries) {
+        this(version, enforced, entries, LoginTable.NONE);
+    }
+
     /**
      * Reads the result of {@link #text}.
      *
@@ -57,23 +63,28 @@ public record AccessPolicy(long version, boolean enforced, List<Entry> entries) 
             }
             entries.add(new Entry(fields[0], fields[1], fields[2]));
         }
-        return new AccessPolicy(version, lines[0].equals("on"), entries);
+        LoginTable logins = LoginTable.takeFrom(entries);
+        return new AccessPolicy(version, lines[0].equals("on"), entries, logins);
     }
 
     /** The stored form. */
     public String text() {
         StringBuilder text = new StringBuilder(enforcement());
-        entries.forEach(entry -> text.append('\n')
-                .append(entry.principal())
-                .append('\t')
-                .append(entry.rule())
-                .append('\t')
-                .append(entry.value()));
+        Stream.concat(entries.stream(), logins.lines().stream())
+                .forEach(entry -> text.append('\n')
+                        .append(entry.principal())
+                        .append('\t')
+                        .append(entry.rule())
+                        .append('\t')
+                        .append(entry.value()));
         return text.toString();
     }
 
-    /** The cluster level that its rights need. An older node would ignore them. */
+    /** The cluster level that its rights and logins need. An older node would ignore them. */
     public int level() {
+        if (!logins.equals(LoginTable.NONE)) {
+            return ClusterLevel.L5;
+        }
         return entries.stream()
                 .mapToInt(entry -> Right.named(entry.rule()).map(Right::level).orElse(ClusterLevel.L2))
                 .max()

@@ -4,6 +4,7 @@ import io.corduroy.broker.access.AccessPolicy.Entry;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -49,7 +50,34 @@ public final class PolicyEdits {
             }
         }
         entries.addAll(added);
-        return new AccessPolicy(Math.max(policy.version() + 1, nowMs), enforced, entries);
+        return new AccessPolicy(Math.max(policy.version() + 1, nowMs), enforced, entries, policy.logins());
+    }
+
+    /**
+     * The policy after a change of its logins.
+     *
+     * @throws InvalidArgumentException if an account would grow beyond the limit, or has changed meanwhile
+     */
+    public static AccessPolicy apply(AccessPolicy policy, LoginTable.Change change, int maxBytes, long nowMs)
+            throws InvalidArgumentException {
+        long version = Math.max(policy.version() + 1, nowMs);
+        AccessPolicy changed = new AccessPolicy(
+                version, policy.enforced(), policy.entries(), policy.logins().with(change, version, true));
+        if (changed.text().getBytes(StandardCharsets.UTF_8).length <= maxBytes) {
+            return changed;
+        }
+        require(
+                change.revokes().size() > 0
+                        || change.after().length() <= change.before().length(),
+                "the users and access rules would exceed " + maxBytes
+                        + " bytes; keep further users in login.users or a directory");
+        return change.revokes().isEmpty()
+                ? changed
+                : new AccessPolicy(
+                        version,
+                        policy.enforced(),
+                        policy.entries(),
+                        policy.logins().with(change, version, false));
     }
 
     private static void checkNames(Entry added) throws InvalidArgumentException {

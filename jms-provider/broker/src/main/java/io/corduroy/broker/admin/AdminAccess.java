@@ -25,10 +25,7 @@ final class AdminAccess {
         if (denial.isPresent()) {
             client.access.auditDenial(request.verb().key(), denial.get(), nowMs);
         } else if (!request.verb().isReadOnly()) {
-            client.access.audit(
-                    AuditLog.Outcome.ALLOWED,
-                    request.verb().key(),
-                    request.arguments().toString());
+            client.access.audit(AuditLog.Outcome.ALLOWED, request.verb().key(), request.describeArguments());
         }
         return denial;
     }

@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.broker.access.LoginTable;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.Refused;
@@ -128,6 +129,10 @@ public final class Administration {
         }
         Runnable release = () -> {};
         try {
+            if (client.instance.isInternal() && command.verb().equals(LoginTable.VERB)) {
+                policies.onChange(LoginTable.Change.of(command.arguments()), client.link, command.requestId());
+                return;
+            }
             Map<String, String> arguments = new LinkedHashMap<>(command.arguments());
             ShareAddress address = ShareAddress.takeFrom(arguments);
             AdminRequest request = AdminVerb.named(command.verb()).parse(arguments);
@@ -233,6 +238,15 @@ public final class Administration {
                     ACL_LIMIT,
                     ACL_ENABLE,
                     ACL_DISABLE -> policies.onRequest(call.request(), call.link(), call.requestId());
+            case CONNECTION_CLOSE_ALL,
+                    USER_LIST,
+                    USER_ADD,
+                    USER_PASSWORD,
+                    USER_DROP_OLD,
+                    USER_DISABLE,
+                    USER_ENABLE,
+                    USER_REMOVE ->
+                throw Refused.invalid(call.verb().key() + " must be sent to the administration service");
             case CLUSTER_STATUS,
                     CLUSTER_PROBLEMS,
                     CLUSTER_PARTITIONS,

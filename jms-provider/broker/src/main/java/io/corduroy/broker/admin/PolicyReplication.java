@@ -1,6 +1,7 @@
 package io.corduroy.broker.admin;
 
 import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.broker.access.LoginTable;
 import io.corduroy.broker.access.PolicyEdits;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
@@ -77,6 +78,15 @@ public final class PolicyReplication {
                     "the rules would exceed " + maxBytes + " bytes; combine them with roles and patterns");
         }
         append(changed, text);
+        changes.add(new Change(changed, link, requestId, journal.nowMs() + CONFIRM_TIMEOUT_MS));
+    }
+
+    /** Runs a change of the logins, which only the administration service can send. */
+    void onChange(LoginTable.Change change, AttachedClient.LinkSide link, long requestId)
+            throws InvalidArgumentException {
+        Feature.STORED_LOGINS.require(journal.level(), InvalidArgumentException::new);
+        AccessPolicy changed = PolicyEdits.apply(newest(), change, maxBytes, journal.nowMs());
+        append(changed, changed.text());
         changes.add(new Change(changed, link, requestId, journal.nowMs() + CONFIRM_TIMEOUT_MS));
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.cli.brokerconfig;
 
+import io.corduroy.server.login.PasswordHash;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -67,9 +68,9 @@ final class Access {
                     "the user name is repeated, reserved or invalid here; choose another with \"corduroy user add\"");
             return false;
         }
-        if (password.isEmpty() || isMasked(password)) {
+        if (password.isEmpty() || (isMasked(password) && !PasswordHash.isOfArtemis(password))) {
             origin.unsupported(
-                    "the password is hashed, masked or empty; the user keeps its roles, and can log in after \"corduroy user add NAME --users "
+                    "the password is masked or empty; the user keeps its roles, and can log in after \"corduroy user add NAME --users "
                             + ConfigImport.USERS + "\"");
         } else {
             passwords.put(name, password);

@@ -330,7 +330,7 @@ class ConfigImportTest {
         assertThat(definitions(result))
                 .contains("user:ada", "user:bob", "anonymous")
                 .doesNotContain("user:*");
-        assertThat(report(result)).contains("bob: the password is hashed").doesNotContain("hush");
+        assertThat(report(result)).contains("bob: the password is masked").doesNotContain("hush");
     }
 
     @Test

@@ -69,6 +69,10 @@ final class Links {
     private MetadataImage image = new MetadataImage(-1, List.of());
     private SeenHistories histories = new SeenHistories(new HashMap<>());
     private @Nullable Hello hello;
+
+    /** Of this connection's login; empty until a node has sent one. */
+    private String proof = "";
+
     private @Nullable Welcome heldWelcome;
     private long heldSinceMs;
     private long latestMs;
@@ -132,7 +136,11 @@ final class Links {
             outbox.send(way(command.partition()).link(), FrameVersions.fit(command, version(command.partition())));
         } else {
             hello = frame instanceof Hello greeting ? greeting : hello;
-            outbox.send(own.number, FrameVersions.fit(frame, own.version));
+            outbox.send(
+                    own.number,
+                    frame instanceof Hello greeting
+                            ? greeting.withProof(proof)
+                            : FrameVersions.fit(frame, own.version));
         }
     }
 
@@ -217,7 +225,7 @@ final class Links {
     boolean onOpened(int number) {
         NodeLink link = links.get(number);
         if (link != null && link != first && hello != null) {
-            outbox.send(number, hello);
+            outbox.send(number, hello.withProof(proof));
         }
         return link != null && link == first;
     }
@@ -249,6 +257,10 @@ final class Links {
         }
         if (frame instanceof Refused refusal) {
             return onRefused(link, refusal);
+        }
+        if (frame instanceof ServerFrame.LoginProof newer) {
+            proof = newer.proof();
+            return List.of();
         }
         if (frame.partition() == 0) {
             return List.of(frame);

@@ -67,6 +67,7 @@ final class Uplink {
     private int triedInRound;
     private int roundsLeft;
     private boolean everReady;
+    private boolean loginPending;
     private String lastLoss = "";
     private long disconnectedSinceMs = Long.MAX_VALUE;
     private long retryAtMs = Long.MAX_VALUE;
@@ -118,7 +119,7 @@ final class Uplink {
 
     void onOpened() {
         change(State.GREETING, "link " + link + " is open");
-        if (!everReady && !config.password().isEmpty()) {
+        if ((!everReady || loginPending) && !config.password().isEmpty()) {
             handshakeDeadlineMs = Times.plus(handshakeDeadlineMs, LOGIN_MS);
             wake();
         }
@@ -190,6 +191,7 @@ final class Uplink {
      * @return true if the uplink reconnects, false if this was the last attempt
      */
     boolean onLost(String why, long nowMs) {
+        loginPending = false;
         lastLoss = why;
         boolean wasReady = state == State.READY;
         if (disconnectedSinceMs == Long.MAX_VALUE) {
@@ -233,6 +235,12 @@ final class Uplink {
      */
     boolean onRefused(Refused refusal, long nowMs) {
         links.close(link, "refused by the broker");
+        if (refusal.code() == ErrorCode.LOGIN_PENDING) { // no outage, and another node would compute the hash again
+            loginPending = true;
+            disconnectedSinceMs = nowMs;
+            connectNext(nowMs);
+            return true;
+        }
         // After a failover all clients authenticate at once, and the user directory may be slow or down.
         boolean isBusy = everReady && state != State.READY && refusal.code() == ErrorCode.RESOURCE_EXHAUSTED;
         if (!refusal.code().passes() && !isBusy) {

@@ -36,19 +36,41 @@ function removeButton({principal, rule, value}) {
 
 const ruleCell = ({rule}) => rule === 'role' ? 'Has role' : LIMITS.includes(rule) ? `Limit on ${rule}` : badge(label(rule), 'muted');
 
+const passwordResult = notice => ({rows: [{'generated-password': password}]}) => password
+  ? h('p', {}, 'Copy the password now; it is not shown again: ', h('code', {}, password))
+  : notice;
+
+function userActions(row) {
+  const {name} = row;
+  const change = (verb, operation, options) =>
+    action(verb, `user/${operation}`, {subject: `${operation.match(/password|old/) ? 'of ' : ''}${name}`, fixed: {name}, ...options});
+  const confirm = 'I understand that the open connections of this user end.';
+  const grant = action('Grant', 'acl/grant', {subject: `to ${name}`, fixed: {principal: `user:${name}`}, done: () => 'Granted.'});
+  return row['in-cluster'] !== 'true' || row.local === 'true' ? grant : [
+    grant,
+    change('Change password', 'password', {done: passwordResult('Changed the password.')}),
+    row['old-password'] === 'true' && change('Drop old password', 'drop-old', {done: () => 'Only the new password works.'}),
+    row.disabled === 'true'
+      ? change('Enable', 'enable', {done: () => 'Enabled the user.'})
+      : change('Disable', 'disable', {confirm, done: () => 'Disabled the user.'}),
+    change('Remove', 'remove', {confirm, done: () => 'Removed the user.'}),
+  ];
+}
+
 function users() {
   const part = table({
-    title: 'Local users', operation: 'user/list', keys: ['name'],
-    empty: session.authentication ? 'This node has no local users.' : 'Authentication is off.',
+    title: 'Users', operation: 'user/list', keys: ['name'],
+    empty: session.authentication ? 'There are no users with a password.' : 'Authentication is off.',
     columns: [
-      {...text('name'), cell: row => [row.name, ' ', row.superuser === 'true' && badge('Superuser', 'warn')]},
-      {title: 'Password', cell: row => row.local === 'true' ? 'In the users file' : 'Not in the users file'},
-      actions(({name}) => action('Grant', 'acl/grant',
-        {subject: `to ${name}`, fixed: {principal: `user:${name}`}, done: () => 'Granted.'})),
+      {...text('name'), cell: row => [row.name, ' ', row.superuser === 'true' && badge('Superuser', 'warn'),
+        row.disabled === 'true' && badge('Disabled', 'warn')]},
+      {title: 'Password', cell: row => [
+        row.local === 'true' ? 'In the users file' : row['in-cluster'] === 'true' ? 'In the cluster' : 'Not in the users file',
+        ' ', row['old-password'] === 'true' && badge('Two passwords', 'warn')]},
+      actions(userActions),
     ],
   });
-  part.element.append(h('p', {class: 'muted'},
-    'Add users with ', h('code', {}, 'corduroy user add'), '. Users of a directory or of certificates are not listed.'));
+  part.element.append(h('p', {class: 'muted'}, 'Users of a directory or of certificates are not listed.'));
   return part;
 }
 
@@ -56,6 +78,7 @@ export const access = () => ({
   title: 'Users and access',
   buttons: [
     action('Grant rights', 'acl/grant', {style: 'primary', done: () => 'Granted.'}),
+    action('Add user', 'user/add', {omit: ['hash'], done: passwordResult('Added the user.')}),
     action('Assign role', 'acl/assign', {done: () => 'Assigned the role.'}),
     action('Set limits', 'acl/limit', {done: () => 'Saved the limits.'}),
   ],

@@ -17,6 +17,11 @@ const CLIENT = {
     : h('div', {class: 'client', title: connection}, link('consumers', {connection}, connection)),
 };
 
+const USER = {
+  ...text('user'),
+  cell: ({user, 'password-used': used}) => ['old', 'replaced'].includes(used) ? [user, ' ', badge(`${label(used)} password`, 'warn')] : user,
+};
+
 const disconnect = (connection, subject) => action('Disconnect', 'connection/close', {
   subject, fixed: {connection},
   confirm: 'I understand that its unacknowledged messages will be redelivered.', done: () => 'Closed the connection.',
@@ -24,9 +29,13 @@ const disconnect = (connection, subject) => action('Disconnect', 'connection/clo
 
 export const connections = () => ({
   title: 'Connections',
+  buttons: action('Disconnect many', 'connection/close-all', {
+    preview: ({total}) => `${total} connections match.`,
+    confirm: 'I understand that their unacknowledged messages will be redelivered.', done: ({total}) => `Closed ${total} connections.`,
+  }),
   parts: [table({
     title: 'All connections', operation: 'connection/list', keys: ['connection'], empty: 'No client is connected.',
-    columns: [CLIENT, text('user'), text('peer', 'Address'), text('protocol'), text('node'), STATUS,
+    columns: [CLIENT, USER, text('peer', 'Address'), text('protocol'), text('node'), STATUS,
       amount('connected-ms', 'Age', duration), amount('consumers'), amount('in-flight'),
       actions(row => disconnect(row.connection, row['client-id'] || row.connection))],
   })],

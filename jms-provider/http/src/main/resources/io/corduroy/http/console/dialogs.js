@@ -20,7 +20,7 @@ export function field(name, {type, description}, attributes) {
   const caption = h('label', {for: id}, label(name));
   const control = type === 'boolean'
     ? h('span', {}, h('input', {...common, type: 'checkbox'}), ' ', caption)
-    : [caption, name === 'text' ? h('textarea', {...common, rows: 6}) : h('input', common)];
+    : [caption, name === 'text' ? h('textarea', {...common, rows: 6}) : h('input', {...common, ...name === 'password' && {type: 'password'}})];
   return h('div', {class: 'field'}, control, h('small', {id: `${id}-help`}, description));
 }
 

@@ -99,16 +99,23 @@ final class ScramExchange {
             // Older releases of librdkafka repeat their own nonce before the combined one.
             require(last.nonce().equals(challenge.nonce()) || last.nonce().equals(first.nonce() + challenge.nonce()));
             require(Arrays.equals(last.channelBinding(), gs2HeaderOf(first)));
-            byte[] signature = formatter.clientSignature(keys.storedKey(algorithm), first, challenge, last);
-            byte[] serverSignature = formatter.serverSignature(keys.serverKey(algorithm), first, challenge, last);
-            return new Proof(
-                    ScramFormatter.xor(signature, last.proof()),
-                    new ServerFinalMessage(null, serverSignature).toBytes());
+            Proof proof = proofBy(keys, last);
+            return keys.fallback().isEmpty() || keys.matches(algorithm, proof.clientKey)
+                    ? proof
+                    : proofBy(keys.fallback().get(), last);
         } catch (SaslException | IllegalArgumentException e) {
             throw malformed();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private Proof proofBy(ScramKeys tried, ClientFinalMessage last) throws GeneralSecurityException {
+        ClientFirstMessage first = greeting.message();
+        byte[] signature = formatter.clientSignature(tried.storedKey(algorithm), first, challenge, last);
+        byte[] serverSignature = formatter.serverSignature(tried.serverKey(algorithm), first, challenge, last);
+        return new Proof(
+                ScramFormatter.xor(signature, last.proof()), new ServerFinalMessage(null, serverSignature).toBytes());
     }
 
     private static byte[] gs2HeaderOf(ClientFirstMessage first) {

@@ -46,7 +46,8 @@ final class ClientFrameReader {
                 in.string("password", Limits.TEXT_BYTES),
                 in.number("heartbeatMs"),
                 in.bool("resumable"),
-                in.string("product", Limits.NAME_BYTES));
+                in.string("product", Limits.NAME_BYTES),
+                in.remaining() > 0 ? in.string("proof", Limits.NAME_BYTES) : "");
     }
 
     static ClientFrame reauthenticate(FieldReader in) throws MalformedFrameException {

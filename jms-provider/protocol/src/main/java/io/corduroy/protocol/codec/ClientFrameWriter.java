@@ -24,6 +24,9 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
                 .number("heartbeatMs", frame.heartbeatMs())
                 .bool(frame.resumable())
                 .string("product", frame.product(), Limits.NAME_BYTES);
+        if (!frame.proof().isEmpty()) {
+            out.string("proof", frame.proof(), Limits.NAME_BYTES);
+        }
     }
 
     @Override

@@ -184,6 +184,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case BRANCH_DECIDED -> ServerFrameReader.branchDecided(in);
             case BRANCHES -> ServerFrameReader.branches(in);
             case CLOCK -> ServerFrameReader.clock(in);
+            case LOGIN_PROOF -> ServerFrameReader.loginProof(in);
             case REAUTHENTICATED -> ServerFrameReader.reauthenticated(in);
             case MIRROR_REPLY -> ServerFrameReader.mirrorReply(in);
             case DESTINATION_DELETED -> ServerFrameReader.destinationDeleted(in);

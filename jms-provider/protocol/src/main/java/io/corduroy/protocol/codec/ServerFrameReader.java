@@ -68,6 +68,10 @@ final class ServerFrameReader {
         return new ServerFrame.Clock(in.signed("timeMs"));
     }
 
+    static ServerFrame loginProof(FieldReader in) throws MalformedFrameException {
+        return new ServerFrame.LoginProof(in.string("proof", Limits.NAME_BYTES));
+    }
+
     static ServerFrame reauthenticated(FieldReader in) throws MalformedFrameException {
         return new ServerFrame.Reauthenticated(in.bool("renewed"));
     }

@@ -45,6 +45,11 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     }
 
     @Override
+    public void onLoginProof(ServerFrame.LoginProof frame) {
+        out.string("proof", frame.proof(), Limits.NAME_BYTES);
+    }
+
+    @Override
     public void onReauthenticated(ServerFrame.Reauthenticated frame) {
         out.bool(frame.renewed());
     }

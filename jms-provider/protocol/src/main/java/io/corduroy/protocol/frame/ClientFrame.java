@@ -67,6 +67,8 @@ public sealed interface ClientFrame extends Frame {
      * @param resumable whether the client may reconnect and resume its sessions. False for clients in the broker's
      *     process, for which the broker does not wait after a restart
      * @param product name and version, for logs
+     * @param proof the latest {@link ServerFrame.LoginProof} of this connection, which spares the check of the password; empty
+     *     if there is none. From version 5
      */
     record Hello(
             int minVersion,
@@ -77,8 +79,34 @@ public sealed interface ClientFrame extends Frame {
             String password,
             int heartbeatMs,
             boolean resumable,
-            String product)
+            String product,
+            String proof)
             implements ClientFrame {
+        /** Without a proof. */
+        public Hello(
+                int minVersion,
+                int maxVersion,
+                ClientInstanceId instance,
+                String clientId,
+                String user,
+                String password,
+                int heartbeatMs,
+                boolean resumable,
+                String product) {
+            this(minVersion, maxVersion, instance, clientId, user, password, heartbeatMs, resumable, product, "");
+        }
+
+        /** The same with another proof. */
+        public Hello withProof(String newer) {
+            return new Hello(
+                    minVersion, maxVersion, instance, clientId, user, password, heartbeatMs, resumable, product, newer);
+        }
+
+        @Override
+        public int sinceVersion() {
+            return proof.isEmpty() ? ProtocolVersion.OLDEST : ProtocolVersion.V5;
+        }
+
         @Override
         public void dispatch(Handler handler) {
             handler.onHello(this);
@@ -1223,6 +1251,13 @@ public sealed interface ClientFrame extends Frame {
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onAdmin(this);
+        }
+
+        /** Without the values, which may be secret. */
+        @Override
+        public String toString() {
+            return "Admin[partition=" + partition + ", requestId=" + requestId + ", verb=" + verb + ", arguments="
+                    + arguments.keySet() + "]";
         }
     }
 

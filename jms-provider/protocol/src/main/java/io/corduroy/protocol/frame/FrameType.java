@@ -4,6 +4,7 @@ import static io.corduroy.protocol.ProtocolVersion.OLDEST;
 import static io.corduroy.protocol.ProtocolVersion.V2;
 import static io.corduroy.protocol.ProtocolVersion.V3;
 
+import io.corduroy.protocol.ProtocolVersion;
 import java.util.IdentityHashMap;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,7 @@ public enum FrameType {
     CLOCK(83, V2, ServerFrame.Clock.class),
     REAUTHENTICATED(84, V3, ServerFrame.Reauthenticated.class),
     MIRROR_REPLY(85, V3, ServerFrame.MirrorReply.class),
+    LOGIN_PROOF(86, ProtocolVersion.V5, ServerFrame.LoginProof.class),
     DESTINATION_DELETED(89, V2, ServerFrame.DestinationDeleted.class),
     APPENDED(100, V2, ServerFrame.Appended.class),
     GROUP_REPLY(101, V2, ServerFrame.GroupReply.class),

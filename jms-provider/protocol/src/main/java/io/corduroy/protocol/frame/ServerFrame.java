@@ -30,6 +30,9 @@ public sealed interface ServerFrame extends Frame {
 
         default void onReauthenticated(Reauthenticated frame) {}
 
+        /** The connection has a new proof of its login. */
+        default void onLoginProof(LoginProof frame) {}
+
         default void onMirrorReply(MirrorReply frame) {}
 
         void onAttached(Attached frame);
@@ -215,6 +218,20 @@ public sealed interface ServerFrame extends Frame {
         @Override
         public void dispatch(Handler handler) {
             handler.onReauthenticated(this);
+        }
+    }
+
+    /** What the connection puts into each later {@link ClientFrame.Hello}. A newer one follows before it expires. */
+    record LoginProof(String proof) implements ServerFrame {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onLoginProof(this);
+        }
+
+        /** Without the proof. */
+        @Override
+        public String toString() {
+            return "LoginProof";
         }
     }
 

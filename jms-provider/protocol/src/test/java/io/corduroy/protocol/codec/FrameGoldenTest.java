@@ -79,6 +79,17 @@ class FrameGoldenTest {
     }
 
     @Test
+    void aHelloCarriesAProofFromVersion5() throws MalformedFrameException {
+        ClientFrame.Hello hello = ((ClientFrame.Hello) SampleFrames.all().get(1)).withProof("proof");
+        ByteBuffer encoded = BytesOutput.encode(receiverOf(hello), hello);
+        ByteBuffer golden = Golden.read("frame/Hello-proof", encoded);
+
+        assertThat(Golden.toHex(encoded)).isEqualTo(Golden.toHex(golden));
+        assertThat(receiverOf(hello).decode(golden)).isEqualTo(hello);
+        assertThat(hello.toString() + new ServerFrame.LoginProof("proof")).doesNotContain("proof");
+    }
+
+    @Test
     void creditCarriesAByteLimitFromVersion5() throws MalformedFrameException {
         ClientFrame.Credit credit = new ClientFrame.Credit(1, 30, 0, 5L << 32, 7);
         ByteBuffer encoded = BytesOutput.encode(receiverOf(credit), credit);

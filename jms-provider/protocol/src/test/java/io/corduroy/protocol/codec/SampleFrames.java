@@ -51,6 +51,7 @@ final class SampleFrames {
                 new ClientFrame.Bye(),
                 new ClientFrame.Reauthenticate("a.b.c"),
                 new ServerFrame.Reauthenticated(true),
+                new ServerFrame.LoginProof("proof"),
                 new ClientFrame.MirrorCall(200, ByteBuffer.wrap(new byte[] {1, 2})),
                 new ServerFrame.MirrorReply(200, ByteBuffer.wrap(new byte[] {3, 4})),
                 new ClientFrame.Attach(1, 200, 300),

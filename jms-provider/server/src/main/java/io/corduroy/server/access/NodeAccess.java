@@ -32,6 +32,10 @@ public final class NodeAccess {
                 .toList();
     }
 
+    public List<String> superusers() {
+        return superusers;
+    }
+
     /** The subject that an identity is on this node. */
     public Subject subjectOf(Identity identity) {
         return new Subject(identity.user(), identity.groups(), superusers.contains(identity.user()));

@@ -35,7 +35,9 @@ final class AdminAdmission {
             completion.onFailed(Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, AdminBudget.EXHAUSTED));
             return;
         }
-        Gate gate = request.verb().isOfAccessRules() ? accessRules : isTable(request) ? tables : null;
+        Gate gate = request.verb().isOfAccessRules() || request.verb().isOfUsers()
+                ? accessRules
+                : isTable(request) ? tables : null;
         AtomicBoolean ended = new AtomicBoolean();
         Consumer<Runnable> end = report -> {
             if (!ended.getAndSet(true)) {
@@ -62,6 +64,7 @@ final class AdminAdmission {
     static boolean isTable(AdminRequest request) {
         return request.verb().isList()
                 || request.verb() == AdminVerb.STREAM_LAG
+                || request.verb() == AdminVerb.CONNECTION_CLOSE_ALL
                 || (request.verb() == AdminVerb.TOPIC_LAYOUT
                         && request.text(AdminArgument.NAME).isEmpty());
     }

@@ -18,6 +18,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.VerbSpec;
 import io.corduroy.server.link.AdminEndpoint;
 import io.corduroy.server.link.LinkContext;
+import io.corduroy.server.login.UserDirectory;
 import io.corduroy.server.partition.ClientLogin;
 import java.util.List;
 import java.util.Map;
@@ -34,13 +35,22 @@ public final class AdminService implements AdminEndpoint {
     private final InternalClients clients;
     private final PolicySource policies;
     private final NodeQueries nodeQueries;
+    private final ClusterLogins logins;
+    private final Optional<UserDirectory> directory;
     private final AdminWorker worker = new AdminWorker();
     private final AdminAdmission admission =
             new AdminAdmission(Runtime.getRuntime().maxMemory());
     private volatile AdminAuthorizer authorizer = AdminAuthorizer.ALLOW_ALL;
 
     /** A service that enforces the access policy. */
-    public AdminService(LinkContext.ClusterDoor cluster, InternalClients clients, PolicySource policies) {
+    public AdminService(
+            LinkContext.ClusterDoor cluster,
+            InternalClients clients,
+            PolicySource policies,
+            ClusterLogins logins,
+            Optional<UserDirectory> directory) {
+        this.logins = logins;
+        this.directory = directory;
         this.policies = policies;
         this.cluster = cluster;
         this.clients = clients;
@@ -153,11 +163,7 @@ public final class AdminService implements AdminEndpoint {
             Completion<List<Map<String, String>>> completion) {
         boolean changes = !request.verb().isReadOnly();
         if (changes) {
-            audit(
-                    AuditLog.Outcome.ALLOWED,
-                    caller,
-                    request.verb().key(),
-                    request.arguments().toString());
+            audit(AuditLog.Outcome.ALLOWED, caller, request.verb().key(), request.describeArguments());
         }
         Consumer<Failure> onFailed = failure -> {
             if (changes) {
@@ -187,7 +193,9 @@ public final class AdminService implements AdminEndpoint {
             Permissions user,
             AdminRequest request,
             Completion<List<Map<String, String>>> completion) {
-        if (request.verb().isOfAccessRules() && clients.isAvailable()) {
+        if (request.verb().isOfUsers()) {
+            new UserCommands(policies, logins, directory, worker).run(caller, request, completion);
+        } else if (request.verb().isOfAccessRules() && clients.isAvailable()) {
             new AclCommands(policies, clients, worker).run(caller, request, completion);
         } else if (request.verb().isOfCluster() || !clients.isAvailable()) {
             AdminEndpoint.askCluster(cluster, request, completion);
@@ -200,7 +208,7 @@ public final class AdminService implements AdminEndpoint {
             GroupQueries.run(
                     clients, queries -> new GroupCommand(queries, request, user, caller.user()).run(), completion);
         } else if (request.verb().isOfConnections()) {
-            new ConnectionCommand(clients, request, completion).run(nodeQueries);
+            new ConnectionCommand(clients, nodeQueries, logins, worker).run(request, completion);
         } else if (request.verb().route() == VerbSpec.Route.MERGED_LIST) {
             clients.run(operation -> operation.collect(request), completion);
         } else if (request.verb() == AdminVerb.TOPIC_DELETE) {

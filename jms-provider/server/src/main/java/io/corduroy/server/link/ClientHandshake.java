@@ -6,6 +6,7 @@ import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.WireFeature;
+import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -13,8 +14,10 @@ import io.corduroy.protocol.mirror.MirrorRequest;
 import io.corduroy.server.access.UserQuota;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.login.Grant;
 import io.corduroy.server.login.Identity;
 import io.corduroy.server.partition.ClientLogin;
+import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.Link;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -29,6 +32,11 @@ import org.slf4j.LoggerFactory;
 final class ClientHandshake {
     private static final Logger LOG = LoggerFactory.getLogger(ClientHandshake.class);
 
+    private static final int PROOF_BYTES = 128;
+
+    /** Less than a client waits for a node that checks a password. */
+    private static final int PENDING_MS = 5_000;
+
     private final ServerLink owner;
     private final Link<Frame> link;
     private final LinkContext context;
@@ -36,6 +44,8 @@ final class ClientHandshake {
     private final ClientFrame.Hello hello;
     private final String user;
     private long lifetimeMs;
+    private Optional<Grant> grant = Optional.empty();
+    private Optional<Cancellable> patience = Optional.empty();
 
     ClientHandshake(ServerLink owner, LinkContext context, ClientRegistry registry, ClientFrame.Hello hello) {
         this.owner = owner;
@@ -75,7 +85,7 @@ final class ClientHandshake {
                     Feature.GATEWAY.required("the " + owner.gateway().get().protocol() + " listener"));
             return;
         }
-        authenticate()
+        authenticate(version.getAsInt())
                 .exceptionally(failure -> {
                     LOG.error("the authenticator failed: peer={}", owner.peer(), failure);
                     return Authentication.REJECTED;
@@ -89,15 +99,41 @@ final class ClientHandshake {
                 : registry.mirrors.flatMap(gateway -> gateway.fence().rejection());
     }
 
-    private CompletionStage<Authentication> authenticate() {
+    private CompletionStage<Authentication> authenticate(int version) {
         Optional<CompletionStage<Authentication>> own = link instanceof AuthenticatingLink bridge
                 ? bridge.authentication()
                 : owner.gateway().map(client -> client.authentication().get());
-        return own.orElseGet(() -> context.authenticator()
-                .identify(new Authenticator.Login(user, hello.password(), owner.peer(), link.peerCertificate())));
+        if (own.isPresent()) {
+            return own.get();
+        }
+        Authenticator.Login login = new Authenticator.Login(
+                user,
+                hello.password(),
+                owner.peer(),
+                link.peerCertificate(),
+                Optional.of(new Authenticator.Resumption(hello.instance().toString(), hello.proof()))
+                        .filter(given -> !given.proof().isEmpty()));
+        if (canResume(version) && !hello.password().isEmpty()) {
+            patience = Optional.of(link.loop().schedule(PENDING_MS, () -> {
+                if (owner.isAdmitting() && context.authenticator().isWaiting(login)) {
+                    owner.refuseNow(ErrorCode.LOGIN_PENDING, "the password waits for its check behind other logins");
+                }
+            }));
+        }
+        return context.authenticator().identify(login);
+    }
+
+    /** Whether it is Corduroy's own client, and knows proofs. */
+    private boolean canResume(int version) {
+        return WireFeature.LOGIN_PROOFS.isIn(version)
+                && owner.isTcp()
+                && owner.gateway().isEmpty()
+                && hello.resumable()
+                && !hello.product().equals(MirrorRequest.PRODUCT);
     }
 
     private void onAuthenticated(int version, Authentication result) {
+        patience.ifPresent(Cancellable::cancel);
         if (result.verdict() == Authenticator.Verdict.REJECTED) {
             owner.audit(AuditLog.Outcome.DENIED, AccessTokens.masked(user), "authentication failed");
         }
@@ -122,6 +158,7 @@ final class ClientHandshake {
         }
         OlderClients.allowOwnHeartbeat(link, version, hello.heartbeatMs());
         lifetimeMs = result.lifetimeMs();
+        grant = result.grant();
         Identity identity = result.identity();
         ClientLogin client = new ClientLogin(
                 hello.instance(),
@@ -159,6 +196,11 @@ final class ClientHandshake {
     }
 
     private void admit(ClientLogin client) {
+        Optional<String> ended = owner.standing().begin(client, grant);
+        if (ended.isPresent()) {
+            owner.refuseNow(ErrorCode.AUTHENTICATION_FAILED, ended.get());
+            return;
+        }
         Optional<UserQuota> granted = registry.access.connect(client.identity());
         if (granted.isEmpty()) {
             owner.audit(AuditLog.Outcome.DENIED, client.vouchedUser(), "connection limit reached");
@@ -175,6 +217,11 @@ final class ClientHandshake {
         }
         owner.lease().start(lifetimeMs);
         owner.open(client, granted.get(), welcome(client));
+        if (canResume(client.protocolVersion())
+                && FrameCheck.problemOf(hello.withProof(""), FrameCheck.MAX_HELLO_BYTES - PROOF_BYTES)
+                        .isEmpty()) {
+            owner.standing().issueProofs();
+        }
     }
 
     /** Below level 4 the client may reach an older node, which accepts no JMSXUserID from an anonymous sender. */

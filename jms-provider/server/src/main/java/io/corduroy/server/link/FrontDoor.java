@@ -154,6 +154,11 @@ public final class FrontDoor {
         return ((ServerLink) handler).lease().remainingMs();
     }
 
+    /** Ends the links whose users are gone, and renews the proofs of the others. */
+    public void reviewLogins() {
+        registry.links().forEach(link -> link.standing().review());
+    }
+
     /** Sends a new metadata image to all connected clients. */
     public void tell(MetadataImage image) {
         registry.links().forEach(link -> link.tell(image));

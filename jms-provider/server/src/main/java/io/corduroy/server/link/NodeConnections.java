@@ -73,6 +73,8 @@ record NodeConnections(LinkContext context, ClientRegistry registry, QueryHandle
                 AdminColumn.CONNECTED_MS.key(),
                 String.valueOf(link.ageMs()),
                 AdminColumn.NODE.key(),
-                String.valueOf(context.node()));
+                String.valueOf(context.node()),
+                AdminColumn.PASSWORD_USED.key(),
+                link.standing().passwordUsed());
     }
 }

@@ -74,6 +74,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private final LongSupplier clockMs;
     private final long openedMs;
     private final LoginLease lease;
+    private final LoginStanding standing;
     private final List<Runnable> whenGone = new ArrayList<>();
 
     // Set once: link and pauses by onOpen, before this object is published; login before it is registered.
@@ -103,6 +104,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         this.clockMs = clockMs;
         this.openedMs = clockMs.getAsLong();
         this.lease = new LoginLease(this, context.authenticator());
+        this.standing = new LoginStanding(this, context.authenticator().directory(), clockMs);
     }
 
     /** Makes this the link of a gateway's engine, before the handshake. */
@@ -475,7 +477,10 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     /** A shutdown or a missing leader is the node's state, which has log lines of its own. */
     private void logRefusal(ErrorCode code, String reason) {
-        if (isInternal() || code == ErrorCode.SHUTTING_DOWN || code == ErrorCode.NOT_LEADER) {
+        if (isInternal()
+                || code == ErrorCode.SHUTTING_DOWN
+                || code == ErrorCode.NOT_LEADER
+                || code == ErrorCode.LOGIN_PENDING) {
             LOG.debug("connection ended: peer={} code={} reason={}", peer(), code, Printable.line(reason));
         } else if (code == ErrorCode.TOKEN_OUTDATED) { // routine for an idle Kafka connection
             LOG.info("connection ended: client={} peer={} reason={}", describe(), peer(), reason);
@@ -508,6 +513,10 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     Link<Frame> link() {
         return Objects.requireNonNull(link, "the link has not opened");
+    }
+
+    LoginStanding standing() {
+        return standing;
     }
 
     LoginLease lease() {

@@ -1,6 +1,7 @@
 package io.corduroy.server.login;
 
 import io.corduroy.server.login.Authenticator.Verdict;
+import java.util.Optional;
 
 /**
  * The result of authenticating a client.
@@ -9,8 +10,10 @@ import io.corduroy.server.login.Authenticator.Verdict;
  * @param identity anonymous unless the client is accepted
  * @param lifetimeMs how long the credentials stay valid; 0 if they do not expire
  * @param reason why the client is not accepted, if it may know that; otherwise empty
+ * @param grant present if the user is one of a {@link UserDirectory}
  */
-public record Authentication(Verdict verdict, Identity identity, long lifetimeMs, String reason) {
+public record Authentication(
+        Verdict verdict, Identity identity, long lifetimeMs, String reason, Optional<Grant> grant) {
 
     /** The credentials are wrong. */
     public static final Authentication REJECTED = new Authentication(Verdict.REJECTED, Identity.ANONYMOUS);
@@ -21,6 +24,15 @@ public record Authentication(Verdict verdict, Identity identity, long lifetimeMs
     /** Without an expiry and a reason. */
     public Authentication(Verdict verdict, Identity identity) {
         this(verdict, identity, 0, "");
+    }
+
+    /** Without a grant. */
+    public Authentication(Verdict verdict, Identity identity, long lifetimeMs, String reason) {
+        this(verdict, identity, lifetimeMs, reason, Optional.empty());
+    }
+
+    static Authentication granted(String user, Grant grant) {
+        return new Authentication(Verdict.ACCEPTED, Identity.of(user), 0, "", Optional.of(grant));
     }
 
     static Authentication ofInvalidToken(String problem) {

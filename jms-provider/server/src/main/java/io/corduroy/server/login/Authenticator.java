@@ -31,10 +31,21 @@ public interface Authenticator {
      *
      * @param peer its address, such as {@code 192.0.2.7:50312}
      * @param certificate its certificate, if the TLS handshake verified one
+     * @param resumption the proof of an earlier login, if it has one
      */
-    record Login(String user, String password, String peer, Optional<X509Certificate> certificate) {
+    record Login(
+            String user,
+            String password,
+            String peer,
+            Optional<X509Certificate> certificate,
+            Optional<Resumption> resumption) {
 
         private static final int LONGEST_SHOWN = 64;
+
+        /** Without a proof. */
+        public Login(String user, String password, String peer, Optional<X509Certificate> certificate) {
+            this(user, password, peer, certificate, Optional.empty());
+        }
 
         /** Without a certificate. */
         public Login(String user, String password, String peer) {
@@ -53,6 +64,15 @@ public interface Authenticator {
             String name = AccessTokens.masked(user);
             String shown = name.length() > LONGEST_SHOWN ? name.substring(0, LONGEST_SHOWN) + "…" : name;
             return (user.isEmpty() ? "anonymous" : shown.replaceAll("\\p{Cntrl}", "?")) + " from " + peer;
+        }
+    }
+
+    /** The proof of an earlier login, and the connection that presents it. */
+    record Resumption(String connection, String proof) {
+        /** Without the proof. */
+        @Override
+        public String toString() {
+            return connection;
         }
     }
 
@@ -88,6 +108,21 @@ public interface Authenticator {
     /** The users who can log in with SCRAM; empty if there is no source that stores their keys. */
     default Optional<ScramLogins> scram() {
         return Optional.empty();
+    }
+
+    /** The users of the file and of the cluster; empty without a users file. */
+    default Optional<UserDirectory> directory() {
+        return Optional.empty();
+    }
+
+    /** Whether a login waits for its hash, whose result a later attempt will find. */
+    default boolean isWaiting(Login login) {
+        return false;
+    }
+
+    /** How many logins have taken a slow hash so far. */
+    default long hashCount() {
+        return 0;
     }
 
     /** Whether the password may be an OAuth access token. */

@@ -80,6 +80,21 @@ final class CombinedAuthenticator implements Authenticator {
     }
 
     @Override
+    public Optional<UserDirectory> directory() {
+        return users == null ? Optional.empty() : users.directory();
+    }
+
+    @Override
+    public boolean isWaiting(Login login) {
+        return users != null && users.isWaiting(login);
+    }
+
+    @Override
+    public long hashCount() {
+        return users == null ? 0 : users.hashCount();
+    }
+
+    @Override
     public boolean acceptsTokens() {
         return tokens != null;
     }
@@ -105,7 +120,14 @@ final class CombinedAuthenticator implements Authenticator {
                     certificateName,
                     Printable.line(subject.getName()));
         }
-        return user.map(Identity::of).map(Authentication::accepted).orElse(Authentication.REJECTED);
+        // Such a user shares the name with one that has a password, and so is disabled with it.
+        return user.filter(name -> directory()
+                        .flatMap(known -> known.accountOf(name))
+                        .filter(Account::disabled)
+                        .isEmpty())
+                .map(Identity::of)
+                .map(Authentication::accepted)
+                .orElse(Authentication.REJECTED);
     }
 
     static Optional<String> userName(X500Principal subject, CertificateName part) {

@@ -1,19 +1,11 @@
 package io.corduroy.server.login;
 
+import io.corduroy.server.login.Account.Secret;
+import io.corduroy.server.login.PasswordChecks.Attempt;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -21,79 +13,38 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authenticates against a users file. Each login reloads the file if it has changed; if that fails, the previous users
- * stay in effect. Thread-safe.
+ * Authenticates against a users file and, on a node, the users that its cluster stores. Each login reloads the file if it has
+ * changed; if that fails, the previous users stay in effect. Thread-safe.
  *
- * <p>It has two threads, which end when idle. One checks the file and a cache of verified passwords, so a reconnecting
- * pool pays for the slow hash once. The other computes hashes, so password guessing takes at most one processor and
- * does not delay cached logins. Hosts are served round-robin. Logins are rejected beyond 1,000 waiting ones, or 100
- * distinct ones from one host. A SCRAM client key is treated like a password, and costs a hash too.
+ * <p>One thread looks at the file, at proofs of earlier logins and at remembered passwords, so those never wait for the threads
+ * that compute hashes. All end when idle.
  */
 public final class FileAuthenticator implements Authenticator {
-
     private static final Logger LOG = LoggerFactory.getLogger(FileAuthenticator.class);
-    private static final int MAX_WAITING = 1_000;
-    private static final int MAX_WAITING_OF_HOST = 100;
-    private static final int MAX_KNOWN = 1_024;
+    private static final int MAX_WAITING = 10_000;
+    private static final int MAX_HASH_THREADS = 8;
     private static final long IDLE_S = 10;
+    private static final Authentication USERS_UNKNOWN = new Authentication(
+            Verdict.BUSY,
+            Identity.ANONYMOUS,
+            0,
+            "this node has not learned the cluster's users yet, because no log partition has a leader; try again later");
 
-    private final Path file;
+    private final UserDirectory directory;
     private final boolean anonymous;
     private final ThreadPoolExecutor looking = thread("corduroy-login");
-    private final ThreadPoolExecutor hashing = thread("corduroy-login-hash");
-    private final RoundRobinQueue<Runnable> turns = new RoundRobinQueue<>(MAX_WAITING_OF_HOST, MAX_WAITING);
-    private final SecretKeySpec secret;
-    private final ScramKeys dummyKeys;
+    private final PasswordChecks checks = new PasswordChecks(
+            Math.max(2, Math.min(MAX_HASH_THREADS, Runtime.getRuntime().availableProcessors() / 2)));
 
-    // Guarded by this, which no event loop locks
-    /** The logins that wait for each hash check. */
-    private final Map<HashCheck, List<CompletableFuture<Verdict>>> unproven = new HashMap<>();
-
-    private Users users;
-    private Optional<Stamp> stamp;
-    private final Map<String, String> known = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
-            return size() > MAX_KNOWN;
-        }
-    };
-
-    /** A login whose password is the Base64 of a SCRAM client key, if there is an algorithm. */
-    private record Attempt(Login login, Optional<ScramAlgorithm> scram) {
-        String subject() {
-            return scram.map(ScramAlgorithm::mechanism).orElse("") + ":" + login.user();
-        }
-    }
-
-    /** A hash check of one set of credentials against one version of the file. */
-    private record HashCheck(String proof, Users snapshot) {}
-
-    /** What changes when the file does. */
-    private record Stamp(long modifiedNs, long size, String identity) {
-        static Stamp of(Path file) throws IOException {
-            BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
-            return new Stamp(
-                    now.lastModifiedTime().to(TimeUnit.NANOSECONDS), now.size(), String.valueOf(now.fileKey()));
-        }
-    }
-
-    private FileAuthenticator(Path file, boolean anonymous, Users users, Stamp stamp, SecureRandom random) {
-        this.file = file;
+    private FileAuthenticator(UserDirectory directory, boolean anonymous) {
+        this.directory = directory;
         this.anonymous = anonymous;
-        this.users = users;
-        this.stamp = Optional.of(stamp);
-        byte[] key = new byte[32];
-        random.nextBytes(key);
-        this.secret = new SecretKeySpec(key, "HmacSHA256");
-        this.dummyKeys = ScramKeys.unmatchable(random);
     }
 
     /**
@@ -103,15 +54,7 @@ public final class FileAuthenticator implements Authenticator {
      * @throws IOException if it is unreadable or malformed
      */
     public static FileAuthenticator open(Path file, boolean anonymous) throws IOException {
-        try {
-            Stamp stamp = Stamp.of(file);
-            return new FileAuthenticator(file, anonymous, Users.read(file), stamp, new SecureRandom());
-        } catch (NoSuchFileException e) {
-            throw new IOException(
-                    "login.users is " + file + ", which does not exist; \"corduroy user add NAME --users " + file
-                            + "\" creates it",
-                    e);
-        }
+        return new FileAuthenticator(new UserDirectory(new UsersFile(file)), anonymous);
     }
 
     /** One thread that ends when it is idle. */
@@ -127,66 +70,49 @@ public final class FileAuthenticator implements Authenticator {
     }
 
     @Override
-    public CompletionStage<Verdict> authenticate(Login login) {
-        if (login.user().isEmpty()) {
-            return CompletableFuture.completedFuture(anonymous ? Verdict.ACCEPTED : Verdict.REJECTED);
-        }
-        return check(new Attempt(login, Optional.empty()));
-    }
-
-    private CompletionStage<Verdict> check(Attempt attempt) {
-        CompletableFuture<Verdict> response = new CompletableFuture<>();
-        execute(looking, verdict -> response.complete(verdict), () -> look(attempt, response));
-        return response;
+    public Optional<UserDirectory> directory() {
+        return Optional.of(directory);
     }
 
     @Override
-    public Optional<ScramLogins> scram() {
-        return Optional.of(new ScramLogins() {
-            @Override
-            public CompletionStage<Optional<ScramKeys>> keysOf(String user) {
-                CompletableFuture<Optional<ScramKeys>> keys = new CompletableFuture<>();
-                execute(
-                        looking,
-                        verdict -> keys.complete(Optional.empty()),
-                        () -> keys.complete(Optional.of(keysOrDecoy(user))));
-                return keys;
-            }
-
-            @Override
-            public CompletionStage<Authentication> verify(Login login, ScramAlgorithm algorithm, byte[] clientKey) {
-                Login withKey = new Login(login.user(), Base64.getEncoder().encodeToString(clientKey), login.peer());
-                return check(new Attempt(withKey, Optional.of(algorithm)))
-                        .thenApply(verdict -> new Authentication(
-                                verdict, verdict == Verdict.ACCEPTED ? Identity.of(login.user()) : Identity.ANONYMOUS));
-            }
-        });
+    public long hashCount() {
+        return checks.hashCount.get();
     }
 
-    private synchronized ScramKeys keysOrDecoy(String user) {
-        refresh();
-        return users.scramKeysOf(user).orElse(users.scramDecoy().orElse(dummyKeys));
+    @Override
+    public boolean isWaiting(Login login) {
+        return checks.isWaiting(new Attempt(login, Optional.empty()));
     }
 
-    /** Checks the users of this file, and leaves all other names to another source. */
+    @Override
+    public CompletionStage<Verdict> authenticate(Login login) {
+        return identify(login).thenApply(Authentication::verdict);
+    }
+
+    @Override
+    public CompletionStage<Authentication> identify(Login login) {
+        if (login.user().isEmpty()) {
+            return CompletableFuture.completedFuture(
+                    anonymous ? Authentication.accepted(Identity.ANONYMOUS) : Authentication.REJECTED);
+        }
+        return withCurrentUsers(login, () -> check(new Attempt(login, Optional.empty())));
+    }
+
+    /** Checks the users of this directory, and leaves all other names to another source. */
     CompletionStage<Authentication> identifyOrElse(
             Login login, Function<Login, CompletionStage<Authentication>> other) {
-        try {
-            return CompletableFuture.supplyAsync(
-                            () -> hasUser(login.user())
-                                    ? identify(login)
-                                    : other.apply(login).thenApply(result -> unlessLocal(login, result)),
-                            looking)
-                    .thenCompose(result -> result);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.completedFuture(Authentication.BUSY);
-        }
+        return withCurrentUsers(
+                login,
+                () -> directory.accountOf(login.user()).isPresent()
+                        ? check(new Attempt(login, Optional.empty()))
+                        : other.apply(login).thenApply(result -> unlessLocal(login, result)));
     }
 
     /** A directory may resolve "ADMIN" to "admin", who must not get the rights of the local user of that name. */
     private Authentication unlessLocal(Login login, Authentication result) {
-        if (result.isAccepted() && hasUser(result.identity().user())) {
-            LOG.warn("authentication failed for {}: the name belongs to a user in login.users", login);
+        if (result.isAccepted() && directory.accountOf(result.identity().user()).isPresent()) {
+            LOG.warn(
+                    "authentication failed for {}: the name belongs to a user in login.users or in the cluster", login);
             return result.lifetimeMs() == 0
                     ? Authentication.REJECTED
                     : Authentication.ofInvalidToken("its user name belongs to a user in login.users");
@@ -194,121 +120,114 @@ public final class FileAuthenticator implements Authenticator {
         return result;
     }
 
-    private synchronized boolean hasUser(String name) {
-        refresh();
-        return users.hashOf(name).isPresent();
+    @Override
+    public Optional<ScramLogins> scram() {
+        return Optional.of(new ScramLogins() {
+            /** The salt must be right the first time, so the users are read first. */
+            @Override
+            public CompletionStage<Optional<ScramKeys>> keysOf(String user) {
+                return directory
+                        .cluster()
+                        .refresh()
+                        .thenCompose(done -> look(
+                                Optional.empty(),
+                                () -> CompletableFuture.completedFuture(
+                                        needsUnknownUsers(new Login(user, "", ""))
+                                                ? Optional.<ScramKeys>empty()
+                                                : Optional.of(keysOrDecoy(user)))));
+            }
+
+            @Override
+            public CompletionStage<Authentication> verify(Login login, ScramAlgorithm algorithm, byte[] clientKey) {
+                Login withKey = new Login(login.user(), Base64.getEncoder().encodeToString(clientKey), login.peer());
+                return look(Authentication.BUSY, () -> check(new Attempt(withKey, Optional.of(algorithm))));
+            }
+        });
     }
 
-    /** Always completes the login: BUSY if the queue is full, REJECTED if the task fails. */
-    private static void execute(ThreadPoolExecutor thread, Consumer<Verdict> response, Runnable task) {
+    private ScramKeys keysOrDecoy(String user) {
+        return secretsOf(user).stream()
+                .flatMap(secret -> secret.scram().stream())
+                .reduce(ScramKeys::orElse)
+                .orElseGet(directory::scramDecoy);
+    }
+
+    private List<Secret> secretsOf(String user) {
+        return directory
+                .accountOf(user)
+                .filter(account -> !account.disabled())
+                .map(Account::secrets)
+                .orElse(List.of());
+    }
+
+    /** A rejection is final for the client, so it is confirmed with a leader: the user may be newer than this node's copy. */
+    private CompletionStage<Authentication> withCurrentUsers(
+            Login login, Supplier<CompletionStage<Authentication>> attempt) {
+        return look(Authentication.BUSY, () -> {
+            List<Object> before = basisOf(login);
+            return attempt.get()
+                    .thenCompose(first -> first.verdict() != Verdict.REJECTED
+                            ? CompletableFuture.completedFuture(first)
+                            : directory.cluster().refresh().thenCompose(done -> {
+                                if (needsUnknownUsers(login)) {
+                                    return CompletableFuture.completedFuture(USERS_UNKNOWN);
+                                }
+                                return basisOf(login).equals(before)
+                                        ? CompletableFuture.completedFuture(first)
+                                        : look(Authentication.BUSY, attempt);
+                            }));
+        });
+    }
+
+    /** What the cluster contributes to the result of a login. */
+    private List<Object> basisOf(Login login) {
+        StoredLogins cluster = directory.cluster();
+        return List.of(
+                cluster.isKnown(),
+                directory.proofKeyId(),
+                cluster.policy().logins().accounts().getOrDefault(login.user(), ""));
+    }
+
+    /** The password of a user in the file needs no cluster, so an administrator can log in to repair it. */
+    private boolean needsUnknownUsers(Login login) {
+        return !directory.cluster().isKnown()
+                && !login.user().isEmpty()
+                && (login.resumption().isPresent() || !directory.isInFile(login.user()));
+    }
+
+    /** Always completes: with the given result if the queue is full, exceptionally if the task fails. */
+    private <T> CompletionStage<T> look(T ifBusy, Supplier<CompletionStage<T>> task) {
         try {
-            thread.execute(() -> run(response, task));
+            return CompletableFuture.supplyAsync(
+                            () -> {
+                                directory.ofFile();
+                                return task.get();
+                            },
+                            looking)
+                    .thenCompose(result -> result);
         } catch (RejectedExecutionException e) {
-            response.accept(Verdict.BUSY);
+            return CompletableFuture.completedFuture(ifBusy);
         }
     }
 
-    private static void run(Consumer<Verdict> response, Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException | Error e) {
-            LOG.error("authentication failed with an internal error", e);
-            response.accept(Verdict.REJECTED);
-        }
-    }
-
-    private synchronized void look(Attempt attempt, CompletableFuture<Verdict> response) {
-        refresh();
-        String proof = proof(attempt);
-        if (proof.equals(known.get(attempt.subject()))) {
-            response.complete(Verdict.ACCEPTED);
-            return;
-        }
-        HashCheck question = new HashCheck(proof, users);
-        boolean first = !unproven.containsKey(question);
-        unproven.computeIfAbsent(question, key -> new ArrayList<>()).add(response);
-        if (first) { // concurrent identical logins, as from a pool, share one check
-            prove(attempt, question);
-        }
-    }
-
-    private void prove(Attempt attempt, HashCheck question) {
-        Consumer<Verdict> settle = verdict -> settle(attempt, question, verdict);
-        Runnable hash = () -> run(
-                settle, () -> settle.accept(matches(attempt, question.snapshot) ? Verdict.ACCEPTED : Verdict.REJECTED));
-        if (turns.offer(attempt.login().host(), hash)) {
-            hashing.execute(
-                    () -> turns.poll().ifPresent(Runnable::run)); // the next host's task, not necessarily this one
-        } else {
-            settle.accept(Verdict.BUSY);
-        }
-    }
-
-    /** Always computes one hash, so that timing does not reveal names and SCRAM allows no faster guessing. */
-    private boolean matches(Attempt attempt, Users snapshot) {
+    private CompletionStage<Authentication> check(Attempt attempt) {
         Login login = attempt.login();
-        Optional<PasswordHash> kept = snapshot.hashOf(login.user());
-        boolean passwordMatches = kept.orElseGet(snapshot::hashDecoy).matches(login.password()) && kept.isPresent();
-        if (attempt.scram().isEmpty()) {
-            return passwordMatches;
+        if (needsUnknownUsers(login)) {
+            return CompletableFuture.completedFuture(Authentication.REJECTED);
         }
-        byte[] clientKey = Base64.getDecoder().decode(login.password());
-        return snapshot.scramKeysOf(login.user())
-                .filter(keys -> keys.matches(attempt.scram().get(), clientKey))
-                .isPresent();
-    }
-
-    private void settle(Attempt attempt, HashCheck question, Verdict verdict) {
-        if (verdict == Verdict.REJECTED) {
-            LOG.warn(
-                    "authentication failed for {}: {}",
-                    attempt.login(),
-                    attempt.scram().isEmpty()
-                            ? "wrong user name or password"
-                            : "wrong user name or password, or the user was not added with --scram");
+        long version = directory.versionOfNewGrants(); // before the account, so that a later revocation covers it
+        List<Secret> secrets = secretsOf(login.user());
+        StoredLogins cluster = directory.cluster();
+        Optional<Grant> proved = login.resumption()
+                .filter(given -> !secrets.isEmpty())
+                .flatMap(given -> LoginProof.verify(
+                        cluster.policy().logins(), login.user(), given.connection(), given.proof(), cluster.nowMs()));
+        if (proved.isPresent()) {
+            return CompletableFuture.completedFuture(Authentication.granted(login.user(), proved.get()));
         }
-        List<CompletableFuture<Verdict>> responses;
-        synchronized (this) {
-            if (verdict == Verdict.ACCEPTED && users == question.snapshot) {
-                known.put(attempt.subject(), question.proof);
-            }
-            responses = unproven.remove(question);
-        }
-        if (responses != null) {
-            responses.forEach(response -> response.complete(verdict));
-        }
-    }
-
-    private void refresh() {
-        try {
-            Stamp now = Stamp.of(file);
-            if (stamp.filter(now::equals).isPresent()) {
-                return;
-            }
-            users = Users.read(file);
-            stamp = Optional.of(now);
-            known.clear();
-            LOG.info(
-                    "users file reloaded: file={} users={}", file, users.names().size());
-        } catch (IOException e) {
-            if (stamp.isPresent()) { // once, not with each log-in
-                LOG.error("cannot reload the users file; keeping the previous users: file={}", file, e);
-            }
-            stamp = Optional.empty();
-        }
-    }
-
-    /** The cache's HMAC of the credentials, under a random key that never leaves this process. */
-    private String proof(Attempt attempt) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(secret);
-            mac.update(attempt.subject().getBytes(StandardCharsets.UTF_8));
-            mac.update((byte) 0);
-            return Base64.getEncoder()
-                    .encodeToString(mac.doFinal(attempt.login().password().getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("HMAC-SHA256 is not available", e);
-        }
+        return checks.check(attempt, secrets, directory.hashDecoy())
+                .thenApply(result -> result.verdict() == Verdict.ACCEPTED
+                        ? Authentication.granted(login.user(), new Grant(result.secret(), version))
+                        : new Authentication(result.verdict(), Identity.ANONYMOUS));
     }
 }

@@ -33,7 +33,11 @@ final class JaasLogins {
     private static final int MAX_WAITING = 1_000;
     private static final int MAX_WAITING_OF_HOST = 250;
 
+    /** Short, because the directory does not say when a password changes. */
+    private static final long REMEMBERED_NS = TimeUnit.SECONDS.toNanos(10);
+
     private final JaasFile file;
+    private final Rejections<Long> rejectedNs = new Rejections<>();
     private final List<String> groupClasses;
     private final RoundRobinQueue<Runnable> turns = new RoundRobinQueue<>(MAX_WAITING_OF_HOST, MAX_WAITING);
     private final ThreadPoolExecutor threads;
@@ -54,8 +58,20 @@ final class JaasLogins {
     }
 
     CompletionStage<Authentication> identify(Login login) {
+        String digest = rejectedNs.digest(login.user(), login.password());
+        Long lastNs = rejectedNs.get(digest);
+        if (lastNs != null && System.nanoTime() - lastNs < REMEMBERED_NS) {
+            return Rejections.delayed(Authentication.REJECTED);
+        }
         CompletableFuture<Authentication> result = new CompletableFuture<>();
-        if (turns.offer(login.host(), () -> result.complete(check(login)))) {
+        Runnable task = () -> {
+            Authentication checked = check(login);
+            if (checked.verdict() == Authenticator.Verdict.REJECTED) {
+                rejectedNs.put(digest, System.nanoTime());
+            }
+            result.complete(checked);
+        };
+        if (turns.offer(login.host(), login.user(), task)) {
             threads.execute(() -> turns.poll().ifPresent(Runnable::run));
         } else {
             result.complete(Authentication.BUSY);

@@ -7,6 +7,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Optional;
 
 /**
  * What verifies a user's SCRAM logins (RFC 5802, section 3). As text: {@code scram$ITERATIONS$SEED$KEYS}, the last two in
@@ -29,15 +30,21 @@ public final class ScramKeys {
     private final int iterations;
     private final byte[] seed;
     private final byte[] keys;
+    private final Optional<ScramKeys> fallback;
 
     private ScramKeys(int iterations, byte[] seed, byte[] keys) {
+        this(iterations, seed, keys, Optional.empty());
+    }
+
+    private ScramKeys(int iterations, byte[] seed, byte[] keys, Optional<ScramKeys> fallback) {
+        this.fallback = fallback;
         this.iterations = iterations;
         this.seed = seed;
         this.keys = keys;
     }
 
     /** Keys with a new seed that no password matches. */
-    static ScramKeys unmatchable(SecureRandom random) {
+    public static ScramKeys unmatchable(SecureRandom random) {
         byte[] seed = new byte[SEED_BYTES];
         random.nextBytes(seed);
         return new ScramKeys(ITERATIONS, seed, new byte[KEYS_BYTES]);
@@ -89,6 +96,16 @@ public final class ScramKeys {
         }
     }
 
+    /** These keys, and those of the old password for a client that has it. */
+    ScramKeys orElse(ScramKeys old) {
+        return new ScramKeys(iterations, seed, keys, Optional.of(old));
+    }
+
+    /** Those of the old password during a rotation. They have the same salt. */
+    public Optional<ScramKeys> fallback() {
+        return fallback;
+    }
+
     public int iterations() {
         return iterations;
     }
@@ -111,7 +128,7 @@ public final class ScramKeys {
         return Arrays.copyOfRange(keys, at, at + algorithm.keyBytes());
     }
 
-    boolean matches(ScramAlgorithm algorithm, byte[] clientKey) {
+    public boolean matches(ScramAlgorithm algorithm, byte[] clientKey) {
         return MessageDigest.isEqual(storedKey(algorithm), algorithm.hash(clientKey));
     }
 

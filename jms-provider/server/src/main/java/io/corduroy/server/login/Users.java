@@ -16,15 +16,17 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
-/** The contents of a users file: {@code NAME:HASH} lines, with SCRAM keys after a space. Empty lines and # comments are ignored. Immutable. */
+/** The contents of a users file: lines of a name, a colon and an {@link Account}. Empty lines and # comments are ignored. Immutable. */
 public final class Users {
 
     private static final int MAX_NAME = 255;
@@ -32,17 +34,27 @@ public final class Users {
             "# Corduroy users, one NAME:HASH per line. Edit with \"corduroy user\"; changes apply without a restart.";
     private static final Set<PosixFilePermission> OWNERS_ONLY = PosixFilePermissions.fromString("rw-------");
 
-    private final SortedMap<String, PasswordHash> byName;
-    private final SortedMap<String, ScramKeys> scram;
+    private final SortedMap<String, Account> byName;
+    private final PasswordHash hashDecoy;
 
-    private Users(SortedMap<String, PasswordHash> byName, SortedMap<String, ScramKeys> scram) {
+    private Users(SortedMap<String, Account> byName) {
         this.byName = byName;
-        this.scram = scram;
+        hashDecoy = PasswordHash.decoyOf(byName.values().stream()
+                .flatMap(account -> account.secrets().stream())
+                .map(Account.Secret::hash)
+                .toList());
     }
 
     /** No user. */
     public static Users none() {
-        return new Users(new TreeMap<>(), new TreeMap<>());
+        return new Users(new TreeMap<>());
+    }
+
+    /** From the texts of their accounts, by name. */
+    public static Users of(Map<String, String> accounts) {
+        TreeMap<String, Account> byName = new TreeMap<>();
+        accounts.forEach((name, text) -> byName.put(name, Account.parse(text)));
+        return new Users(byName);
     }
 
     /**
@@ -52,8 +64,7 @@ public final class Users {
      * @throws IOException if it is unreadable or malformed; the message names file and line
      */
     public static Users read(Path file) throws IOException {
-        TreeMap<String, PasswordHash> byName = new TreeMap<>();
-        TreeMap<String, ScramKeys> scram = new TreeMap<>();
+        TreeMap<String, Account> byName = new TreeMap<>();
         List<String> lines = TextLines.read(file);
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();
@@ -67,29 +78,22 @@ public final class Users {
                         place + "invalid users file: expected NAME:HASH, as written by \"corduroy user add\"");
             }
             String name = line.substring(0, colon).strip();
-            String[] secrets = line.substring(colon + 1).strip().split("\\s+", 2);
             try {
-                if (byName.put(name, PasswordHash.parse(secrets[0])) != null) {
+                if (byName.put(name, Account.parse(line.substring(colon + 1))) != null) {
                     throw new IOException(place + "duplicate user \"" + name + "\"");
-                }
-                if (secrets.length > 1) {
-                    scram.put(name, ScramKeys.parse(secrets[1]));
                 }
             } catch (IllegalArgumentException e) {
                 throw new IOException(place + e.getMessage(), e);
             }
         }
-        return new Users(byName, scram);
+        return new Users(byName);
     }
 
     /** Replaces the file atomically, keeping its owner and permissions. A new file is readable by its owner only. */
     public void write(Path file) throws IOException {
         StringBuilder text = new StringBuilder(HEAD).append('\n');
-        byName.forEach((name, hash) -> {
-            text.append(name).append(':').append(hash.toText());
-            scramKeysOf(name).ifPresent(keys -> text.append(' ').append(keys.toText()));
-            text.append('\n');
-        });
+        byName.forEach((name, account) ->
+                text.append(name).append(':').append(account.toText()).append('\n'));
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Path next = Files.createTempFile(target.getParent(), target.getFileName() + ".", ".new", ownersOnly());
         try {
@@ -134,6 +138,18 @@ public final class Users {
      *     its ends, no # at its beginning
      */
     public Users with(String name, PasswordHash hash) {
+        return with(name, Account.of(new Account.Secret(hash, Optional.empty())));
+    }
+
+    /** The same with a user added or replaced; see {@link #with(String, PasswordHash)}. */
+    public Users with(String name, Account account) {
+        requireName(name);
+        TreeMap<String, Account> changed = new TreeMap<>(byName);
+        changed.put(name, account);
+        return new Users(changed);
+    }
+
+    static void requireName(String name) {
         boolean wrong = name.isEmpty()
                 || name.length() > MAX_NAME
                 || !name.equals(name.strip())
@@ -144,9 +160,6 @@ public final class Users {
             throw new IllegalArgumentException("\"" + name + "\" is not a valid user name: 1 to " + MAX_NAME
                     + " characters, no colon or control character, no surrounding spaces, no leading #");
         }
-        TreeMap<String, PasswordHash> changed = new TreeMap<>(byName);
-        changed.put(name, hash);
-        return new Users(changed, without(name).scram);
     }
 
     /**
@@ -155,21 +168,16 @@ public final class Users {
      * @param hash of the same password
      */
     public Users withScram(String name, PasswordHash hash, String password, SecureRandom random) {
-        Users plain = with(name, hash);
-        TreeMap<String, ScramKeys> changed = new TreeMap<>(scram);
-        changed.put(
-                name,
-                scramDecoy().orElseGet(() -> ScramKeys.unmatchable(random)).derive(name, password));
-        return new Users(plain.byName, changed);
+        ScramKeys keys =
+                scramDecoy().orElseGet(() -> ScramKeys.unmatchable(random)).derive(name, password);
+        return with(name, Account.of(new Account.Secret(hash, Optional.of(keys))));
     }
 
     /** The same without a user. */
     public Users without(String name) {
-        TreeMap<String, PasswordHash> changed = new TreeMap<>(byName);
+        TreeMap<String, Account> changed = new TreeMap<>(byName);
         changed.remove(name);
-        TreeMap<String, ScramKeys> keys = new TreeMap<>(scram);
-        keys.remove(name);
-        return new Users(changed, keys);
+        return new Users(changed);
     }
 
     /** The names, in order. */
@@ -177,28 +185,35 @@ public final class Users {
         return Collections.unmodifiableSortedSet(new TreeSet<>(byName.keySet()));
     }
 
-    /** A user's password hash. */
-    Optional<PasswordHash> hashOf(String name) {
+    /** A user's passwords. */
+    public Optional<Account> accountOf(String name) {
         return Optional.ofNullable(byName.get(name));
+    }
+
+    boolean isEnabled(String name) {
+        return accountOf(name).filter(account -> !account.disabled()).isPresent();
+    }
+
+    Set<String> enabled() {
+        return byName.keySet().stream().filter(this::isEnabled).collect(Collectors.toSet());
     }
 
     /** What the password of an unknown user is checked against, so that the time taken does not reveal names. */
     PasswordHash hashDecoy() {
-        return PasswordHash.decoyOf(byName.values());
+        return hashDecoy;
     }
 
     /** Whether a user can log in with SCRAM. */
     public boolean hasScram(String name) {
-        return scram.containsKey(name);
-    }
-
-    Optional<ScramKeys> scramKeysOf(String name) {
-        return Optional.ofNullable(scram.get(name));
+        return accountOf(name).flatMap(account -> account.current().scram()).isPresent();
     }
 
     /** Keys with this file's seed that no password matches; empty if no user has keys. */
-    Optional<ScramKeys> scramDecoy() {
-        return scram.values().stream().findFirst().map(ScramKeys::decoy);
+    public Optional<ScramKeys> scramDecoy() {
+        return byName.values().stream()
+                .flatMap(account -> account.current().scram().stream())
+                .findFirst()
+                .map(ScramKeys::decoy);
     }
 
     /** Names only. */

@@ -11,9 +11,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 class FileAuthenticatorTest {
 
     private static final SecureRandom RANDOM = new SecureRandom();
-    /** Enough to keep the hashing thread busy while a test looks at it. Later guesses are cheap, since they outlast the test. */
-    private static final int SLOW_GUESSES = 5;
 
     private static final Users ALICE = Users.none().with("alice", PasswordHash.of("wonder", 10, RANDOM));
 
@@ -117,25 +116,70 @@ class FileAuthenticatorTest {
 
     @Test
     void guessingFromOneAddressDelaysNoOther() throws Exception {
-        ALICE.with("slow", PasswordHash.of("wonder", PasswordHash.ITERATIONS, RANDOM))
-                .write(file);
-        AtomicInteger guessed = new AtomicInteger();
+        Users.none().with("alice", PasswordHash.of("wonder", 2_000, RANDOM)).write(file);
         List<CompletableFuture<Verdict>> guesses = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
-            CompletableFuture<Verdict> guess = authenticator
-                    .authenticate(new Login(i < SLOW_GUESSES ? "slow" : "alice", "guess" + i, "10.0.0.1:" + i))
-                    .toCompletableFuture();
-            guesses.add(guess.whenComplete((verdict, failure) -> guessed.incrementAndGet()));
+            guesses.add(authenticator
+                    .authenticate(new Login("alice", "guess" + i, "10.0.0.1:" + i))
+                    .toCompletableFuture());
         }
-        assertThat(guesses.get(299))
-                .succeedsWithin(60, TimeUnit.SECONDS)
-                .isEqualTo(Verdict.BUSY); // all have come by now
-        int before = guessed.get();
 
-        assertThat(verdict("alice", "wonder")).isEqualTo(Verdict.ACCEPTED);
+        CompletableFuture<Boolean> overtakes = authenticator
+                .authenticate(new Login("alice", "wonder", "here"))
+                .thenApply(verdict ->
+                        verdict == Verdict.ACCEPTED && guesses.stream().anyMatch(guess -> !guess.isDone()))
+                .toCompletableFuture();
 
-        assertThat(guessed.get() - before).as("guesses that came first").isLessThanOrEqualTo(2);
-        assertThat(guesses.get(0)).succeedsWithin(60, TimeUnit.SECONDS).isEqualTo(Verdict.REJECTED);
+        assertThat(overtakes.get()).isTrue();
+        assertThat(guesses).map(CompletableFuture::join).containsOnly(Verdict.REJECTED, Verdict.BUSY);
+    }
+
+    @Test
+    void eachPasswordIsHashedOnceWhileItsUserIsUnchanged() throws Exception {
+        for (int i = 0; i < 2; i++) {
+            assertThat(verdict("alice", "wonder")).isEqualTo(Verdict.ACCEPTED);
+            assertThat(verdict("alice", "outdated")).isEqualTo(Verdict.REJECTED);
+            ALICE.with("newcomer" + i, PasswordHash.of("new", 10, RANDOM)).write(file);
+        }
+
+        assertThat(authenticator.hashCount()).isEqualTo(2);
+    }
+
+    @Test
+    void manyUsersOfOneAddressAllGetTheirTurn() {
+        List<CompletableFuture<Verdict>> responses = new ArrayList<>();
+        for (int i = 0; i < 300; i++) {
+            responses.add(authenticator
+                    .authenticate(new Login("u" + i, "secret", "10.0.0.1:" + i))
+                    .toCompletableFuture());
+        }
+
+        assertThat(responses).map(CompletableFuture::join).containsOnly(Verdict.REJECTED);
+    }
+
+    @Test
+    void acceptsAHashOfArtemis() throws Exception {
+        Files.writeString(
+                file,
+                "app:ENC(1024:64A809F6D1A4A90ECCFB01E3F5DE357B30E4A26B6F5870609E13F9584E7CA90D:E5280ECEF834B797052F22BC2240BF57DCA5CC9B08721CC86643578717150230680E15E7BFF5ED06A5BD9E4AD12439B8D6349D79663875AC1C2ECFD07EFE3ADF)\n");
+        Users.read(file).write(file);
+
+        assertThat(verdict("app", "secret")).isEqualTo(Verdict.ACCEPTED);
+        assertThat(verdict("app", "Secret")).isEqualTo(Verdict.REJECTED);
+    }
+
+    @Test
+    void aFileThatIsBeingRewrittenEndsNoConnection() throws Exception {
+        UserDirectory users = authenticator.directory().orElseThrow();
+        Optional<Grant> grant = Optional.of(new Grant(1, 0));
+        Files.writeString(file, "");
+        assertThat(List.of(users.poll(), users.poll(), users.poll())).allMatch(Set::isEmpty);
+        Files.writeString(file, "# the first line\n");
+        assertThat(users.poll()).isEmpty();
+        assertThat(users.endOf("alice", "c", grant)).isEmpty();
+
+        assertThat(users.poll()).containsExactly("alice");
+        assertThat(users.endOf("alice", "c", grant)).isPresent();
     }
 
     @Test

@@ -131,16 +131,19 @@ class LdapTest {
 
         for (int result : List.of(19, 49, 50, 53)) {
             bindResults.put("cn=alice,dc=test", result);
-            assertThat(login(authenticator, "alice", "right"))
+            assertThat(login(authenticator, "alice", "right" + result))
                     .as("result " + result)
                     .isEqualTo(Authentication.REJECTED);
         }
         for (int result : List.of(51, 52, 80)) {
             bindResults.put("cn=alice,dc=test", result);
-            assertThat(login(authenticator, "alice", "right"))
+            assertThat(login(authenticator, "alice", "right" + result))
                     .as("result " + result)
                     .isEqualTo(Authentication.BUSY);
         }
+        assertThat(login(authenticator, "alice", "right49"))
+                .as("remembered, so the busy directory is not asked")
+                .isEqualTo(Authentication.REJECTED);
     }
 
     @Test

@@ -5,11 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RoundRobinQueueTest {
 
     private final RoundRobinQueue<String> turns = new RoundRobinQueue<>(3, 5);
+
+    @Test
+    void theUsersOfAPeerTakeTurnsToo() {
+        RoundRobinQueue<String> queue = new RoundRobinQueue<>(2, 3, 5);
+        assertThat(Stream.of("a", "a", "a", "b", "c").map(user -> queue.offer("one", user, user)))
+                .containsExactly(true, true, false, true, false);
+        queue.offer("two", "a", "other");
+
+        assertThat(Stream.generate(queue::poll).limit(5).flatMap(Optional::stream))
+                .containsExactly("a", "other", "b", "a");
+    }
 
     private List<String> all() {
         List<String> taken = new ArrayList<>();

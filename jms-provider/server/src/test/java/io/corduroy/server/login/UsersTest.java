@@ -35,7 +35,12 @@ class UsersTest {
         Users.none().with("bob", HASH).with("alice b.", HASH).without("bob").write(file);
 
         assertThat(Users.read(file).names()).containsExactly("alice b.");
-        assertThat(Users.read(file).hashOf("alice b.").orElseThrow().matches("secret"))
+        assertThat(Users.read(file)
+                        .accountOf("alice b.")
+                        .orElseThrow()
+                        .current()
+                        .hash()
+                        .matches("secret"))
                 .isTrue();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");

@@ -132,6 +132,13 @@ final class VerbInputs implements Catalogue {
                         TRANSACTION_FORGET,
                         MIRROR_LIST,
                         MIRROR_FORGET,
+                        AdminVerb.USER_LIST,
+                        AdminVerb.USER_ADD,
+                        AdminVerb.USER_PASSWORD,
+                        AdminVerb.USER_DROP_OLD,
+                        AdminVerb.USER_DISABLE,
+                        AdminVerb.USER_ENABLE,
+                        AdminVerb.USER_REMOVE,
                         CLUSTER_STATUS,
                         CLUSTER_PROBLEMS,
                         CLUSTER_PARTITIONS,
@@ -165,6 +172,7 @@ final class VerbInputs implements Catalogue {
                         VerbInputs::manyClients,
                         CONNECTION_LIST,
                         CONNECTION_CLOSE,
+                        AdminVerb.CONNECTION_CLOSE_ALL,
                         CONSUMER_LIST,
                         TRANSACTION_LIST),
                 input(
@@ -360,6 +368,8 @@ final class VerbInputs implements Catalogue {
                     .isPositive();
             assertThat(calls.flood(CALLERS, TRANSACTION_LIST)).isPositive();
             assertThat(calls.must(CONSUMER_LIST, "pattern", "qq*")).hasSize(Target.size(20, 1_000));
+            assertThat(calls.flood(CALLERS, AdminVerb.CONNECTION_CLOSE_ALL, "address", "127.0.0.1", "dry-run", "true"))
+                    .isPositive();
             String victim = calls.must(CONNECTION_LIST, "client", "ccc0").get(0).getOrDefault("connection", "");
             assertThat(calls.flood(CALLERS, CONNECTION_CLOSE, "connection", victim))
                     .isPositive();

@@ -1,0 +1,119 @@
+package io.corduroy.server.login;
+
+import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.broker.access.LoginTable;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.Set;
+
+/** The users of a node's file and those that its cluster stores, and whether their logins still hold. The file wins. Any thread. */
+public final class UserDirectory {
+    private final UsersFile file;
+    private final ScramKeys dummyKeys = ScramKeys.unmatchable(new SecureRandom());
+    private volatile StoredLogins cluster = StoredLogins.NONE;
+    private volatile Parsed parsed = new Parsed(0, Users.none());
+
+    private record Parsed(long version, Users users) {}
+
+    UserDirectory(UsersFile file) {
+        this.file = file;
+    }
+
+    /** Adds the users of the node's cluster. */
+    public void join(StoredLogins stored) {
+        cluster = stored;
+    }
+
+    StoredLogins cluster() {
+        return cluster;
+    }
+
+    /** Reads the file if it has changed, which may block. */
+    public Users ofFile() {
+        return file.reload();
+    }
+
+    /** Call about once a second; it may block. Returns the users that have left the file and are not stored either. */
+    public Set<String> poll() {
+        Set<String> gone = file.poll();
+        gone.removeIf(name -> !isInFile(name) && isStoredAndEnabled(name));
+        return gone;
+    }
+
+    Optional<Account> accountOf(String name) {
+        return file.users().accountOf(name).or(() -> storedAccountOf(name));
+    }
+
+    boolean isInFile(String name) {
+        return file.users().accountOf(name).isPresent();
+    }
+
+    private Optional<Account> storedAccountOf(String name) {
+        return Optional.ofNullable(cluster.policy().logins().accounts().get(name))
+                .map(Account::parse);
+    }
+
+    private boolean isStoredAndEnabled(String name) {
+        return storedAccountOf(name).filter(account -> !account.disabled()).isPresent();
+    }
+
+    private Users stored() {
+        AccessPolicy policy = cluster.policy();
+        Parsed last = parsed;
+        if (last.version() != policy.version()) {
+            last = new Parsed(policy.version(), Users.of(policy.logins().accounts()));
+            parsed = last;
+        }
+        return last.users();
+    }
+
+    PasswordHash hashDecoy() {
+        PasswordHash ofFile = file.users().hashDecoy();
+        PasswordHash ofCluster = stored().hashDecoy();
+        return ofFile.isMuchFasterThan(ofCluster) ? ofCluster : ofFile;
+    }
+
+    /** Keys that no password matches, with the seed that new keys should share. */
+    public ScramKeys scramDecoy() {
+        return stored().scramDecoy().or(file.users()::scramDecoy).orElse(dummyKeys);
+    }
+
+    /** Versions follow the clock, which therefore stands in while the policy is unknown. */
+    long versionOfNewGrants() {
+        return cluster.isKnown() ? cluster.policy().version() : cluster.nowMs();
+    }
+
+    /** Why a connection must end; empty if it may go on. Without a grant, it has logged in by other means than a password. */
+    public Optional<String> endOf(String user, String connection, Optional<Grant> grant) {
+        boolean exists = file.keeps(user) || (!isInFile(user) && isStoredAndEnabled(user));
+        if (!exists && (grant.isPresent() || accountOf(user).isPresent())) {
+            return Optional.of("the user was removed or disabled");
+        }
+        return grant.filter(held -> cluster.policy().logins().revokes(user, connection, held.version()))
+                .map(revoked -> "the user was removed or disabled, or an administrator has closed the connection");
+    }
+
+    /** A proof of a login, for its connection; empty while the cluster has no key. */
+    public Optional<String> proofOf(String user, String connection, Grant grant) {
+        LoginTable table = cluster.policy().logins();
+        return table.proofKey().isEmpty()
+                ? Optional.empty()
+                : Optional.of(LoginProof.issue(table, user, connection, grant, cluster.nowMs()));
+    }
+
+    /** Changes when the earlier proofs become void. */
+    public int proofKeyId() {
+        return cluster.policy().logins().proofKey().hashCode();
+    }
+
+    /** Which password a connection has logged in with: current, old, or replaced if that no longer works. */
+    public String passwordOf(String user, Grant grant) {
+        int index = accountOf(user)
+                .map(account -> account.secrets().stream()
+                        .map(Account.Secret::id)
+                        .toList()
+                        .indexOf(grant.secret()))
+                .orElse(-1);
+        return index < 0 ? "replaced" : index == 0 ? "current" : "old";
+    }
+}
