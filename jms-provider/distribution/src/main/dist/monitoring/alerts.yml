@@ -12,7 +12,7 @@ groups:
           description: 'Check the process and its log.'
       # The severity comes from the metric. The kinds that are left out have rules of their own.
       - alert: CorduroyNodeProblem
-        expr: max by (job, node_id, kind, severity) (corduroy_problem_active{kind!~"partition-offline|out-of-sync|disk-low"})
+        expr: max by (job, node_id, kind, severity) (corduroy_problem_active{kind!~"partition-offline|out-of-sync|disk-low|certificate-expiring"})
         for: 1m
         annotations:
           summary: 'Node {{ $labels.node_id }} has the problem {{ $labels.kind }}.'

@@ -525,6 +525,11 @@ public final class PartitionLog {
         space.setWantedElsewhere(wanted);
     }
 
+    /** Says whether little of the disk is free. The log then keeps no segments for reuse either. */
+    public void setSpaceScarce(boolean scarce) {
+        space.setScarce(scarce);
+    }
+
     /** Whether this log, or another one on the same disk, is out of space. */
     public boolean isShortOfSpace() {
         return space.isShort();

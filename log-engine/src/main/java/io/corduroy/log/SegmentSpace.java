@@ -24,6 +24,7 @@ final class SegmentSpace {
     private boolean outOfSpace;
 
     private boolean wantedElsewhere;
+    private boolean scarce;
     private long retryAtMs;
 
     SegmentSpace(LogConfig config, long nextSpareNumber) {
@@ -61,13 +62,13 @@ final class SegmentSpace {
 
     /** How many spares are worth keeping. */
     int maxSpareCount() {
-        return isShort() ? config.spareSegments() : config.maxSpareSegments();
+        return scarce || isShort() ? config.spareSegments() : config.maxSpareSegments();
     }
 
     /** Gives up the spares whose space is needed for something else, and returns their names. */
     List<String> takeSurplus() {
         List<String> names = new ArrayList<>();
-        while (isShort() && fullSizeCount() > config.spareSegments()) {
+        while ((scarce || isShort()) && fullSizeCount() > config.spareSegments()) {
             MaintenanceTask.Spare spare = spares.removeLast();
             spareBytes -= spare.sizeBytes();
             names.add(spare.name());
@@ -146,6 +147,10 @@ final class SegmentSpace {
 
     void setWantedElsewhere(boolean wanted) {
         wantedElsewhere = wanted;
+    }
+
+    void setScarce(boolean value) {
+        scarce = value;
     }
 
     /** Whether this log or another one on its disk is out of space. */

@@ -37,7 +37,7 @@ public final class ReloadingTls {
     private final List<Path> files;
 
     private SslContext current;
-    private Optional<Instant> expiry = Optional.empty();
+    private Optional<Validity> validity = Optional.empty();
     private List<Long> checksums;
     private long checkedNs;
 
@@ -78,9 +78,14 @@ public final class ReloadingTls {
     }
 
     /** The earliest expiry in the chain that a listener presents. */
-    public synchronized Optional<Instant> expiry() {
+    public Optional<Instant> expiry() {
+        return validity().map(Validity::until);
+    }
+
+    /** Of the certificate that expires first in that chain. */
+    public synchronized Optional<Validity> validity() {
         reloadIfChanged();
-        return expiry;
+        return validity;
     }
 
     synchronized SslContext current() {
@@ -114,7 +119,7 @@ public final class ReloadingTls {
             return TlsContexts.connecting(options);
         }
         SslContext loaded = TlsContexts.listening(options);
-        expiry = TlsContexts.expiry(options.identity().orElseThrow());
+        validity = TlsContexts.validity(options.identity().orElseThrow());
         return loaded;
     }
 

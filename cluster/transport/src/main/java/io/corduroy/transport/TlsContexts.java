@@ -18,7 +18,6 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -111,14 +110,12 @@ final class TlsContexts {
         }
     }
 
-    /** The earliest expiry in the certificate chains of an identity. */
-    @SuppressWarnings("JavaUtilDate") // certificates have no other type for it
-    static Optional<Instant> expiry(Material identity) throws IOException {
+    /** Of the certificate that expires first in the chains of an identity. */
+    static Optional<Validity> validity(Material identity) throws IOException {
         try {
             return chains(identity).stream()
-                    .map(certificate ->
-                            ((X509Certificate) certificate).getNotAfter().toInstant())
-                    .min(Comparator.naturalOrder());
+                    .map(certificate -> Validity.of((X509Certificate) certificate))
+                    .min(Comparator.comparing(Validity::until));
         } catch (GeneralSecurityException e) {
             throw unusable(identity, e);
         }

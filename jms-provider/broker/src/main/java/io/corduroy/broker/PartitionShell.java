@@ -53,6 +53,11 @@ public interface PartitionShell {
         return false;
     }
 
+    /** Whether little of this node's disk is free. Every partition then deletes its dead segments without delay. */
+    default boolean isSpaceScarce() {
+        return false;
+    }
+
     /** How far a mirror may be behind and still have the log kept for it; 0 while the disk is full. */
     default long mirrorKeepBytes() {
         return 0;

@@ -60,6 +60,11 @@ record ShellEffects(int partition, PartitionShell shell) implements Effects {
     }
 
     @Override
+    public boolean isSpaceScarce() {
+        return shell.isSpaceScarce();
+    }
+
+    @Override
     public long mirrorKeepBytes() {
         return shell.mirrorKeepBytes();
     }

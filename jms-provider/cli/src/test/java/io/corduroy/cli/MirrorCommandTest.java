@@ -299,6 +299,9 @@ class MirrorCommandTest extends MirrorFixture {
         Await.until("the metrics name the mirror", () -> source.metrics().text().contains("mirror-absent"));
         assertThat(CommandRun.of("cluster", "status", "--check", "--url", url).err())
                 .contains("mirror-absent", "corduroy mirror forget");
+
+        new Running().awaitCut();
+        Await.until("the problem has ended", () -> !source.metrics().text().contains("kind=\"mirror-"));
     }
 
     @Test
@@ -309,7 +312,7 @@ class MirrorCommandTest extends MirrorFixture {
         assertThat(mirror("switch").out()).contains("Switched");
         mirror.result.get().orElseThrow().node().close();
         source.close();
-        serve("source");
+        Node restarted = serve("source");
 
         assertThatThrownBy(() -> {
                     try (Connection connection =
@@ -324,5 +327,6 @@ class MirrorCommandTest extends MirrorFixture {
                 .isZero();
         send("orders", "a");
         send("invoices", "b");
+        Await.until("the problem has ended", () -> !restarted.metrics().text().contains("kind=\"fenced\""));
     }
 }

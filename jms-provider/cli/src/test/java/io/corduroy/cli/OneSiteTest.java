@@ -96,11 +96,14 @@ class OneSiteTest extends MirrorFixture {
         assertThat(isFenced()).isFalse();
         other.close();
         promoted.close();
-        FormerSource.fenceFrom(serveWest());
+        Node restarted = serveWest();
+        FormerSource.fenceFrom(restarted);
+        assertThat(restarted.metrics().text()).contains("fence-pending");
         serve("source");
 
         Await.until("it has fenced its source", () -> Files.notExists(toFence()));
         assertThat(isFenced()).isTrue();
+        Await.until("the problem has ended", () -> !restarted.metrics().text().contains("fence-pending"));
     }
 
     @Test

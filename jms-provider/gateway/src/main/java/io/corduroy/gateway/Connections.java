@@ -1,5 +1,7 @@
 package io.corduroy.gateway;
 
+import io.corduroy.client.engine.Failure;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.listener.OrderlyStop;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +17,9 @@ import java.util.function.Function;
 /** A node's gateway connections, of all protocols. Hands a client's name over to its next login, and ends them all. Any thread. */
 final class Connections implements OrderlyStop {
     private static final String VACATE = "gateway.vacate";
+    private static final Failure STOPPING = Failure.refused(ErrorCode.SHUTTING_DOWN, "the server is shutting down");
+    private static final Failure DRAINED =
+            Failure.refused(ErrorCode.SHUTTING_DOWN, "this node is drained; connect to another node");
 
     /** What a login asks for, once its user is authenticated. The fields are those of {@link Login}. */
     record Claim(String clientId, String instance, String user) {
@@ -34,26 +39,31 @@ final class Connections implements OrderlyStop {
         CompletableFuture<?> vacateFor(Claim claim);
 
         /** Completes when it has ended. */
-        CompletableFuture<?> stop();
+        CompletableFuture<?> stop(Failure why);
     }
 
     private final GatewayNode context;
     private final Map<String, Set<Member>> byName = new HashMap<>();
     private boolean stopping;
+    private boolean drained;
 
     Connections(GatewayNode context) {
         this.context = context;
         context.serve(VACATE, this::onVacate);
     }
 
-    /** Completes when no earlier connection of this node is about to free the name. Empty if the node is stopping. */
+    /** Completes when no earlier connection of this node is about to free the name. Empty while it {@linkplain #refusal refuses} logins. */
     synchronized Optional<CompletionStage<?>> enter(Claim claim, Member member) {
-        if (stopping) {
+        if (stopping || drained) {
             return Optional.empty();
         }
         CompletionStage<?> free = vacate(claim);
         byName.computeIfAbsent(claim.name(), first -> new LinkedHashSet<>(2)).add(member);
         return Optional.of(free);
+    }
+
+    synchronized Failure refusal() {
+        return stopping ? STOPPING : DRAINED;
     }
 
     synchronized void leave(Claim claim, Member member) {
@@ -89,9 +99,21 @@ final class Connections implements OrderlyStop {
     @Override
     public synchronized CompletionStage<?> stop() {
         stopping = true;
+        return dismissAll(STOPPING);
+    }
+
+    @Override
+    public synchronized void setDrained(boolean value) {
+        if (value && !drained && !stopping) {
+            CompletableFuture<?> unused = dismissAll(DRAINED);
+        }
+        drained = value;
+    }
+
+    private CompletableFuture<?> dismissAll(Failure why) {
         List<Member> members = new ArrayList<>();
         byName.values().forEach(members::addAll);
-        return all(members, Member::stop);
+        return all(members, each -> each.stop(why));
     }
 
     private static <T> CompletableFuture<?> all(List<T> each, Function<T, CompletableFuture<?>> call) {

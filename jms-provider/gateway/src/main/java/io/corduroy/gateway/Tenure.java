@@ -19,7 +19,6 @@ final class Tenure implements Connections.Member {
     private static final int GOODBYE_MS = 500;
 
     private static final int OTHER_NODES_MS = 5_000;
-    private static final Failure STOPPING = Failure.refused(ErrorCode.SHUTTING_DOWN, "the server is shutting down");
 
     private final Connections all;
     private final Link<?> socket;
@@ -28,6 +27,7 @@ final class Tenure implements Connections.Member {
     private final CompletableFuture<Nothing> ended = new CompletableFuture<>();
     private Connections.@Nullable Claim claim;
     private boolean closing;
+    private boolean dismissed;
 
     Tenure(Connections all, Link<?> socket, Login login, GatewayConnection.Listener listener) {
         this.all = all;
@@ -63,7 +63,7 @@ final class Tenure implements Connections.Member {
             all.enter(own, this)
                     .ifPresentOrElse(
                             free -> free.thenRun(() -> onLoop(() -> unlessClosed.accept(first))),
-                            () -> completion.onFailed(STOPPING));
+                            () -> completion.onFailed(all.refusal()));
         });
     }
 
@@ -113,10 +113,11 @@ final class Tenure implements Connections.Member {
     }
 
     @Override
-    public CompletableFuture<?> stop() {
+    public CompletableFuture<?> stop(Failure why) {
         onLoop(() -> {
-            if (!closing) {
-                listener.onDismissed(STOPPING);
+            if (!closing && !dismissed) {
+                dismissed = true;
+                listener.onDismissed(why);
             }
         });
         return ended;

@@ -97,11 +97,14 @@ final class Router implements AutoCloseable {
 
     private CompletableFuture<Response> route(Request request) {
         String path = request.path();
-        if (path.equals(Routes.LIVE) || path.equals(Routes.READY)) {
+        if (path.equals(Routes.LIVE) || path.equals(Routes.READY) || path.equals(Routes.TRAFFIC)) {
             requireRead(request);
-            Optional<String> problem = path.endsWith("ready")
-                    ? context.notReady().get()
-                    : context.node().stall();
+            Optional<String> problem = path.equals(Routes.LIVE)
+                    ? context.node().stall()
+                    : context.notReady().get();
+            if (path.equals(Routes.TRAFFIC) && context.node().topology().isDrained()) {
+                problem = Optional.of("this node is drained");
+            }
             return CompletableFuture.completedFuture(
                     problem.map(why -> Json.response(503, Json.object("status", "DOWN", "reason", why)))
                             .orElseGet(() -> Json.response(200, Json.object("status", "UP"))));

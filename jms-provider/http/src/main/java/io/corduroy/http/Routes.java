@@ -9,6 +9,7 @@ import java.util.Set;
 public final class Routes {
     static final String LIVE = "/health/live";
     static final String READY = "/health/ready";
+    static final String TRAFFIC = "/health/traffic";
     static final String METRICS = "/metrics";
     static final String OPEN_API = Router.API + "openapi.json";
 
@@ -16,7 +17,7 @@ public final class Routes {
 
     /** All paths; {@code /} stands for the console's files. */
     public static Set<String> all() {
-        Set<String> paths = new LinkedHashSet<>(List.of("/", LIVE, READY, METRICS, OPEN_API));
+        Set<String> paths = new LinkedHashSet<>(List.of("/", LIVE, READY, TRAFFIC, METRICS, OPEN_API));
         if (OpenApi.describe().get("paths") instanceof Map<?, ?> described) {
             described.keySet().forEach(path -> paths.add(path.toString()));
         }

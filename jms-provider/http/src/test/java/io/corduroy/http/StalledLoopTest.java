@@ -43,6 +43,9 @@ class StalledLoopTest {
 
             client.join();
             TestNode.await(() -> "200", () -> node.get("/health/live").status() == 200);
+            TestNode.await(
+                    () -> "its end",
+                    () -> !node.ok("cluster/problems").column("problem").contains("loop-stalled"));
         }
     }
 

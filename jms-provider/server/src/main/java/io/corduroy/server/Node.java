@@ -379,6 +379,7 @@ public final class Node implements AutoCloseable {
 
     private void startMetrics() throws IOException {
         NodeCertificates certificates = new NodeCertificates(config);
+        health.watch(certificates);
         Optional<String> jmxPlace =
                 config.get(Settings.METRICS_JMX) ? Optional.of(host.storage.location()) : Optional.empty();
         metrics = resources.own(

@@ -5,6 +5,7 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.transport.ReloadingTls;
 import io.corduroy.transport.TlsOptions;
+import io.corduroy.transport.Validity;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
@@ -32,5 +33,12 @@ final class NodeCertificates {
         Map<String, Instant> expiry = new TreeMap<>();
         byListener.forEach((listener, tls) -> tls.expiry().ifPresent(time -> expiry.put(listener, time)));
         return expiry;
+    }
+
+    /** By listener. Reads files. */
+    Map<String, Validity> validity() {
+        Map<String, Validity> validity = new TreeMap<>();
+        byListener.forEach((listener, tls) -> tls.validity().ifPresent(found -> validity.put(listener, found)));
+        return validity;
     }
 }

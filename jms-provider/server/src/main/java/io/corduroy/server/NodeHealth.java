@@ -3,22 +3,30 @@ package io.corduroy.server;
 import io.corduroy.log.storage.DiskFullException;
 import io.corduroy.metadata.DiskCondition;
 import io.corduroy.server.disk.DiskWatch;
+import io.corduroy.server.health.FileCondition;
 import io.corduroy.server.health.FreeSpace;
 import io.corduroy.server.health.NodeCondition;
 import io.corduroy.server.health.Problem;
 import io.corduroy.server.health.ProblemLog;
+import io.corduroy.server.mirror.StoredSource;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.transport.SharedThread;
 import io.corduroy.transport.TaskGuard;
+import io.corduroy.transport.Validity;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +47,8 @@ final class NodeHealth implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicBoolean measuring = new AtomicBoolean();
     private volatile FreeSpace space = FreeSpace.NONE;
+    private volatile FileCondition files = FileCondition.UNKNOWN;
+    private volatile Supplier<Map<String, Validity>> certificates = Map::of;
 
     NodeHealth(NodePartitions host, NodeMode mode, LoopWatchdog watchdog, NodeListeners listeners) {
         this.host = host;
@@ -48,8 +58,12 @@ final class NodeHealth implements AutoCloseable {
     }
 
     void start() {
-        measureSpace();
+        readFiles();
         SharedThread.of(this::run, "corduroy-health").start();
+    }
+
+    void watch(NodeCertificates own) {
+        certificates = own::validity;
     }
 
     /** Of all nodes, by node and kind. */
@@ -77,7 +91,7 @@ final class NodeHealth implements AutoCloseable {
                 .filter(runner -> runner.failure().isPresent())
                 .map(PartitionRunner::number)
                 .toList();
-        return new NodeCondition(
+        List<Problem> running = new NodeCondition(
                         disk(),
                         space,
                         watchdog.stall(),
@@ -86,6 +100,8 @@ final class NodeHealth implements AutoCloseable {
                         host.neighbours().fence().rejection(),
                         host.runners().get(0).mirrors())
                 .problems(host.node());
+        return Stream.concat(running.stream(), files.problems(host.node(), Instant.now()).stream())
+                .toList();
     }
 
     /** One failed write stops a partition, and the server may exit before the watch has seen the errors last. */
@@ -111,9 +127,10 @@ final class NodeHealth implements AutoCloseable {
 
     private void poll() {
         try {
+            listeners.followDrain();
             publish();
-            if (host.config().dataDirectory().isPresent() && measuring.compareAndSet(false, true)) {
-                host.disks.read().submit(this::measureSpace);
+            if (measuring.compareAndSet(false, true)) {
+                host.disks.read().submit(this::readFiles);
             }
         } catch (RejectedExecutionException e) {
             LOG.debug("the node's threads have ended", e);
@@ -123,9 +140,16 @@ final class NodeHealth implements AutoCloseable {
         }
     }
 
-    private void measureSpace() {
+    private void readFiles() {
         try {
-            space = host.config().dataDirectory().map(FreeSpace::measure).orElse(FreeSpace.NONE);
+            Optional<Path> directory = host.config().dataDirectory();
+            space = directory.map(path -> FreeSpace.measure(path, host.storage)).orElse(FreeSpace.NONE);
+            host.neighbours().disk().setSpaceScarce(space.isScarce());
+            files = new FileCondition(
+                    certificates.get(),
+                    directory
+                            .filter(path -> Files.exists(path.resolve(StoredSource.TO_FENCE)))
+                            .isPresent());
         } finally {
             measuring.set(false);
         }

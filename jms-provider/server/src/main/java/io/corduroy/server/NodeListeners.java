@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +51,7 @@ final class NodeListeners {
     private final SocketLimit sockets;
     private final ConcurrentMap<Class<?>, Object> shared = new ConcurrentHashMap<>();
     private final Map<ListenerProtocol, Running> running = new ConcurrentHashMap<>();
+    private volatile boolean drained;
 
     NodeListeners(NodeConfig config, int node, Topology topology, IntSupplier partitions) {
         this.config = config;
@@ -183,13 +185,21 @@ final class NodeListeners {
                 .map(each -> each.advertised().toString());
     }
 
+    /** Sends the gateway's clients away once the leaders have moved, so that they are interrupted only once. */
+    void followDrain() {
+        drained = topology.isDrained() && (drained || !topology.hasLeadershipToTransfer());
+        orderlyStops().forEach(each -> each.setDrained(drained));
+    }
+
+    private Stream<OrderlyStop> orderlyStops() {
+        return shared.values().stream().filter(OrderlyStop.class::isInstance).map(OrderlyStop.class::cast);
+    }
+
     /** Stops accepting, and ends the gateway's connections in order. Others end with those of the native listener. */
     void close() {
         running.values().forEach(each -> each.listener().close());
-        CompletableFuture<?>[] stops = shared.values().stream()
-                .filter(OrderlyStop.class::isInstance)
-                .map(each -> ((OrderlyStop) each).stop().toCompletableFuture())
-                .toArray(CompletableFuture<?>[]::new);
+        CompletableFuture<?>[] stops =
+                orderlyStops().map(each -> each.stop().toCompletableFuture()).toArray(CompletableFuture<?>[]::new);
         try {
             PartitionStart.await(
                     CompletableFuture.allOf(stops), Math.min(MAX_STOP_MS, config.get(Settings.NODE_SHUTDOWN_TIMEOUT)));

@@ -9,9 +9,12 @@ import io.corduroy.harness.Delay;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,6 +63,7 @@ class LeakedConnectionsTest {
             Await.until(
                     "Kafka clients are refused",
                     () -> Files.readString(server.log()).contains("TOO_MANY_SOCKETS"));
+            Await.until("the problem is listed", () -> isOutOfSockets(metrics));
 
             try (JMSContext context =
                     new CorduroyConnectionFactory(server.url() + "?connectAttempts=50").createContext()) {
@@ -78,9 +82,18 @@ class LeakedConnectionsTest {
                     new CorduroyConnectionFactory(server.url() + "?connectAttempts=50").createContext()) {
                 fillASegment(context);
             }
+            Await.until("the problem has ended", () -> !isOutOfSockets(metrics));
             assertThat(Files.readString(server.log()))
                     .contains("the open-file limit is low")
                     .doesNotContain("Too many open files", "HAS STOPPED");
+        }
+    }
+
+    private static boolean isOutOfSockets(int metricsPort) throws IOException {
+        try (InputStream page = URI.create("http://127.0.0.1:" + metricsPort + "/metrics")
+                .toURL()
+                .openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8).contains("out-of-sockets");
         }
     }
 

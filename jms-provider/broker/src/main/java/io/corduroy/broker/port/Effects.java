@@ -33,6 +33,8 @@ public interface Effects {
 
     boolean isOutOfSpace();
 
+    boolean isSpaceScarce();
+
     int partitionCount();
 
     int hashModulus();

@@ -101,6 +101,7 @@ final class CheckpointScheduler {
         long dead = log.deadBytesAwaitingCheckpoints();
         return dead > 0
                 && (needsSpace
+                        || (shell.isSpaceScarce() && dead >= GROWTH_PER_STATE * lastStateBytes)
                         || dead >= DISTANCES_OF_DEAD_SEGMENTS * distance
                         || (nowMs - lastEndedMs >= DEAD_SEGMENTS_WAIT_MS && hasCompactedStream()));
     }

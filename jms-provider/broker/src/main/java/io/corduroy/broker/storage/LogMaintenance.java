@@ -84,6 +84,7 @@ public final class LogMaintenance {
                         : INTERVAL_BYTES);
         nextRoundMs = journal.nowMs() + INTERVAL_MS;
         logs.durable().setSpaceWantedElsewhere(shell.isOutOfSpace());
+        logs.durable().setSpaceScarce(shell.isSpaceScarce());
         checkpointing.consider(journal.nowMs(), journal.space.isInUse() || journal.space.needsSpaceFreed());
         mirrors.update();
         begin(LogKind.DURABLE);

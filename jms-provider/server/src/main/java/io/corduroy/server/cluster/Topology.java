@@ -81,6 +81,21 @@ public final class Topology {
         return List.copyOf(nodes.values());
     }
 
+    /** Whether this node is drained or decommissioned, and another one can take its clients. */
+    public boolean isDrained() {
+        ClusterImage known = cluster.map(Cluster::metadata).orElse(ClusterImage.EMPTY);
+        ClusterImage.Node own = known.nodes().get(node);
+        return (own == null ? known.left().containsKey(node) : own.draining() || own.leaving())
+                && known.nodes().values().stream()
+                        .anyMatch(other -> other.present() && !other.draining() && !other.leaving());
+    }
+
+    /** Whether this node leads a partition that has another replica. */
+    public boolean hasLeadershipToTransfer() {
+        return cluster.map(Cluster::metadata).orElse(ClusterImage.EMPTY).partitions().values().stream()
+                .anyMatch(each -> each.leader() == node && each.candidates().size() > 1);
+    }
+
     /** The active partitions, partition 1 first. */
     public List<PartitionReplicas> partitions() {
         List<PartitionInfo> infos = image.get().partitions();

@@ -40,6 +40,7 @@ public final class DiskWatch {
     private volatile BooleanSupplier roomCheck = () -> true;
     private volatile long roomCheckedTick;
     private volatile boolean hasRoom = true;
+    private volatile boolean spaceScarce;
 
     /** A disk call that has not returned. */
     public final class Call {
@@ -155,6 +156,16 @@ public final class DiskWatch {
     /** The condition at the latest sample. */
     public DiskCondition condition() {
         return condition;
+    }
+
+    /** Says whether so little space is free that the logs should keep none that they do not need. */
+    public void setSpaceScarce(boolean scarce) {
+        spaceScarce = scarce;
+    }
+
+    /** See {@link #setSpaceScarce}. */
+    public boolean isSpaceScarce() {
+        return spaceScarce;
     }
 
     /** The latest failure of a write; empty if there was none. */

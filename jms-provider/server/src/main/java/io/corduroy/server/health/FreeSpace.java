@@ -1,5 +1,6 @@
 package io.corduroy.server.health;
 
+import io.corduroy.log.storage.Storage;
 import java.nio.file.Path;
 
 /**
@@ -14,12 +15,21 @@ public record FreeSpace(long freeBytes, long totalBytes) {
     private static final long LOW_BYTES = 2L << 30;
 
     /** Blocks on the disk. */
-    public static FreeSpace measure(Path directory) {
-        return new FreeSpace(
-                directory.toFile().getUsableSpace(), directory.toFile().getTotalSpace());
+    public static FreeSpace measure(Path directory, Storage opened) {
+        long totalBytes = directory.toFile().getTotalSpace();
+        return new FreeSpace(Math.min(opened.freeBytes(), totalBytes), totalBytes);
     }
 
     boolean isLow() {
-        return freeBytes >= 0 && freeBytes < Math.min(LOW_BYTES, totalBytes / 4);
+        return freeBytes >= 0 && freeBytes < lowBytes();
+    }
+
+    /** Whether the logs should release what they do not need. That begins early, so that only live data makes a disk low. */
+    public boolean isScarce() {
+        return freeBytes >= 0 && freeBytes < 2 * lowBytes();
+    }
+
+    private long lowBytes() {
+        return Math.min(LOW_BYTES, totalBytes / 4);
     }
 }

@@ -20,7 +20,15 @@ public enum ProblemKind {
     NODE_UNREACHABLE(false, "Start the node, or check both of its peer ports."),
     PARTITION_OFFLINE(true, "Run \"corduroy cluster partitions\", and bring a majority of the replicas back."),
     OUT_OF_SYNC(false, "Run \"corduroy cluster partitions\" for the reason. Do not stop another node."),
-    FEW_REPLICAS(false, "Start enough nodes and run \"corduroy cluster rebalance\", or lower the replication factor.");
+    FEW_REPLICAS(false, "Start enough nodes and run \"corduroy cluster rebalance\", or lower the replication factor."),
+    CERTIFICATE_EXPIRED(true, ProblemKind.RENEW),
+    CERTIFICATE_EXPIRING(false, ProblemKind.RENEW),
+    FENCE_PENDING(
+            false,
+            "Let this node reach the former source. If that is fenced by hand or gone for good, delete source-to-fence in the data directory.");
+
+    private static final String RENEW =
+            "Replace its files; no restart is needed. If you have, look for \"cannot reload\" in the node's log.";
 
     private final boolean critical;
     private final String remedy;

@@ -6,4 +6,7 @@ import java.util.concurrent.CompletionStage;
 public interface OrderlyStop {
     /** Called once, while the partitions still serve. The node waits for the result, but not for long. */
     CompletionStage<?> stop();
+
+    /** Called periodically. While the node is drained, it sends its clients to the other nodes. */
+    void setDrained(boolean drained);
 }

@@ -381,6 +381,11 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     }
 
     @Override
+    public boolean isSpaceScarce() {
+        return neighbours.disk().isSpaceScarce();
+    }
+
+    @Override
     public long mirrorKeepBytes() {
         return neighbours.mirrorBudget().keepBytes(turns.clockMs.getAsLong());
     }

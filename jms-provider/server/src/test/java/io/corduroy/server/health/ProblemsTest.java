@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.metadata.DiskCondition;
+import io.corduroy.transport.Validity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -60,6 +64,22 @@ class ProblemsTest {
         MirrorContacts.Status mirror = new MirrorContacts.Status("7f", lagMs, silentMs, copying);
 
         assertThat(keys(problems(DiskCondition.State.OK, FreeSpace.NONE, List.of(mirror))))
+                .isEqualTo(kinds);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2160, 400, ''",
+        "2160, 300, certificate-expiring",
+        "24, 8, ''",
+        "24, 4, certificate-expiring",
+        "24, -1, certificate-expired"
+    })
+    void namesACertificateWhoseRenewalIsOverdue(int lifetimeHours, int hoursLeft, String kinds) {
+        Instant until = Instant.EPOCH.plus(Duration.ofHours(lifetimeHours));
+        FileCondition files = new FileCondition(Map.of("client", new Validity(Instant.EPOCH, until)), false);
+
+        assertThat(keys(files.problems(1, until.minus(Duration.ofHours(hoursLeft)))))
                 .isEqualTo(kinds);
     }
 

@@ -145,7 +145,7 @@ final class Site implements AutoCloseable {
                 () -> CommandProcess.run("cluster", "join", "2", "--url", url()).status() == 0);
         Await.<Exception>until(
                 "all replicas are in sync",
-                () -> CommandProcess.run("cluster", "status", "--check", "--url", url())
+                () -> CommandProcess.run("cluster", "status", "--check", "--ignore", "fence-pending", "--url", url())
                                 .status()
                         == 0);
     }

@@ -31,8 +31,8 @@ final class HttpInputs implements Catalogue {
     private static final String SEND = AdminCalls.API + "message/send";
     private static final String BROWSE = AdminCalls.API + "message/browse";
     private static final String DOWNLOAD = AdminCalls.API + "message/download";
-    private static final List<String> READS =
-            List.of("/", "/health/live", "/health/ready", "/metrics", AdminCalls.API + "openapi.json");
+    private static final List<String> READS = List.of(
+            "/", "/health/live", "/health/ready", "/health/traffic", "/metrics", AdminCalls.API + "openapi.json");
     private static final List<String> WITHOUT_ARGUMENTS = Stream.of(
                     "session/open", "session/close", "node/resources", "user/list")
             .map(name -> AdminCalls.API + name)
