@@ -27,6 +27,7 @@ module io.corduroy.server {
     exports io.corduroy.server.config;
     exports io.corduroy.server.disk;
     exports io.corduroy.server.health;
+    exports io.corduroy.server.heap;
     exports io.corduroy.server.link;
     exports io.corduroy.server.listener;
     exports io.corduroy.server.login;

@@ -1,7 +1,5 @@
 package io.corduroy.transport;
 
-import java.util.concurrent.atomic.AtomicLong;
-
 /**
  * The memory that all links of one listener may hold in unfinished frames and unwritten output. Links that have a budget
  * also share their loop's time. See {@code decisions/0004-budgets.md}. Any thread.
@@ -20,9 +18,9 @@ public final class BufferBudget {
     /** A link that holds scarce memory and makes no progress for this long is closed. */
     final int stallMs;
 
-    private final long maxOutputBytes;
-    private final AtomicLong outputBytes = new AtomicLong();
-    private final AtomicLong handshakeBytes = new AtomicLong();
+    private final MemoryPool pool;
+    private final MemoryPool.Account output;
+    private final MemoryPool.Account handshakes;
 
     /**
      * A budget of which nothing is used.
@@ -35,10 +33,31 @@ public final class BufferBudget {
         this(inputBytes, outputBytes, STALL_MS);
     }
 
+    /** The same as part of a pool, which lowers the limit for output when it runs short. */
+    public BufferBudget(long inputBytes, long outputBytes, MemoryPool pool) {
+        this(inputBytes, outputBytes, STALL_MS, pool);
+    }
+
     BufferBudget(long inputBytes, long outputBytes, int stallMs) {
-        this.input = new InputBudget(inputBytes);
-        this.maxOutputBytes = outputBytes;
+        this(inputBytes, outputBytes, stallMs, new MemoryPool(Long.MAX_VALUE));
+    }
+
+    private BufferBudget(long inputBytes, long outputBytes, int stallMs, MemoryPool pool) {
+        this.pool = pool;
+        this.input = new InputBudget(inputBytes, pool);
+        this.output = pool.open(outputBytes);
+        this.handshakes = pool.open(outputBytes / 4);
         this.stallMs = stallMs;
+    }
+
+    /** The pool that it is part of. */
+    public MemoryPool pool() {
+        return pool;
+    }
+
+    /** The limit for output at this moment. */
+    public long outputLimitBytes() {
+        return output.limitBytes();
     }
 
     /** Counts a handler's copy of a frame as input, or releases it if negative. */
@@ -48,7 +67,8 @@ public final class BufferBudget {
 
     /** Counts read buffers that wait in a handshake, and returns whether they fit. Like output, they are direct memory. */
     boolean chargeHandshake(long bytes) {
-        return handshakeBytes.addAndGet(bytes) <= maxOutputBytes / 4;
+        handshakes.add(bytes);
+        return !handshakes.isExceeded();
     }
 
     /** Whether over half of the memory for input is in use. */
@@ -68,21 +88,21 @@ public final class BufferBudget {
 
     /** The input and output that is counted now. */
     public long usedBytes() {
-        return input.usedBytes() + outputBytes.get() + handshakeBytes.get();
+        return input.usedBytes() + output.usedBytes() + handshakes.usedBytes();
     }
 
     /** Counts data that waits to be sent, or releases it if negative. */
     public void chargeOutput(long bytes) {
-        outputBytes.addAndGet(bytes);
+        output.add(bytes);
     }
 
     /** Whether over half of the memory for output is in use. */
     public boolean isOutputScarce() {
-        return outputBytes.get() > maxOutputBytes / 2;
+        return output.isScarce();
     }
 
     /** Whether the memory for output is used up. */
     public boolean isOutputExhausted() {
-        return outputBytes.get() > maxOutputBytes;
+        return output.isExceeded();
     }
 }

@@ -30,11 +30,17 @@ final class InputBudget {
 
     private final long limitBytes;
     private final Set<Reservation> waiting = new LinkedHashSet<>();
-    private long usedBytes;
+    private final MemoryPool.Account used;
     private @Nullable Reservation beyondLimit;
 
     InputBudget(long limitBytes) {
+        this(limitBytes, new MemoryPool(Long.MAX_VALUE));
+    }
+
+    /** It counts in the pool but keeps its limit, because only its own releases wake the frames that wait. */
+    InputBudget(long limitBytes, MemoryPool pool) {
         this.limitBytes = limitBytes;
+        used = pool.open(limitBytes);
     }
 
     /** @param onGranted is called, under this object's lock, only if the reservation had to wait */
@@ -60,22 +66,22 @@ final class InputBudget {
 
     /** Counts memory whether or not there is room, or releases it if negative. */
     synchronized void charge(long bytes) {
-        usedBytes += bytes;
+        used.add(bytes);
         if (bytes < 0) {
             grantWaiting();
         }
     }
 
     synchronized boolean isScarce() {
-        return usedBytes > limitBytes / 2;
+        return used.usedBytes() > limitBytes / 2;
     }
 
     synchronized long freeBytes() {
-        return limitBytes - usedBytes;
+        return limitBytes - used.usedBytes();
     }
 
     synchronized long usedBytes() {
-        return usedBytes;
+        return used.usedBytes();
     }
 
     synchronized boolean hasWaiters() {
@@ -93,9 +99,9 @@ final class InputBudget {
     }
 
     private boolean tryGrant(Reservation reservation) {
-        if (reservation.bytes <= (limitBytes - usedBytes) / 2) {
-            usedBytes += reservation.bytes;
-        } else if (beyondLimit == null && usedBytes <= limitBytes) {
+        if (reservation.bytes <= (limitBytes - used.usedBytes()) / 2) {
+            used.add(reservation.bytes);
+        } else if (beyondLimit == null && used.usedBytes() <= limitBytes) {
             beyondLimit = reservation;
         } else {
             return false;

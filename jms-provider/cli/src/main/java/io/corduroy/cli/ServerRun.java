@@ -3,6 +3,7 @@ package io.corduroy.cli;
 import io.corduroy.server.Node;
 import io.corduroy.server.cluster.NodeExcludedException;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.heap.Heap;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
@@ -127,7 +128,7 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
 
     private static String outOfMemory(OutOfMemoryError error) {
         return "the server ran out of memory: " + error.getMessage() + " (maximum heap: "
-                + (Runtime.getRuntime().maxMemory() >> 20) + " MiB)"
+                + (Heap.ofProcess().bytes() >> 20) + " MiB)"
                 + "\nRestart it with a larger -Xmx; it recovers from its data directory. See docs/limits.md.";
     }
 

@@ -4,7 +4,12 @@ import io.corduroy.client.engine.routing.NameSyntax;
 import io.corduroy.server.config.GatewaySettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.heap.Heap;
+import io.corduroy.server.heap.Share;
 import io.corduroy.server.listener.ListenerContext;
+import io.corduroy.transport.BufferBudget;
+import io.corduroy.transport.MemoryPool;
+import io.corduroy.transport.MemoryPool.Account;
 import io.corduroy.transport.RefusalLog;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -16,27 +21,22 @@ public final class Gateway {
     /** The memory that one handle stands for. */
     public static final int HANDLE_BYTES = 512;
 
-    /** Converting a message takes several copies of it. */
-    private static final int HEAP_PER_MESSAGE = 16;
-
-    /** Handles get an eighth of the heap. */
-    private static final int HEAP_PER_HANDLE = 8 * HANDLE_BYTES;
-
     /** A connection with no more is not closed for what others hold, until all have twice their limit. */
     private static final int ORDINARY_HANDLES = 2_000;
 
     private static final int FEW_HANDLES = 32;
 
-    /** Input that disconnected clients have left gets an eighth of the heap. */
-    private static final int HEAP_PER_UNREAD_BYTE = 8;
-
-    /** What all listeners of a node have taken of its heap. */
-    private record Memory(
-            Upload.Pool uploads,
-            AtomicLong assemblingBytes,
-            AtomicLong unreadBytes,
-            AtomicLong loginBytes,
-            AtomicLong handles) {}
+    /** What all listeners of a node have taken of its pool. */
+    private record Memory(Upload.Pool uploads, Account assembling, Account unread, Account logins, Account handles) {
+        Memory(Heap heap, BufferBudget buffers, MemoryPool pool) {
+            this(
+                    new Upload.Pool(pool.open(heap.bytes(Share.GATEWAY_UPLOADS)), buffers),
+                    pool.open(heap.bytes(Share.GATEWAY_ASSEMBLY)),
+                    pool.open(heap.bytes(Share.GATEWAY_UNREAD)),
+                    pool.open(heap.bytes(Share.GATEWAY_LOGINS)),
+                    pool.open(heap.bytes(Share.GATEWAY_HANDLES)));
+        }
+    }
 
     public final AwaitedLogins awaitedLogins;
 
@@ -48,7 +48,10 @@ public final class Gateway {
     final RefusalLog refusals = new RefusalLog();
     final Upload.Pool uploads;
     final AtomicLong compressedBytes = new AtomicLong();
-    private final long heapBytes;
+
+    /** The pool does not lower it: that would close ordinary connections. */
+    private final long maxHandles;
+
     private final int maxMessageBytes;
     private final Memory memory;
 
@@ -57,23 +60,19 @@ public final class Gateway {
     }
 
     public Gateway(GatewayNode context, String protocol) {
-        this.heapBytes = context.heapBytes();
+        Heap heap = new Heap(context.heapBytes());
+        this.maxHandles = heap.bytes(Share.GATEWAY_HANDLES) / HANDLE_BYTES;
         this.context = context;
         this.protocol = protocol;
         this.awaitedLogins = new AwaitedLogins(context.config().get(Settings.LISTEN_MAX_CONNECTIONS));
         this.claims = new BranchClaims(context, protocol, openBranches);
         this.memory = context.shared(
                 Memory.class,
-                () -> new Memory(
-                        new Upload.Pool(heapBytes / HEAP_PER_MESSAGE, context.buffers()),
-                        new AtomicLong(),
-                        new AtomicLong(),
-                        new AtomicLong(),
-                        new AtomicLong()));
+                () -> new Memory(heap, context.buffers(), context.buffers().pool()));
         this.connections = context.shared(Connections.class, () -> new Connections(context));
         this.uploads = memory.uploads;
-        this.maxMessageBytes =
-                (int) Math.min(context.config().get(GatewaySettings.MAX_MESSAGE_SIZE), heapBytes / HEAP_PER_MESSAGE);
+        this.maxMessageBytes = (int)
+                Math.min(context.config().get(GatewaySettings.MAX_MESSAGE_SIZE), heap.bytes(Share.GATEWAY_MESSAGE));
     }
 
     public NodeConfig config() {
@@ -121,7 +120,7 @@ public final class Gateway {
 
     /** Whether connections should drop the state that they can do without. */
     public boolean isCrowded() {
-        return memory.handles.get() > heapBytes / HEAP_PER_HANDLE / 2;
+        return memory.handles.usedBytes() / HANDLE_BYTES > maxHandles / 2;
     }
 
     /** Whether over half of the memory for clients' input is in use. */
@@ -133,10 +132,10 @@ public final class Gateway {
     public long chargedBytes() {
         return context.buffers().usedBytes()
                 + uploads.usedBytes()
-                + memory.unreadBytes.get()
-                + memory.loginBytes.get()
-                + memory.assemblingBytes.get()
-                + memory.handles.get() * HANDLE_BYTES;
+                + memory.unread.usedBytes()
+                + memory.logins.usedBytes()
+                + memory.assembling.usedBytes()
+                + memory.handles.usedBytes();
     }
 
     /** Messages that wait to be inflated do not count, or they could wait for each other. */
@@ -146,8 +145,7 @@ public final class Gateway {
 
     /** Reserves memory for a large body on its way to a client. */
     boolean tryAssemble(long bytes) {
-        long total = memory.assemblingBytes.addAndGet(bytes);
-        if (total > bytes && total > heapBytes / HEAP_PER_MESSAGE) {
+        if (memory.assembling.add(bytes) > bytes && memory.assembling.isExceeded()) {
             endAssembly(bytes);
             return false;
         }
@@ -155,23 +153,24 @@ public final class Gateway {
     }
 
     void endAssembly(long bytes) {
-        memory.assemblingBytes.addAndGet(-bytes);
+        memory.assembling.add(-bytes);
     }
 
     /** Counts input that is read but not executed; returns whether all of it is within its limit. */
     boolean addUnread(long bytes) {
-        return memory.unreadBytes.addAndGet(bytes) <= heapBytes / HEAP_PER_UNREAD_BYTE;
+        memory.unread.add(bytes);
+        return !memory.unread.isExceeded();
     }
 
     /** The same for unfinished frames of clients that have not logged in. */
     boolean addUnfinishedLogin(long bytes) {
-        return memory.loginBytes.addAndGet(bytes) <= heapBytes / HEAP_PER_MESSAGE;
+        memory.logins.add(bytes);
+        return !memory.logins.isExceeded();
     }
 
     /** Counts unsettled messages and other small state; returns how many one connection may have now. */
     long addHandles(long count) {
-        long total = memory.handles.addAndGet(count);
-        long most = heapBytes / HEAP_PER_HANDLE;
-        return total <= most ? most : total <= 2 * most ? ORDINARY_HANDLES : FEW_HANDLES;
+        long total = memory.handles.add(count * HANDLE_BYTES) / HANDLE_BYTES;
+        return total <= maxHandles ? maxHandles : total <= 2 * maxHandles ? ORDINARY_HANDLES : FEW_HANDLES;
     }
 }

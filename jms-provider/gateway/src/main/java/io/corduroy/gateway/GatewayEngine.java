@@ -170,7 +170,7 @@ final class GatewayEngine extends EngineHost {
     /** Sockets that are still writable may exceed the budget, but one message for each of many could fill the heap. */
     private boolean isOutputOverdrawn() {
         BufferBudget buffers = gateway.context.buffers();
-        return buffers.isOutputExhausted() && buffers.usedBytes() > gateway.context.heapBytes() * 2 / 5;
+        return buffers.isOutputExhausted() && buffers.usedBytes() > buffers.outputLimitBytes() / 5 * 6;
     }
 
     /** What was written to the socket cannot be taken back. */

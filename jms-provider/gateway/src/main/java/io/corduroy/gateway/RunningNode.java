@@ -33,7 +33,7 @@ record RunningNode(ListenerContext context) implements GatewayNode {
 
     @Override
     public long heapBytes() {
-        return Runtime.getRuntime().maxMemory();
+        return context.heap().bytes();
     }
 
     @Override

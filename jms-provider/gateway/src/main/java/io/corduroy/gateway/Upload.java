@@ -1,6 +1,7 @@
 package io.corduroy.gateway;
 
 import io.corduroy.transport.BufferBudget;
+import io.corduroy.transport.MemoryPool;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -16,20 +17,20 @@ final class Upload {
      * goes on beyond the limit, so that they cannot wait for each other. Any thread.
      */
     static final class Pool {
-        private final long limitBytes;
+        private final MemoryPool.Account account;
         private final BufferBudget buffers;
         private final Set<Upload> queue = new LinkedHashSet<>();
-        private long usedBytes;
+
         private long refusals;
 
-        Pool(long limitBytes, BufferBudget buffers) {
-            this.limitBytes = limitBytes;
+        Pool(MemoryPool.Account account, BufferBudget buffers) {
+            this.account = account;
             this.buffers = buffers;
         }
 
         private synchronized boolean admits(Upload upload) {
             Upload first = queue.isEmpty() ? null : queue.iterator().next();
-            long freeBytes = limitBytes - usedBytes + (first == null ? 0 : first.chargedBytes);
+            long freeBytes = account.limitBytes() - account.usedBytes() + (first == null ? 0 : first.chargedBytes);
             if (upload.chargedBytes >= freeBytes) {
                 queue.add(upload);
                 if (first != null && first != upload) {
@@ -41,7 +42,7 @@ final class Upload {
         }
 
         private synchronized void charge(Upload upload, long bytes) {
-            usedBytes += bytes - upload.chargedBytes;
+            account.add(bytes - upload.chargedBytes);
             upload.chargedBytes = bytes;
             if (bytes == 0) {
                 queue.remove(upload);
@@ -52,8 +53,8 @@ final class Upload {
             return refusals;
         }
 
-        synchronized long usedBytes() {
-            return usedBytes;
+        long usedBytes() {
+            return account.usedBytes();
         }
     }
 

@@ -3,6 +3,7 @@ package io.corduroy.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.transport.BufferBudget;
+import io.corduroy.transport.MemoryPool;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +11,7 @@ class UploadTest {
     private static final int LIMIT = 1 << 20;
 
     private final BufferBudget buffers = new BufferBudget(LIMIT, LIMIT);
-    private final Upload.Pool pool = new Upload.Pool(LIMIT, buffers);
+    private final Upload.Pool pool = new Upload.Pool(MemoryPool.alone(LIMIT), buffers);
 
     /** Returns whether it reaches the size. */
     private static boolean grow(Upload upload, int bytes) {

@@ -49,11 +49,12 @@ final class BrowseCursor implements AutoCloseable {
 
     record Query(DestinationName destination, String selector, boolean retained, ConsumerOptions options) {}
 
-    BrowseCursor(BlockingClient client, Query query) {
+    BrowseCursor(BlockingClient client, Query query, long maxBytes) {
         this.client = client;
         this.query = query;
-        this.newestFirst =
-                query.options().browsesNewestFirst() ? Optional.of(new ShareBrowsers(client, query)) : Optional.empty();
+        this.newestFirst = query.options().browsesNewestFirst()
+                ? Optional.of(new ShareBrowsers(client, query, maxBytes))
+                : Optional.empty();
     }
 
     List<Map<String, Object>> read(long count) {

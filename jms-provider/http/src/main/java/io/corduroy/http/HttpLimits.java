@@ -1,5 +1,9 @@
 package io.corduroy.http;
 
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.heap.Heap;
+import io.corduroy.server.heap.Share;
+
 /**
  * What the HTTP API may use of a heap.
  *
@@ -8,12 +12,15 @@ package io.corduroy.http;
  * @param threads how many lists, pages of messages and large requests are handled at once, each
  */
 record HttpLimits(long bufferBytes, long cursorBytes, int threads) {
-    static final HttpLimits OF_THIS_HEAP = of(Runtime.getRuntime().maxMemory());
 
-    /** The minimums leave room for the largest message. */
-    static HttpLimits of(long heapBytes) {
+    /** Leaves room for the largest message. */
+    static final long MIN_BYTES = 8 << 20;
+
+    static HttpLimits of(NodeConfig config) {
+        Heap heap = Heap.of(config);
         return new HttpLimits(
-                Math.min(1 << 30, Math.max(8 << 20, heapBytes / 16)), Math.max(8 << 20, heapBytes / 16), (int)
-                        Math.max(2, Math.min(16, heapBytes / (64 << 20))));
+                Math.min(1 << 30, Math.max(MIN_BYTES, heap.bytes(Share.HTTP_BUFFERS))),
+                Math.max(MIN_BYTES, heap.bytes(Share.HTTP_CURSORS)),
+                Math.min(16, heap.count(Share.HTTP_THREADS, 2)));
     }
 }

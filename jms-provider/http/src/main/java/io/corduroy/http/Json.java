@@ -91,17 +91,21 @@ final class Json {
     }
 
     static Response response(int status, Object value) {
-        return Response.of(status, "application/json", format(value));
+        return response(status, value, HttpLimits.MIN_BYTES);
+    }
+
+    static Response response(int status, Object value, long maxBytes) {
+        return Response.of(status, "application/json", format(value, maxBytes));
     }
 
     /** Measures first, so that an oversized result takes no memory. */
-    static List<ByteBuffer> format(Object value) {
+    static List<ByteBuffer> format(Object value, long maxBytes) {
         long size = sizeOf(value);
-        if (size > HttpLimits.OF_THIS_HEAP.bufferBytes()) {
+        if (size > maxBytes) {
             throw new ApiException(
                     ErrorCode.MESSAGE_TOO_LARGE,
-                    "the response would have " + size + " bytes, and this heap allows "
-                            + HttpLimits.OF_THIS_HEAP.bufferBytes() + "; ask for fewer rows with \"count\"");
+                    "the response would have " + size + " bytes, and this heap allows " + maxBytes
+                            + "; ask for fewer rows with \"count\"");
         }
         BodyParts body = new BodyParts();
         writeTo(body, value);

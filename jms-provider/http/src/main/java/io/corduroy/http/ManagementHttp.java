@@ -46,7 +46,7 @@ public final class ManagementHttp implements HttpService {
                 socket,
                 tls,
                 DescriptorShares.ofProcess().serviceSockets(),
-                HttpLimits.OF_THIS_HEAP.bufferBytes(),
+                HttpLimits.of(context.config()).bufferBytes(),
                 tokenBytes,
                 refusals,
                 router::handle);

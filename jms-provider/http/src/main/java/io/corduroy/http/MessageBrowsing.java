@@ -81,7 +81,7 @@ final class MessageBrowsing implements AutoCloseable {
     private BrowseCursor open(BrowseCursor.Query query) {
         BlockingClient client = context.clients().get();
         client.limitBuffer(maxBytes, this::trim);
-        return new BrowseCursor(client, query);
+        return new BrowseCursor(client, query, maxBytes);
     }
 
     private static ConsumerOptions newestFirst(Fields fields) {

@@ -90,8 +90,9 @@ final class MessageDownloads {
     }
 
     /** The ID is compared, because a queue that was deleted and created again uses the same addresses. */
-    private static Delivery find(BlockingClient client, BrowseCursor.Query query, String id) {
-        ShareBrowsers browser = new ShareBrowsers(client, query);
+    private Delivery find(BlockingClient client, BrowseCursor.Query query, String id) {
+        ShareBrowsers browser =
+                new ShareBrowsers(client, query, HttpLimits.of(context.config()).cursorBytes());
         browser.open();
         try {
             BlockingClient.Event event = browser.poll(FIND_MS)

@@ -40,15 +40,15 @@ final class Router implements AutoCloseable {
     private final MessageBrowsing browsing;
     private final Map<String, Operation> operations = new HashMap<>();
     private final ThreadPoolExecutor apiThreads = pool("corduroy-http-api", API_THREADS);
-    private final ThreadPoolExecutor listThreads = pool("corduroy-http-list", HttpLimits.OF_THIS_HEAP.threads());
-    private final ThreadPoolExecutor browseThreads = pool("corduroy-http-browse", HttpLimits.OF_THIS_HEAP.threads());
-    private final ThreadPoolExecutor downloadThreads =
-            pool("corduroy-http-download", HttpLimits.OF_THIS_HEAP.threads());
-    private final ThreadPoolExecutor largeSendThreads = pool("corduroy-http-send", HttpLimits.OF_THIS_HEAP.threads());
+    private final HttpLimits limits;
+    private final ThreadPoolExecutor listThreads;
+    private final ThreadPoolExecutor browseThreads;
+    private final ThreadPoolExecutor downloadThreads;
+    private final ThreadPoolExecutor largeSendThreads;
     private final ThreadPoolExecutor publicThread = pool("corduroy-http-public", 1);
 
     /** A large body grows several times over when it is parsed, and many busy threads would starve the event loops. */
-    private final Semaphore largeParses = new Semaphore(HttpLimits.OF_THIS_HEAP.threads());
+    private final Semaphore largeParses;
 
     private interface Operation {
         Object run(Caller caller, Map<String, ?> body, Map<String, String> query);
@@ -58,10 +58,16 @@ final class Router implements AutoCloseable {
         this.context = context;
         this.refusals = refusals;
         this.logins = logins;
+        limits = HttpLimits.of(context.config());
+        listThreads = pool("corduroy-http-list", limits.threads());
+        browseThreads = pool("corduroy-http-browse", limits.threads());
+        downloadThreads = pool("corduroy-http-download", limits.threads());
+        largeSendThreads = pool("corduroy-http-send", limits.threads());
+        largeParses = new Semaphore(limits.threads());
         sessions = new ClusterSessions(logins, context.node().administration().nodeQueries());
         metricsAccess = new MetricsAccess(context.config(), context.authenticator(), sessions);
         guard = new RequestGuard(context.config());
-        browsing = new MessageBrowsing(context, HttpLimits.OF_THIS_HEAP.cursorBytes());
+        browsing = new MessageBrowsing(context, limits.cursorBytes());
         Commands commands = new Commands(context.node().administration());
         for (AdminVerb verb : AdminVerb.values()) {
             operations.put(path(verb), (caller, body, query) -> commands.run(caller, verb, body, query));
@@ -74,7 +80,7 @@ final class Router implements AutoCloseable {
         operations.put(API + "message/send", (caller, body, query) -> sending.send(caller, withoutQuery(body, query)));
         operations.put(
                 API + "message/browse", (caller, body, query) -> browsing.page(caller, withoutQuery(body, query)));
-        MessageDownloads downloads = new MessageDownloads(context, downloadThreads, HttpLimits.OF_THIS_HEAP.threads());
+        MessageDownloads downloads = new MessageDownloads(context, downloadThreads, limits.threads());
         operations.put(
                 API + "message/download", (caller, body, query) -> downloads.start(caller, withoutQuery(body, query)));
         assert Routes.all().containsAll(operations.keySet()) : "an operation is missing from the OpenAPI description";
@@ -120,7 +126,9 @@ final class Router implements AutoCloseable {
             throw new ApiException(405, "METHOD_NOT_ALLOWED", "use POST with a JSON object as the body");
         }
         RequestGuard.checkSameOrigin(request);
-        return call(request).thenApply(result -> result instanceof Response raw ? raw : Json.response(200, result));
+        return call(request)
+                .thenApply(result ->
+                        result instanceof Response raw ? raw : Json.response(200, result, limits.bufferBytes()));
     }
 
     private boolean isCall(String path) {

@@ -33,9 +33,11 @@ final class ShareBrowsers {
 
     private final Set<Integer> ended = new HashSet<>();
     private final Set<Integer> partitions = new HashSet<>();
+    private final long maxBytes;
     private volatile long heldBytes;
 
-    ShareBrowsers(BlockingClient client, BrowseCursor.Query query) {
+    ShareBrowsers(BlockingClient client, BrowseCursor.Query query, long maxBytes) {
+        this.maxBytes = maxBytes;
         this.client = client;
         this.query = query;
     }
@@ -111,7 +113,7 @@ final class ShareBrowsers {
         }
         heads.add(delivery);
         measure();
-        if (heldBytes > HttpLimits.OF_THIS_HEAP.cursorBytes()) {
+        if (heldBytes > maxBytes) {
             throw new ApiException(
                     ErrorCode.RESOURCE_EXHAUSTED,
                     "one message from each partition of this destination exceeds the memory for browsing; raise the heap");

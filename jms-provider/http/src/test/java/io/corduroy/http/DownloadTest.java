@@ -108,7 +108,7 @@ class DownloadTest {
             if (response.statusCode() == 200) {
                 unread.add(response.body());
             }
-            return unread.size() == HttpLimits.OF_THIS_HEAP.threads();
+            return unread.size() == HttpLimits.of(TestNode.config()).threads();
         });
         assertThat(download("large", row).statusCode()).isEqualTo(503);
 

@@ -152,7 +152,8 @@ final class TestNode implements AutoCloseable {
 
     static byte[] json(Object... members) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Json.format(Json.object(members)).forEach(part -> out.write(part.array(), part.arrayOffset(), part.limit()));
+        Json.format(Json.object(members), Long.MAX_VALUE)
+                .forEach(part -> out.write(part.array(), part.arrayOffset(), part.limit()));
         return out.toByteArray();
     }
 

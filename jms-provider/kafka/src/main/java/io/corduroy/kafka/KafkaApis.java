@@ -15,13 +15,13 @@ final class KafkaApis {
     private KafkaApis() {}
 
     static Apis of(ListenerContext context) {
-        Apis apis = new Apis();
+        Apis apis = new Apis(context.heap());
         Brokers brokers = new Brokers(context.advertised());
         TopicApis.register(apis, brokers, context);
         DataApis.register(apis, context.config());
         AclApis.register(apis);
         GroupApis.register(apis, brokers, context.config(), context.topology());
-        TransactionApis.register(apis, context.clockMs());
+        TransactionApis.register(apis, context.clockMs(), context.heap());
         return apis;
     }
 }

@@ -4,7 +4,10 @@ import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Setting;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.heap.Heap;
+import io.corduroy.server.heap.Share;
 import io.corduroy.transport.BufferBudget;
+import io.corduroy.transport.MemoryPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,10 +16,14 @@ final class HeapShares {
     private static final Logger LOG = LoggerFactory.getLogger(HeapShares.class);
     private static final long MIB = 1L << 20;
     private static final long MIN_PARTITION_BYTES = 32 * MIB;
-    private static final long HEAP_BYTES_PER_CONNECTION = 24 << 10;
+
     private static final long HEAP_BYTES_PER_RANGE = 512;
 
     private HeapShares() {}
+
+    static NodeConfig fit(NodeConfig given, int partitions) {
+        return fit(given, partitions, Heap.of(given).bytes());
+    }
 
     static NodeConfig fit(NodeConfig given, int partitions, long heapBytes) {
         long share = given.get(Settings.NODE_PARTITION_MEMORY);
@@ -38,28 +45,27 @@ final class HeapShares {
         config = atMost(config, Settings.LOG_READ_CACHE, wholeMib(share / 32));
         config = atMost(config, Settings.LOG_MAX_PENDING, wholeMib(share / 32));
         config = atMost(config, Settings.BACKLOG_MEMORY, wholeMib(share / 32));
-        return atMost(config, Settings.LISTEN_MAX_CONNECTIONS, (int)
-                Math.min(Integer.MAX_VALUE, heapBytes / HEAP_BYTES_PER_CONNECTION));
+        return atMost(config, Settings.LISTEN_MAX_CONNECTIONS, new Heap(heapBytes).count(Share.CONNECTIONS, 1));
     }
 
     /** How much input a node keeps for paused connections that share a socket with others. */
-    static long heldInputBytes(long heapBytes) {
-        return Math.min(64 * MIB, heapBytes / 64);
+    static long heldInputBytes(Heap heap) {
+        return Math.min(64 * MIB, heap.bytes(Share.HELD_INPUT));
     }
 
-    /** The memory for unfinished frames and unsent data of all client connections. */
-    static BufferBudget clientBuffers(long heapBytes) {
-        return new BufferBudget(heapBytes / 16, heapBytes / 3);
+    /** The memory for unfinished frames and unsent data of the native listener, or of the gateway. */
+    static BufferBudget clientBuffers(Heap heap, MemoryPool pool) {
+        return new BufferBudget(heap.bytes(Share.INPUT), heap.bytes(Share.OUTPUT), pool);
     }
 
     /** How many ranges a frame may list: one for each message that a consumer can hold, and no fewer on a small heap. */
-    static int maxRanges(long heapBytes) {
-        return (int) Math.min(Integer.MAX_VALUE, Math.max(heapBytes, 128 * MIB) / HEAP_BYTES_PER_RANGE);
+    static int maxRanges(Heap heap) {
+        return (int) Math.min(Integer.MAX_VALUE, Math.max(heap.bytes(), 128 * MIB) / HEAP_BYTES_PER_RANGE);
     }
 
     /** How many partitions fit into a heap. */
-    static long maxPartitions(long heapBytes) {
-        return heapBytes / MIN_PARTITION_BYTES;
+    static long maxPartitions(Heap heap) {
+        return heap.bytes() / MIN_PARTITION_BYTES;
     }
 
     private static <T extends Comparable<T>> NodeConfig atMost(NodeConfig config, Setting<T> setting, T most) {

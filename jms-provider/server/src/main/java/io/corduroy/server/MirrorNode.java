@@ -106,8 +106,7 @@ public final class MirrorNode implements AutoCloseable {
     }
 
     private LogSettings settingsFor(int partitions) {
-        NodeConfig fitted =
-                HeapShares.fit(config, partitions, Runtime.getRuntime().maxMemory());
+        NodeConfig fitted = HeapShares.fit(config, partitions);
         return new LogSettings(
                 NodeLogs.durableLog(fitted),
                 NodeLogs.transientLog(fitted),

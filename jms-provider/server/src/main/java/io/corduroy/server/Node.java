@@ -20,6 +20,8 @@ import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.LoginSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.heap.Heap;
+import io.corduroy.server.heap.Share;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.GrowingPartitions;
 import io.corduroy.server.link.LinkContext;
@@ -43,6 +45,7 @@ import io.corduroy.transport.InVmTransport;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.Loop;
+import io.corduroy.transport.MemoryPool;
 import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.channel.MultiplexedTransport;
 import java.io.IOException;
@@ -94,8 +97,8 @@ public final class Node implements AutoCloseable {
     private final Authenticator authenticator;
     private final LoopWatchdog watchdog;
     private final NodeListeners listeners;
-    private final BufferBudget clientBuffers =
-            HeapShares.clientBuffers(Runtime.getRuntime().maxMemory());
+    private final Heap heap;
+    private final BufferBudget clientBuffers;
     private volatile UserLinks userLinks;
     private final NodeHealth health;
     private volatile Optional<HttpService.Listener> http = Optional.empty();
@@ -110,16 +113,18 @@ public final class Node implements AutoCloseable {
         this.host = host;
         this.mode = mode;
         this.config = host.config();
-        this.listeners = new NodeListeners(config, host.node(), mode.topology(), host.runners()::size);
+        this.heap = Heap.of(config);
+        MemoryPool pool = new MemoryPool(heap.bytes(Share.TRANSIENT));
+        this.clientBuffers = HeapShares.clientBuffers(heap, pool);
+        this.listeners = new NodeListeners(
+                config, host.node(), mode.topology(), host.runners()::size, HeapShares.clientBuffers(heap, pool));
         this.authenticator = authenticator;
         this.watchdog =
                 resources.own("the watchdog", LoopWatchdog.start(loops.all(), config.get(Settings.NODE_STALL_TIMEOUT)));
         this.health = new NodeHealth(host, mode, watchdog, listeners);
         this.loops = loops;
         this.partitions = host.runners();
-        this.codec = ProtocolCodec.ofServer(
-                NodeLogs.maxFrameBytes(config),
-                HeapShares.maxRanges(Runtime.getRuntime().maxMemory()));
+        this.codec = ProtocolCodec.ofServer(NodeLogs.maxFrameBytes(config), HeapShares.maxRanges(heap));
         this.inVm = new InVmTransport<>(codec, ClientLinks.options(config));
         LinkContext context = new LinkContext(
                 host.node(),
@@ -134,7 +139,7 @@ public final class Node implements AutoCloseable {
                 Math.toIntExact(config.get(Settings.MESSAGE_WHOLE_SIZE)),
                 Math.toIntExact(config.get(Settings.MESSAGE_PIECE_SIZE)),
                 ClientLinks.heartbeatMs(config));
-        this.acceptor = new FrontDoor(context, config.get(Settings.LISTEN_MAX_CONNECTIONS));
+        this.acceptor = new FrontDoor(context, config.get(Settings.LISTEN_MAX_CONNECTIONS), heap);
         this.userLinks = new UserLinks(host.node(), acceptor, authenticator);
         this.internalClients = mode.connect(acceptor, partitions.get(0).loop());
         NodeAccess access = host.neighbours().access();
@@ -234,7 +239,7 @@ public final class Node implements AutoCloseable {
             resources.onClose("the data directory " + storage.location(), storage);
             NodeLogs.warnOfWeakDurability(given);
             Closeables afterLastWrite = resources.own("the power-loss marker", new Closeables());
-            DiskThreads disks = resources.own("the disk threads", DiskThreads.start("corduroy"));
+            DiskThreads disks = resources.own("the disk threads", DiskThreads.start("corduroy", Heap.of(given)));
             NodeLoops loops = NodeLoops.start(given, resources);
             NodeIdentity found = NodeIdentity.establish(storage, given);
             Restoration.markIfOlderBackup(given, found, storage);
@@ -268,6 +273,7 @@ public final class Node implements AutoCloseable {
 
     private Node open() throws IOException {
         resources.onClose("the client connections", acceptor::close);
+        administration.limitTo(heap);
         acceptor.serve(administration, host.clockMs);
         administration
                 .nodeQueries()
@@ -299,8 +305,7 @@ public final class Node implements AutoCloseable {
     private void connectGateways(PeerPort port) throws IOException {
         RemoteLinks remote =
                 new RemoteLinks(port, topology()::clusterId, ClientLinks.options(config), listeners.nativeSockets());
-        remote.serve(
-                acceptor, codec, HeapShares.heldInputBytes(Runtime.getRuntime().maxMemory()), clientBuffers);
+        remote.serve(acceptor, codec, HeapShares.heldInputBytes(heap), clientBuffers);
         userLinks = userLinks.with(remote);
     }
 
@@ -468,12 +473,12 @@ public final class Node implements AutoCloseable {
         ListenAddress address = config.get(Settings.LISTEN_ADDRESS);
         InetSocketAddress socket = listeners.resolve(Settings.LISTEN_ADDRESS.key(), address);
         listeners.warnOfLowFileLimit();
-        long heapBytes = Runtime.getRuntime().maxMemory();
+
         TcpListener opened = new MultiplexedTransport<Frame>(codec, ClientLinks.options(config))
                 .listen(
                         loops.main(),
                         socket,
-                        HeapShares.heldInputBytes(heapBytes),
+                        HeapShares.heldInputBytes(heap),
                         clientBuffers,
                         listeners.nativeSockets(),
                         acceptor::acceptTcp);

@@ -49,11 +49,13 @@ final class NodeListeners {
     private final Topology topology;
     private final IntSupplier partitions;
     private final SocketLimit sockets;
+    private final BufferBudget buffers;
     private final ConcurrentMap<Class<?>, Object> shared = new ConcurrentHashMap<>();
     private final Map<ListenerProtocol, Running> running = new ConcurrentHashMap<>();
     private volatile boolean drained;
 
-    NodeListeners(NodeConfig config, int node, Topology topology, IntSupplier partitions) {
+    NodeListeners(NodeConfig config, int node, Topology topology, IntSupplier partitions, BufferBudget buffers) {
+        this.buffers = buffers;
         this.config = config;
         this.node = node;
         this.topology = topology;
@@ -113,7 +115,6 @@ final class NodeListeners {
                 && config.get(KafkaSettings.ADDRESS).isEmpty()) {
             throw new ConfigException("kafka.advertised needs kafka.address");
         }
-        BufferBudget buffers = HeapShares.clientBuffers(Runtime.getRuntime().maxMemory());
 
         for (ListenerProtocol protocol : ListenerProtocol.configured(config)) {
             start(

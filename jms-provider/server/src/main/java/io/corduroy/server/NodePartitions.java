@@ -56,7 +56,7 @@ final class NodePartitions implements PartitionHost {
         this.disks = disks;
         this.clockMs = clockMs;
         fittedCount = identity.counts().created();
-        config = HeapShares.fit(given, fittedCount, Runtime.getRuntime().maxMemory());
+        config = HeapShares.fit(given, fittedCount);
         neighbours = new Neighbours(identity.counts().hashModulus(), NodeLogs.backups(config, storage, identity));
         // A standalone node has no other leader to send its clients to, so its loops may as well wait.
         this.storage = given.isStandalone()
@@ -116,7 +116,7 @@ final class NodePartitions implements PartitionHost {
             return;
         }
         fittedCount = count;
-        config = HeapShares.fit(given, count, Runtime.getRuntime().maxMemory());
+        config = HeapShares.fit(given, count);
         runners.forEach(runner -> runner.resizeMemory(NodeLogs.broker(config)));
     }
 

@@ -95,8 +95,7 @@ final class Restoration {
 
     private static IncompleteBranches incompleteBranches(NodeConfig config, NodeIdentity identity, Storage storage)
             throws IOException {
-        BrokerConfig broker =
-                NodeLogs.broker(HeapShares.fit(config, 1, Runtime.getRuntime().maxMemory()));
+        BrokerConfig broker = NodeLogs.broker(HeapShares.fit(config, 1));
         IncompleteBranches branches = new IncompleteBranches();
         for (int partition = 1; partition <= identity.counts().created(); partition++) {
             OpenedLog opened = PartitionLog.open(NodeLogs.durable(storage, partition), NodeLogs.durableLog(config));

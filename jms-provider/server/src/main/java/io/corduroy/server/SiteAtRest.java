@@ -73,8 +73,7 @@ public final class SiteAtRest implements AutoCloseable {
             throw new ConfigException(
                     "no directory has partition " + partition + "; add those of other nodes with --also");
         }
-        NodeConfig fitted = HeapShares.fit(
-                replica.node.config, partitions, Runtime.getRuntime().maxMemory());
+        NodeConfig fitted = HeapShares.fit(replica.node.config, partitions);
         BrokerConfig broker = NodeLogs.broker(fitted);
         OpenedLog opened =
                 PartitionLog.open(NodeLogs.durable(replica.node.storage, partition), NodeLogs.durableLog(fitted));

@@ -12,6 +12,7 @@ import io.corduroy.server.cluster.GrowthRequests;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.Durability;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.heap.Heap;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.LinkContext.ClusterDoor;
 import io.corduroy.server.partition.PartitionActivation;
@@ -151,7 +152,7 @@ final class StandalonePartitions implements NodeMode, ClusterDoor {
     }
 
     private synchronized CompletionStage<List<Map<String, String>>> grow(int total) throws InvalidArgumentException {
-        long fitting = HeapShares.maxPartitions(Runtime.getRuntime().maxMemory());
+        long fitting = HeapShares.maxPartitions(Heap.of(partitions.config()));
         if (total > counts().created() && total > fitting) {
             throw new InvalidArgumentException(
                     "the heap has room for " + fitting + " partitions, not " + total + "; raise -Xmx first");

@@ -7,6 +7,7 @@ import io.corduroy.log.storage.MemoryStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.heap.Heap;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.transport.Loops;
@@ -24,6 +25,15 @@ class HeapSharesTest {
         assertThat(config.get(Settings.LOG_READ_CACHE)).isEqualTo(2 * MIB);
         assertThat(config.get(Settings.LISTEN_MAX_CONNECTIONS)).isEqualTo(5_461);
         assertThat(config.get(Settings.LOG_MAX_PENDING)).isEqualTo(20 * MIB);
+    }
+
+    @Test
+    void theHeapShareScalesTheLimits() {
+        NodeConfig half = NodeConfig.defaults().withAssignment("node.heap-share=50");
+
+        assertThat(Heap.of(NodeConfig.defaults())).isEqualTo(Heap.ofProcess());
+        assertThat(HeapShares.fit(half, 1).get(Settings.NODE_PARTITION_MEMORY))
+                .isEqualTo(Heap.ofProcess().bytes() / 2);
     }
 
     @Test

@@ -107,6 +107,13 @@ class DirectionsTest {
                     .and(JavaClass.Predicates.resideOutsideOfPackage("io.corduroy.client.engine..")));
 
     @ArchTest
+    static final ArchRule theHeapHasOneOwner = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.corduroy.server.heap")
+            .should()
+            .callMethod(Runtime.class, "maxMemory");
+
+    @ArchTest
     static final ArchRule onlyAdaptersKnowTheGateway = noClasses()
             .that()
             .resideOutsideOfPackages(

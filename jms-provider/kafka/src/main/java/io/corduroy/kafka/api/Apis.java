@@ -1,5 +1,6 @@
 package io.corduroy.kafka.api;
 
+import io.corduroy.server.heap.Heap;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,11 @@ public final class Apis {
     private record Api(int minVersion, int maxVersion, ApiHandler<ApiMessage> handler) {}
 
     private final Map<ApiKeys, Api> byKey = new EnumMap<>(ApiKeys.class);
-    private final ListenerState state = new ListenerState();
+    private final ListenerState state;
+
+    public Apis(Heap heap) {
+        state = new ListenerState(heap);
+    }
 
     /** What the handlers share. */
     public ListenerState state() {

@@ -1,5 +1,6 @@
 package io.corduroy.kafka.api;
 
+import io.corduroy.server.heap.Heap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -8,6 +9,16 @@ import java.util.function.Supplier;
 public final class ListenerState {
 
     private final Map<Class<?>, Object> byType = new ConcurrentHashMap<>();
+
+    private final Heap heap;
+
+    ListenerState(Heap heap) {
+        this.heap = heap;
+    }
+
+    public Heap heap() {
+        return heap;
+    }
 
     /** The listener's one object of a class, created at its first use. */
     public <T> T get(Class<T> type, Supplier<T> initial) {

@@ -1,23 +1,26 @@
 package io.corduroy.kafka.api;
 
-import java.util.concurrent.atomic.AtomicLong;
+import io.corduroy.transport.MemoryPool;
 
 /** Counts heap that all connections use for one purpose. Any thread. */
 public final class MemoryBudget {
 
-    private final long limitBytes;
-    private final AtomicLong usedBytes = new AtomicLong();
+    private final MemoryPool.Account account;
 
     public MemoryBudget(long limitBytes) {
-        this.limitBytes = limitBytes;
+        this(MemoryPool.alone(limitBytes));
+    }
+
+    public MemoryBudget(MemoryPool.Account account) {
+        this.account = account;
     }
 
     void add(long bytes) {
-        usedBytes.addAndGet(bytes);
+        account.add(bytes);
     }
 
     /** How many times the limit is exceeded; 0 within it. */
     long excess() {
-        return Math.max(0, usedBytes.get() - 1) / Math.max(1, limitBytes);
+        return account.isExceeded() ? Math.max(0, account.usedBytes() - 1) / Math.max(1, account.limitBytes()) : 0;
     }
 }

@@ -5,6 +5,8 @@ import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.topic.TopicIds;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.heap.Heap;
+import io.corduroy.server.heap.Share;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -17,15 +19,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /** Registers the APIs of this package. */
 public final class DataApis {
 
-    /** Prepared batches take at most this part of the heap. */
-    private static final int READ_AHEAD_HEAP_PART = 32;
-
-    /**
-     * The records in Fetch responses take at most this part of the heap. Long polls hold up to 1/16, so at this limit more
-     * than 1/8 is unsent, and the transport closes the connections that have stopped reading.
-     */
-    private static final int RESPONSES_HEAP_PART = 4;
-
     private static final int MAX_POOLED_BUFFERS = 32;
 
     private DataApis() {}
@@ -35,10 +28,11 @@ public final class DataApis {
         // Clients use version 3 or later, but librdkafka compresses only if version 0 is advertised.
         // Version 12 lets a Produce request add its partition to a transaction (KIP-890).
         apis.add(ApiKeys.PRODUCE, 0, 11, ProduceRequestData.class, produce);
-        int batches = (int) (Runtime.getRuntime().maxMemory() / READ_AHEAD_HEAP_PART / PartitionFetch.MAX_BYTES);
+        Heap heap = Heap.of(config);
+        int batches = (int) (heap.bytes(Share.KAFKA_READ_AHEAD) / PartitionFetch.MAX_BYTES);
         Semaphore permits = new Semaphore(batches);
         BufferPool pool = new BufferPool(Math.min(batches, MAX_POOLED_BUFFERS));
-        ResponseMemory responses = new ResponseMemory(Runtime.getRuntime().maxMemory() / RESPONSES_HEAP_PART);
+        ResponseMemory responses = new ResponseMemory(heap.bytes(Share.KAFKA_FETCHES));
         apis.add(ApiKeys.FETCH, 4, 18, FetchRequestData.class, (call, request) -> {
             ReadAhead ahead = call.connection()
                     .get(ReadAhead.class, () -> new ReadAhead(call.session().loop(), permits, pool));

@@ -6,6 +6,8 @@ import io.corduroy.kafka.api.ConcurrencyLimit;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.heap.Heap;
+import io.corduroy.server.heap.Share;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -21,8 +23,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The APIs of consumer groups, with their versions. */
 public final class GroupApis {
-    /** A short request for all offsets or groups can take several MiB until its response is sent. */
-    private static final long HEAP_BYTES_PER_READER = 32 << 20;
 
     private static final int MIN_READERS = 2;
 
@@ -30,8 +30,7 @@ public final class GroupApis {
 
     public static void register(Apis apis, Brokers brokers, NodeConfig config, Topology topology) {
         int initialDelayMs = Math.toIntExact(config.get(KafkaSettings.INITIAL_REBALANCE_DELAY));
-        ConcurrencyLimit readers = new ConcurrencyLimit(
-                (int) Math.max(MIN_READERS, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_READER));
+        ConcurrencyLimit readers = new ConcurrencyLimit(Heap.of(config).count(Share.KAFKA_GROUP_READERS, MIN_READERS));
         apis.add(
                 ApiKeys.FIND_COORDINATOR,
                 0,

@@ -1,6 +1,8 @@
 package io.corduroy.kafka.topic;
 
 import io.corduroy.kafka.api.Call;
+import io.corduroy.server.heap.Heap;
+import io.corduroy.server.heap.Share;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -13,22 +15,25 @@ import org.apache.kafka.common.Uuid;
 /** The names of the topics that this node has looked up, by home and ID. They may have been deleted since. Any thread. */
 final class KnownNames {
 
-    private static final int HEAP_PART = 64;
     private static final int ENTRY_BYTES = 400;
-    private static final long MAX_ENTRIES = Runtime.getRuntime().maxMemory() / HEAP_PART / ENTRY_BYTES;
 
     private final Map<Long, Map<Uuid, String>> byHome = new ConcurrentHashMap<>();
 
-    private KnownNames() {}
+    private final long maxEntries;
+
+    private KnownNames(Heap heap) {
+        maxEntries = heap.bytes(Share.KAFKA_TOPIC_NAMES) / ENTRY_BYTES;
+    }
 
     static KnownNames of(Call call) {
-        return call.listener().get(KnownNames.class, KnownNames::new);
+        return call.listener()
+                .get(KnownNames.class, () -> new KnownNames(call.listener().heap()));
     }
 
     void add(Topic topic) {
         Map<Uuid, String> names =
                 byHome.computeIfAbsent(topic.uuid().getMostSignificantBits(), home -> new ConcurrentHashMap<>());
-        if (names.size() > MAX_ENTRIES / Math.max(1, byHome.size())) {
+        if (names.size() > maxEntries / Math.max(1, byHome.size())) {
             names.clear();
         }
         names.put(topic.uuid(), topic.name());

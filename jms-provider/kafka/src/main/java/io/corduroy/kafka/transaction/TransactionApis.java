@@ -2,6 +2,8 @@ package io.corduroy.kafka.transaction;
 
 import io.corduroy.kafka.api.Apis;
 import io.corduroy.kafka.api.ConcurrencyLimit;
+import io.corduroy.server.heap.Heap;
+import io.corduroy.server.heap.Share;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -15,19 +17,16 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The APIs of transactions. The versions end before those that belong to {@code transaction.version} 2 (KIP-890). */
 public final class TransactionApis {
-    /** A short request for descriptions can take several MiB until its response is sent. */
-    private static final long HEAP_BYTES_PER_READER = 64 << 20;
 
     private TransactionApis() {}
 
-    public static void register(Apis apis, LongSupplier clockMs) {
+    public static void register(Apis apis, LongSupplier clockMs, Heap heap) {
         apis.add(ApiKeys.INIT_PRODUCER_ID, 0, 5, InitProducerIdRequestData.class, new ProducerApis()::init);
         apis.add(ApiKeys.ADD_PARTITIONS_TO_TXN, 0, 3, AddPartitionsToTxnRequestData.class, AddPartitions::handle);
         apis.add(ApiKeys.ADD_OFFSETS_TO_TXN, 0, 4, AddOffsetsToTxnRequestData.class, ProducerApis::addOffsets);
         apis.add(ApiKeys.END_TXN, 0, 4, EndTxnRequestData.class, ProducerApis::end);
         apis.add(ApiKeys.TXN_OFFSET_COMMIT, 0, 4, TxnOffsetCommitRequestData.class, ProducerApis::commitOffsets);
-        ConcurrencyLimit readers =
-                new ConcurrencyLimit((int) Math.max(1, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_READER));
+        ConcurrencyLimit readers = new ConcurrencyLimit(heap.count(Share.KAFKA_TRANSACTION_READERS, 1));
         apis.add(
                 ApiKeys.DESCRIBE_PRODUCERS,
                 0,

@@ -16,6 +16,7 @@ import io.corduroy.protocol.message.MessageBatch;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.heap.Heap;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.listener.ListenerContext;
@@ -61,7 +62,7 @@ class KafkaConnectionTest {
 
     private final Loops unused = Loops.start("unused", 1);
     private final ManualLoop loop = new ManualLoop();
-    private final Apis apis = new Apis();
+    private final Apis apis = new Apis(Heap.ofProcess());
     private final Socket socket = new Socket();
     private final NodeAccess access = new NodeAccess();
     private final ListenerContext context = context();

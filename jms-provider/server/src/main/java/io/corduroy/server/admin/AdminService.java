@@ -16,6 +16,8 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.VerbSpec;
+import io.corduroy.server.heap.Heap;
+import io.corduroy.server.heap.Share;
 import io.corduroy.server.link.AdminEndpoint;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.login.UserDirectory;
@@ -38,8 +40,8 @@ public final class AdminService implements AdminEndpoint {
     private final ClusterLogins logins;
     private final Optional<UserDirectory> directory;
     private final AdminWorker worker = new AdminWorker();
-    private final AdminAdmission admission =
-            new AdminAdmission(Runtime.getRuntime().maxMemory());
+    private volatile AdminAdmission admission =
+            new AdminAdmission(Heap.ofProcess().bytes(Share.ADMINISTRATION));
     private volatile AdminAuthorizer authorizer = AdminAuthorizer.ALLOW_ALL;
 
     /** A service that enforces the access policy. */
@@ -60,6 +62,11 @@ public final class AdminService implements AdminEndpoint {
     /** Queries between this node and the others. */
     public NodeQueries nodeQueries() {
         return nodeQueries;
+    }
+
+    /** Sizes the budget of later requests. */
+    public void limitTo(Heap heap) {
+        admission = new AdminAdmission(heap.bytes(Share.ADMINISTRATION));
     }
 
     /** Adds a check to all later requests. */

@@ -1,5 +1,6 @@
 package io.corduroy.server.admin;
 
+import io.corduroy.server.heap.Heap;
 import io.corduroy.server.link.QueryHandlers;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
@@ -36,7 +37,7 @@ public record NodeResources(int node, Optional<Path> directory, Executor disk) i
             row.put("disk-total-bytes", String.valueOf(data.getTotalSpace()));
         });
         row.put("heap-used-bytes", String.valueOf(runtime.totalMemory() - runtime.freeMemory()));
-        row.put("heap-max-bytes", String.valueOf(runtime.maxMemory()));
+        row.put("heap-max-bytes", String.valueOf(Heap.ofProcess().bytes()));
         ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
                 .filter(pool -> pool.getName().equals("direct"))
                 .forEach(pool -> row.put("direct-bytes", String.valueOf(pool.getMemoryUsed())));

@@ -58,11 +58,18 @@ public final class Settings {
             1,
             "Initial number of log partitions. Names are hashed by it, so it stays the same after \"corduroy cluster grow\".");
 
+    public static final Setting<Integer> NODE_HEAP_SHARE = Setting.of(
+            "node.heap-share",
+            ValueType.integer(1, 100),
+            100,
+            "Percentage of the JVM's maximum heap from which all memory limits derive.",
+            "Lower it when an embedded broker shares the heap with an application.");
+
     public static final Setting<Long> NODE_PARTITION_MEMORY = Setting.of(
             "node.partition-memory",
             ValueType.bytes(0, 1_024 * GIB),
             0L,
-            "Heap per partition, 32MiB or more. 0 divides the maximum heap by the number of partitions.",
+            "Heap per partition, 32MiB or more. 0 divides the node's heap by the number of partitions.",
             "The memory limits derive from it. Below 1GiB it also lowers the log caches and buffers that are not set explicitly.");
 
     public static final Setting<Integer> NODE_LOOPS = Setting.of(
@@ -402,6 +409,7 @@ public final class Settings {
             NODE_MEMORY,
             NODE_KEEP_OPEN,
             NODE_PARTITIONS,
+            NODE_HEAP_SHARE,
             NODE_PARTITION_MEMORY,
             NODE_LOOPS,
             NODE_SHUTDOWN_TIMEOUT,

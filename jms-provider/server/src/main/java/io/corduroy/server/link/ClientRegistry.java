@@ -2,6 +2,8 @@ package io.corduroy.server.link;
 
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.server.access.NodeAccess;
+import io.corduroy.server.heap.Heap;
+import io.corduroy.server.heap.Share;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.MirrorGateway;
 import java.util.HashMap;
@@ -38,8 +40,8 @@ final class ClientRegistry {
     /** Serves mirrors; empty for the links of the nodes' own clients. */
     volatile Optional<MirrorGateway> mirrors = Optional.empty();
 
-    /** The bytes that all links' {@link CommandHandoff}s have queued on other loops. */
-    final AtomicLong handedOverBytes = new AtomicLong();
+    /** How many more bytes all links' {@link CommandHandoff}s may queue on other loops. */
+    final AtomicLong handoffRoomBytes;
 
     /** Mirror requests whose responses, of up to 256 KiB each, are not written yet. */
     final Semaphore mirrorRequests = new Semaphore(32);
@@ -54,7 +56,8 @@ final class ClientRegistry {
         FOREIGN_INSTANCE
     }
 
-    ClientRegistry(int maxLinks) {
+    ClientRegistry(int maxLinks, Heap heap) {
+        handoffRoomBytes = new AtomicLong(heap.bytes(Share.HANDOFF));
         this.maxLinks = maxLinks;
     }
 

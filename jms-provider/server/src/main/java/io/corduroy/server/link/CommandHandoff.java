@@ -35,11 +35,11 @@ final class CommandHandoff {
 
     private static final int MESSAGE_BYTES = 32;
 
-    /** Beyond this much from all links together, each link waits for its own burst. */
-    private static final long ALL_HIGH_BYTES = Runtime.getRuntime().maxMemory() / 32;
-
     private final ClientInstanceId client;
-    private final AtomicLong allUnderWayBytes;
+
+    /** Shared by all links. While it is negative, each waits for its own burst. */
+    private final AtomicLong roomBytes;
+
     private final ReadingPauses pauses;
     private final Executor linkLoop;
     private final AtomicLong underWayBytes = new AtomicLong();
@@ -51,8 +51,8 @@ final class CommandHandoff {
     private int burstBytes;
     private @Nullable PartitionDoor destination;
 
-    CommandHandoff(ClientInstanceId client, ReadingPauses pauses, Executor linkLoop, AtomicLong allUnderWayBytes) {
-        this.allUnderWayBytes = allUnderWayBytes;
+    CommandHandoff(ClientInstanceId client, ReadingPauses pauses, Executor linkLoop, AtomicLong roomBytes) {
+        this.roomBytes = roomBytes;
         this.client = client;
         this.pauses = pauses;
         this.linkLoop = linkLoop;
@@ -108,7 +108,7 @@ final class CommandHandoff {
         int bytes = burstBytes;
         burst = new ArrayList<>();
         burstBytes = 0;
-        boolean crowded = allUnderWayBytes.addAndGet(bytes) > ALL_HIGH_BYTES && bytes >= RARE_COMMAND_BYTES;
+        boolean crowded = roomBytes.addAndGet(-bytes) < 0 && bytes >= RARE_COMMAND_BYTES;
         if (underWayBytes.addAndGet(bytes) > HIGH_BYTES || crowded) {
             resumeAtBytes = crowded ? 0 : LOW_BYTES;
             paused = true;
@@ -116,7 +116,7 @@ final class CommandHandoff {
         }
         target.loop().execute(() -> {
             commands.forEach(command -> target.execute(client, command));
-            allUnderWayBytes.addAndGet(-bytes);
+            roomBytes.addAndGet(bytes);
             if (underWayBytes.addAndGet(-bytes) <= resumeAtBytes && paused) {
                 linkLoop.execute(this::resume);
             }

@@ -8,6 +8,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.server.access.NodeAccess;
+import io.corduroy.server.heap.Heap;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.partition.MirrorGateway;
 import io.corduroy.server.partition.NodeFence;
@@ -25,7 +26,7 @@ public final class FrontDoor {
     private final LinkContext context;
     private final ClientRegistry registry;
     private final LinkCounters counters = new LinkCounters();
-    private final ClientRegistry internalRegistry = new ClientRegistry(Integer.MAX_VALUE);
+    private final ClientRegistry internalRegistry;
     private final QueryHandlers queries = new QueryHandlers();
     private volatile AdminEndpoint admin;
     private volatile LongSupplier clockMs = () -> 0;
@@ -36,8 +37,14 @@ public final class FrontDoor {
      * @param maxLinks the connection limit
      */
     public FrontDoor(LinkContext context, int maxLinks) {
+        this(context, maxLinks, Heap.ofProcess());
+    }
+
+    /** The same for a node that may use only this heap. */
+    public FrontDoor(LinkContext context, int maxLinks, Heap heap) {
         this.context = context;
-        this.registry = new ClientRegistry(maxLinks);
+        this.registry = new ClientRegistry(maxLinks, heap);
+        this.internalRegistry = new ClientRegistry(Integer.MAX_VALUE, heap);
         this.admin = AdminEndpoint.ofCluster(context.cluster());
     }
 

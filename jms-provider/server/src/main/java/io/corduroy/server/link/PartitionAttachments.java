@@ -47,7 +47,7 @@ final class PartitionAttachments {
             ClientLogin client,
             UserQuota quota,
             AdminEndpoint admin,
-            AtomicLong handedOverBytes) {
+            AtomicLong handoffRoomBytes) {
         this.owner = owner;
         this.link = owner.link();
         this.pauses = owner.pauses();
@@ -55,7 +55,7 @@ final class PartitionAttachments {
         this.client = client;
         this.quota = new LinkQuota(quota, pauses, link.loop());
         this.admin = new AdminFrames(admin, context.codec(), client, link, this::respond);
-        this.handover = new CommandHandoff(client.instance(), pauses, link.loop(), handedOverBytes);
+        this.handover = new CommandHandoff(client.instance(), pauses, link.loop(), handoffRoomBytes);
         this.window = owner.isTcp() ? new RequestWindow(pauses) : null;
         this.attached = new @Nullable AttachedPort[context.partitions().size() + 1];
     }

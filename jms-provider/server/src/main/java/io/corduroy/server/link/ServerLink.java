@@ -267,7 +267,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         state = State.OPEN;
         user = quota;
         counters.accepted.increment();
-        attachments = new PartitionAttachments(this, context, client, quota, admin, registry.handedOverBytes);
+        attachments = new PartitionAttachments(this, context, client, quota, admin, registry.handoffRoomBytes);
         open.raiseFrameLimit();
         open.send(welcome);
         clockSentNs = open.loop().nowNs();

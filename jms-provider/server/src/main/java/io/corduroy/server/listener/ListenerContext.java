@@ -3,6 +3,7 @@ package io.corduroy.server.listener;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.heap.Heap;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.transport.BufferBudget;
@@ -24,7 +25,7 @@ import java.util.function.Supplier;
  * @param advertised the addresses of this protocol's listeners on the live nodes, by node ID; Kafka only
  * @param clockMs the wall clock of the node's partitions
  * @param sockets the listener's share of the file descriptors
- * @param buffers shared by all protocols of the gateway
+ * @param buffers shared by all protocols of the gateway; its pool is the node's
  * @param shared what the node's listeners have in common, by its type; see also {@link OrderlyStop}
  */
 public record ListenerContext(
@@ -41,6 +42,11 @@ public record ListenerContext(
         BufferBudget buffers,
         Queries queries,
         ConcurrentMap<Class<?>, Object> shared) {
+
+    /** What the listener derives its limits from. */
+    public Heap heap() {
+        return Heap.of(config);
+    }
 
     /** Calls a handler in another node's {@link FrontDoor#queryHandlers}. */
     public interface Queries {

@@ -1,5 +1,7 @@
 package io.corduroy.server.partition;
 
+import io.corduroy.server.heap.Heap;
+import io.corduroy.server.heap.Share;
 import java.util.stream.IntStream;
 
 /**
@@ -13,7 +15,6 @@ public record DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background,
         implements AutoCloseable {
     private static final int FLUSHERS = 8;
     private static final int READERS = 32;
-    private static final int READ_HEAP_PART = 16;
 
     /** Sets no read memory limit, for tasks that run on the caller's thread and so must not wait. */
     public DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background) {
@@ -22,13 +23,18 @@ public record DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background,
 
     /** Creates the thread pools. */
     public static DiskThreads start(String node) {
+        return start(node, Heap.ofProcess());
+    }
+
+    /** The same for a node that may use only this heap. */
+    public static DiskThreads start(String node, Heap heap) {
         return new DiskThreads(
                 new StripedDiskTasks(IntStream.range(0, FLUSHERS)
                         .<DiskTasks>mapToObj(i -> DiskQueue.start(node + "-flush-" + i))
                         .toList()),
                 DiskQueue.start(node + "-read", READERS),
                 DiskQueue.start(node + "-background"),
-                new ReadMemory(Runtime.getRuntime().maxMemory() / READ_HEAP_PART));
+                new ReadMemory(heap.bytes(Share.LOG_READS)));
     }
 
     /**

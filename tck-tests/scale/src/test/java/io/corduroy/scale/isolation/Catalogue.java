@@ -26,7 +26,11 @@ interface Catalogue {
 
     /** The inputs of all catalogues whose names contain the regular expression in the property {@code inputs}. */
     static List<CostlyInput> selectedInputs() {
-        Pattern wanted = Pattern.compile(System.getProperty("inputs", ""));
+        return inputsNamed(System.getProperty("inputs", ""));
+    }
+
+    static List<CostlyInput> inputsNamed(String regex) {
+        Pattern wanted = Pattern.compile(regex);
         return ALL.stream()
                 .flatMap(catalogue -> catalogue.inputs().stream())
                 .filter(input -> wanted.matcher(input.name()).find())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -30,6 +31,22 @@ class CostliestInputTest {
                     .containsExactlyInAnyOrderElementsOf(catalogue.entryPoints());
         }
         assertThat(Catalogue.selectedInputs()).extracting(CostlyInput::name).doesNotHaveDuplicates();
+    }
+
+    /** The inputs that hold the most memory in each protocol, all at once. */
+    @Test
+    @Tag("full")
+    void costlyClientsOfAllProtocolsFitIntoOneHeap() throws Exception {
+        try (Trials trials = new Trials(false, false, Runnable::run, 256)) {
+            for (String kind : List.of(
+                    "that do not read",
+                    "the largest(,| messages| sends)|largest sends|compressed, on|small frames that inflate")) {
+                List<CostlyInput> inputs = Catalogue.inputsNamed(kind);
+                assertThat(inputs).hasSizeGreaterThanOrEqualTo(5);
+
+                System.out.println(trials.run(CostlyInput.together(inputs)).outcome());
+            }
+        }
     }
 
     @TestFactory

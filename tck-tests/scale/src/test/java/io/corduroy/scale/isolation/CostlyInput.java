@@ -1,7 +1,12 @@
 package io.corduroy.scale.isolation;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * An input that demands as much work or memory as the limits allow.
@@ -26,6 +31,31 @@ record CostlyInput(String name, Set<String> entryPoints, List<String> settings, 
 
     static CostlyInput of(String name, Set<String> entryPoints, Action action) {
         return new CostlyInput(name, entryPoints, List.of(), false, action);
+    }
+
+    /** Runs several at once. Each may be refused or disconnected because of the others, so only the server is judged. */
+    static CostlyInput together(List<CostlyInput> inputs) {
+        return of("together " + inputs, Set.of(), target -> {
+                    ExecutorService threads = Executors.newFixedThreadPool(inputs.size());
+                    try {
+                        List<Future<String>> running = inputs.stream()
+                                .map(each -> threads.submit(() -> each.action.run(target)))
+                                .toList();
+                        List<String> outcomes = new ArrayList<>();
+                        for (int i = 0; i < inputs.size(); i++) {
+                            try {
+                                outcomes.add(
+                                        inputs.get(i) + ": " + running.get(i).get());
+                            } catch (ExecutionException e) {
+                                outcomes.add(inputs.get(i) + ": " + e.getCause());
+                            }
+                        }
+                        return String.join("\n", outcomes);
+                    } finally {
+                        threads.shutdownNow();
+                    }
+                })
+                .spoilingServer();
     }
 
     CostlyInput withSettings(String... keyValues) {

@@ -25,10 +25,16 @@ final class Trials implements AutoCloseable {
     private final boolean timed;
     private final boolean warmsUp;
     private final Executor launcher;
+    private final int heapMib;
     private @Nullable Running running;
 
     /** The launcher's thread starts the server and the bystander, which inherit its priority. Only a {@code timed} bystander has its own JVM. */
     Trials(boolean timed, boolean warmsUp, Executor launcher) {
+        this(timed, warmsUp, launcher, 128);
+    }
+
+    Trials(boolean timed, boolean warmsUp, Executor launcher, int heapMib) {
+        this.heapMib = heapMib;
         this.timed = timed;
         this.launcher = launcher;
         this.warmsUp = warmsUp;
@@ -66,7 +72,7 @@ final class Trials implements AutoCloseable {
         close();
         Path parent = Path.of(System.getProperty("scale.dir", "target"));
         FutureTask<Running> start = new FutureTask<>(() -> {
-            Target target = new Target(Files.createTempDirectory(parent, "isolation-"), input.settings());
+            Target target = new Target(Files.createTempDirectory(parent, "isolation-"), heapMib, input.settings());
             return new Running(
                     target,
                     timed
