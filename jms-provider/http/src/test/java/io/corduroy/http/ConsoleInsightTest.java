@@ -100,6 +100,28 @@ class ConsoleInsightTest {
     }
 
     @Test
+    void managesUsers() throws IOException {
+        node = new TestNode(TestNode.users(directory, "root"));
+        node.user = "root";
+        browser.open(node, "access")
+                .type("user", "root")
+                .type("password", TestNode.PASSWORD)
+                .press("Sign in")
+                .sees("In the users file");
+
+        browser.press("Add user")
+                .type("name", "<b>shop")
+                .press("field-generate", "Add user")
+                .sees("Copy the password now")
+                .press("Close")
+                .sees("<b>shop", "In the cluster");
+        browser.press("Disable <b>shop", "confirm", "Disable").sees("Disabled the user");
+        assertThat(node.ok("user/list").column("disabled")).containsExactly("true", "false");
+        browser.press("Remove <b>shop", "confirm", "Remove").sees("Removed the user");
+        assertThat(node.ok("user/list").column("name")).containsExactly("root");
+    }
+
+    @Test
     void chartsSurviveAReload() throws IOException {
         node = new TestNode();
         node.ok("queue/create", "name", "q");
