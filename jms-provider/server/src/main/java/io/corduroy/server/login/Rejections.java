@@ -18,7 +18,7 @@ final class Rejections<T> {
     private static final int MOST = 4_096;
 
     /** Without a delay, a retry loop would take a processor for its connections alone. */
-    private static final int DELAY_MS = 1_000;
+    private static final int DELAY_MS = 2_000;
 
     private final byte[] key = new byte[32];
     private final Map<String, T> latest = leastRecentlyUsed(MOST);
