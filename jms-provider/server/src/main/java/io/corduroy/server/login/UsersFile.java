@@ -5,9 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,10 +18,15 @@ import org.slf4j.LoggerFactory;
 final class UsersFile {
     private static final Logger LOG = LoggerFactory.getLogger(FileAuthenticator.class);
 
+    private static final int MOST_MISSES = 5;
+
     private final Path path;
     private volatile Users users;
-    private volatile Users settled;
-    private Users polled;
+
+    /** The users whose connections may go on, and at how many polls in a row each was not enabled. */
+    private final Map<String, Integer> misses = new ConcurrentHashMap<>();
+
+    private Set<String> polled;
     private Optional<Stamp> stamp;
 
     /** What changes when the file does. */
@@ -35,15 +42,15 @@ final class UsersFile {
         this.path = path;
         try {
             stamp = Optional.of(Stamp.of(path));
-            polled = Users.read(path);
+            users = Users.read(path);
         } catch (NoSuchFileException e) {
             throw new IOException(
                     "login.users is " + path + ", which does not exist; \"corduroy user add NAME --users " + path
                             + "\" creates it",
                     e);
         }
-        users = polled;
-        settled = polled;
+        polled = users.enabled();
+        polled.forEach(name -> misses.put(name, 0));
     }
 
     /** As last read. Does not block. */
@@ -51,9 +58,9 @@ final class UsersFile {
         return users;
     }
 
-    /** Whether a user is enabled now, or was when the file last stood still. Does not block. */
+    /** Whether a user is enabled now, or was and {@link #poll} has not reported the change yet. Does not block. */
     boolean keeps(String name) {
-        return users.isEnabled(name) || settled.isEnabled(name);
+        return users.isEnabled(name) || misses.containsKey(name);
     }
 
     /** Reads the file if it has changed. */
@@ -63,6 +70,7 @@ final class UsersFile {
             if (stamp.filter(now::equals).isEmpty()) {
                 users = Users.read(path);
                 stamp = Optional.of(now);
+                users.enabled().forEach(name -> misses.put(name, 0));
                 LOG.info(
                         "users file reloaded: file={} users={}",
                         path,
@@ -79,18 +87,20 @@ final class UsersFile {
 
     /**
      * Returns the users that are no longer enabled. A file that is rewritten in place is incomplete for a while, so a user must be
-     * missing at two calls in a row, and a file without a byte does not count.
+     * missing at two calls in a row, or at five while other users come and go. A file without a byte does not count.
      */
     synchronized Set<String> poll() {
         Users now = reload();
         Set<String> gone = new TreeSet<>();
         if (stamp.filter(last -> last.size() > 0).isPresent()) {
-            if (!now.equals(settled) && (now.equals(polled) || now.enabled().equals(polled.enabled()))) {
-                gone.addAll(settled.enabled());
-                gone.removeAll(now.enabled());
-                settled = now;
-            }
-            polled = now;
+            Set<String> enabled = now.enabled();
+            int limit = enabled.equals(polled) ? 2 : MOST_MISSES;
+            polled = enabled;
+            misses.replaceAll((name, count) -> enabled.contains(name) ? 0 : count + 1);
+            misses.keySet().stream()
+                    .filter(name -> misses.getOrDefault(name, 0) >= limit)
+                    .forEach(gone::add);
+            gone.forEach(misses::remove);
         }
         return gone;
     }
