@@ -68,6 +68,8 @@ enum Deviation {
      * drops it from the session's buffer.
      */
     DELAY_BURIES_PREFETCH,
+    /** The timer for lazy acknowledgments also acknowledges the message that a listener is about to fail on. */
+    TIMER_ACKNOWLEDGES_CURRENT,
     /**
      * When a transaction that a failover has interrupted rolls back, the client drops its prefetch without releasing it, or releases
      * it without dropping it. A stalled session is then reopened, and its commits may consume nothing.

@@ -273,6 +273,10 @@ final class LedgerClient {
             take(consumer, message);
             if (fails && mode.isAutomatic()) {
                 driver.trace.add(name + " throws");
+                if (driver.options.query().contains("ScheduledAckInterval")
+                        && deviates(Deviation.TIMER_ACKNOWLEDGES_CURRENT)) {
+                    ledger.acknowledging(held.stream().map(Held::id).toList());
+                }
                 held.clear();
             } else if (fails || mode.isAutomatic() || script.nextInt(3) == 0) {
                 settle(!fails);

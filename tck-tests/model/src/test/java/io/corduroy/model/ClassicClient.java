@@ -158,7 +158,8 @@ record ClassicClient(Provider broker, List<String> addresses) implements Foreign
                 Deviation.FAILOVER_ROLLBACK_CONSUMES,
                 Deviation.RECOVER_HIDES_DELIVERIES,
                 Deviation.FIRST_PULL_RACES_FAILOVER,
-                Deviation.DELAY_BURIES_PREFETCH);
+                Deviation.DELAY_BURIES_PREFETCH,
+                Deviation.TIMER_ACKNOWLEDGES_CURRENT);
     }
 
     @Override
