@@ -9,6 +9,7 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.server.login.Users;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,8 @@ record ConnectionCommand(InternalClients clients, NodeQueries queries, ClusterLo
                 completion.onDone(chosen);
             } else if (address.isEmpty()) { // first, so that it does not end the connections that replace them
                 revoke(
-                        List.of(LoginTable.ofUser(user.get())),
+                        user.filter(Users::mayBeName).map(LoginTable::ofUser).stream()
+                                .toList(),
                         completion,
                         done -> closeEach(ids, 0, completion.after(closed -> completion.onDone(chosen))));
             } else {

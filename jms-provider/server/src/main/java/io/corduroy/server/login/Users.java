@@ -149,14 +149,18 @@ public final class Users {
         return new Users(changed);
     }
 
+    /** Whether a user with a password can have this name. */
+    public static boolean mayBeName(String name) {
+        return !name.isEmpty()
+                && name.length() <= MAX_NAME
+                && name.equals(name.strip())
+                && !name.startsWith("#")
+                && name.indexOf(':') < 0
+                && name.chars().noneMatch(Character::isISOControl);
+    }
+
     static void requireName(String name) {
-        boolean wrong = name.isEmpty()
-                || name.length() > MAX_NAME
-                || !name.equals(name.strip())
-                || name.startsWith("#")
-                || name.indexOf(':') >= 0
-                || name.chars().anyMatch(Character::isISOControl);
-        if (wrong) {
+        if (!mayBeName(name)) {
             throw new IllegalArgumentException("\"" + name + "\" is not a valid user name: 1 to " + MAX_NAME
                     + " characters, no colon or control character, no surrounding spaces, no leading #");
         }
