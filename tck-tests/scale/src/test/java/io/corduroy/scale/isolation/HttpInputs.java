@@ -33,8 +33,7 @@ final class HttpInputs implements Catalogue {
     private static final String DOWNLOAD = AdminCalls.API + "message/download";
     private static final List<String> READS = List.of(
             "/", "/health/live", "/health/ready", "/health/traffic", "/metrics", AdminCalls.API + "openapi.json");
-    private static final List<String> WITHOUT_ARGUMENTS = Stream.of(
-                    "session/open", "session/close", "node/resources", "user/list")
+    private static final List<String> WITHOUT_ARGUMENTS = Stream.of("session/open", "session/close", "node/resources")
             .map(name -> AdminCalls.API + name)
             .toList();
 
