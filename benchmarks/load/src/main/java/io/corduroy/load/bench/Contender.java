@@ -78,7 +78,7 @@ record Contender(
             corduroy("corduroy-unshared", "?multiplex=false"),
             corduroy("corduroy-async-ack", "?clientAckSync=false"),
             corduroy("corduroy-window-256", "?sendWindow=256"),
-corduroy("corduroy-lz4", "?compression=lz4"),
+            corduroy("corduroy-lz4", "?compression=lz4"),
             corduroy("corduroy-zstd", "?compression=zstd"),
             corduroy("corduroy-1-of-4", "", "node.partitions=4"),
             corduroy("corduroy-spread-4", "", "node.partitions=4", "destinations.defaults.partitions=4"),
