@@ -17,6 +17,7 @@ import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -37,7 +38,7 @@ public final class Users {
     private final SortedMap<String, Account> byName;
     private final PasswordHash hashDecoy;
 
-    private Users(SortedMap<String, Account> byName) {
+    private Users(NavigableMap<String, Account> byName) {
         this.byName = byName;
         hashDecoy = PasswordHash.decoyOf(byName.values().stream()
                 .flatMap(account -> account.secrets().stream())
