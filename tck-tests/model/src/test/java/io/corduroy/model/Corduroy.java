@@ -4,6 +4,7 @@ import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.Delay;
 import io.corduroy.model.History.Layout;
 import io.corduroy.model.History.Redelivery;
 import io.corduroy.protocol.AdminVerb;
@@ -124,6 +125,10 @@ final class Corduroy implements Provider {
             Await.until("node " + node + " leads no partition", () -> !leads(number));
             if (stops) {
                 nodes.get(node - 1).terminate(Driver.TIMEOUT_MS);
+            } else {
+                Delay.forMs(
+                        2_000); // the fault lasts until the node has sent its clients away, which it checks twice a
+                                // second
             }
         };
     }
