@@ -3,7 +3,7 @@ package io.corduroy.protocol;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Columns of administrative results. A name has the same meaning in all results. */
+/** Columns of administrative results. A name has the same meaning in all results of a group of commands. */
 public enum AdminColumn {
     NAME("name", "Name of the queue or topic."),
     KIND("kind", "queue, topic, temporary-queue or temporary-topic; of subscriptions: as in the specification."),

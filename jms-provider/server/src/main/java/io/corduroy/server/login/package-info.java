@@ -1,5 +1,5 @@
 /**
- * Client authentication by a users file, JAAS, access tokens or certificates.
+ * Client authentication by a users file, the cluster's users, proofs of earlier logins, JAAS, access tokens or certificates.
  *
  * <p>Internal; only the JAAS login modules are supported.
  */
