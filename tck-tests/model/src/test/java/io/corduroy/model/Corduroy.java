@@ -126,8 +126,8 @@ final class Corduroy implements Provider {
             if (stops) {
                 nodes.get(node - 1).terminate(Driver.TIMEOUT_MS);
             } else {
-                Delay.forMs(2_000); // the fault lasts until the node has sent its clients away, which it checks twice a
-                // second
+                // The node sends its clients away at its next health check.
+                Delay.forMs(2_000);
             }
         };
     }
