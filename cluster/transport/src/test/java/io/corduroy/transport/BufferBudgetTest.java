@@ -215,7 +215,7 @@ class BufferBudgetTest {
         });
         Peer peer = connect();
 
-        peer.write(frames(50, 1));
+        peer.write(frames(50, 100)); // more than the replies, so that it keeps the allowance of producers
         peer.socket.close();
 
         assertThat(peer.handler.reason().kind()).isNotEqualTo(CloseReason.Kind.LOCAL);
