@@ -1,10 +1,17 @@
 package io.corduroy.gateway;
 
+import io.corduroy.client.engine.Failure;
+import io.corduroy.protocol.ErrorCode;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Which of a client's consecutively numbered commands have arrived on a socket. Its threads may write them out of order. */
-final class CommandNumbers {
+/**
+ * Which of a client's consecutively numbered commands have arrived on a socket. Its threads may write them out of order.
+ *
+ * <p>After a reconnect, a client replays its open transactions with their numbers, but without their acknowledgments. A number
+ * that is missing between the start of a transaction and its end may therefore be an acknowledgment.
+ */
+public final class CommandNumbers {
     private static final int MAX_RUNS = 1_000;
 
     /** From the first number of a run to its last, without the latest run. */
@@ -13,16 +20,24 @@ final class CommandNumbers {
     private long first;
     private long latest;
 
-    long latest() {
+    public long latest() {
         return latest;
     }
 
-    void add(long number) {
+    public void add(long number) {
         if (number != latest + 1) {
             storeRun();
             first = number;
         }
         latest = number;
+    }
+
+    /** Makes the commit of a transaction fail unless all commands from its start through its end have arrived. */
+    public void requireAll(long from, long through, Transaction work) {
+        if (from > 0 && !containsAll(from, through)) {
+            work.fail(Failure.refused(
+                    ErrorCode.TRANSACTION_ROLLED_BACK, "its acknowledgments may have been lost in the failover"));
+        }
     }
 
     /** False may also mean that the range is too old to tell. */

@@ -53,10 +53,6 @@ public final class Transaction {
         }
     }
 
-    public boolean hasAccepted() {
-        return !accepted.isEmpty();
-    }
-
     /** Makes the commit fail. */
     public void fail(Failure why) {
         doom = doom == null ? why : doom;

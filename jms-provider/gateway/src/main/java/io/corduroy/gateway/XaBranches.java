@@ -2,12 +2,10 @@ package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.EngineCalls;
-import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.xa.BranchCompletion;
 import io.corduroy.client.engine.xa.BranchRequests;
 import io.corduroy.client.engine.xa.XAOutcome;
 import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,8 +36,7 @@ public final class XaBranches {
     private final EngineCalls calls;
     private final BranchRequests broker;
     private final Map<BranchId, Branch> branches = new HashMap<>();
-    private final CommandNumbers commands = new CommandNumbers();
-    private boolean reconnected;
+    private CommandNumbers commands = new CommandNumbers();
     private boolean replaying;
 
     private final class Branch {
@@ -73,17 +70,10 @@ public final class XaBranches {
         broker = new BranchRequests(calls);
     }
 
-    /** The client has reconnected. */
-    public void expectReplays() {
-        reconnected = true;
+    /** The client has reconnected. The caller adds each command's number before it executes the command. */
+    public void expectReplays(CommandNumbers arrived) {
+        commands = arrived;
         replaying = true;
-    }
-
-    /** Call before each command. A client numbers its commands consecutively, and replays them with their numbers. */
-    public void onCommand(int number) {
-        if (reconnected) {
-            commands.add(number);
-        }
     }
 
     /** Starts a branch, unless this connection has it already. */
@@ -215,7 +205,9 @@ public final class XaBranches {
     private void step(BranchId id, Branch branch, Consumer<XAOutcome> done, Consumer<Consumer<XAOutcome>> request) {
         if (!branch.sealed) {
             failIfJoined(id, branch);
-            failIfIncomplete(branch);
+            if (branch.mayBeReplayed) {
+                commands.requireAll(branch.firstCommand, branch.lastCommand, branch.work);
+            }
         }
         branch.sealed = true;
         branch.busy = true;
@@ -250,16 +242,6 @@ public final class XaBranches {
         host.gateway.openBranches.leave(branch.key, this).forEach(other -> other.abandon(id));
         if (branch.workers.isJoined()) {
             branch.work.fail(OpenBranches.JOINED);
-        }
-    }
-
-    /** A client does not replay acknowledgments, so a command that is missing between the start and the end may be one. */
-    private void failIfIncomplete(Branch branch) {
-        if (branch.mayBeReplayed
-                && branch.firstCommand > 0
-                && !commands.containsAll(branch.firstCommand, branch.lastCommand)) {
-            branch.work.fail(Failure.refused(
-                    ErrorCode.TRANSACTION_ROLLED_BACK, "its acknowledgments may have been lost in the failover"));
         }
     }
 

@@ -46,13 +46,13 @@ final class Commands {
     }
 
     void execute(Command command) {
-        transactions.onCommand(command.commandId());
+        transactions.onCommand(command);
         try {
             if (command instanceof Command.Send send) {
                 if (send.transactionId() instanceof Id.LocalTransactionId id
-                        && connection.isAwaitingPredecessor()
-                        && consumers.takeRestored(send.producerId().sessionId())) {
-                    transactions.requireAcknowledgment(id);
+                        && transactions.mayLackAcknowledgments(id)
+                        && !consumers.settlesIn(send.producerId().sessionId())) {
+                    transactions.onOnlySending(id);
                 }
                 producers.send(send);
             } else if (command instanceof Command.MessageAck ack) {

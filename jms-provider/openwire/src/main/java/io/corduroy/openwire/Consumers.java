@@ -14,7 +14,6 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import jakarta.jms.JMSException;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -40,12 +39,6 @@ final class Consumers {
 
     /** The transactions that were open at the first pull after a reconnect, and so are replays; null before that pull. */
     private @Nullable Set<Id.TransactionId> replayed;
-
-    /** Sessions that have opened a consumer right after a reconnect, and not sent in a transaction since. */
-    private final Set<Long> restored = new HashSet<>();
-
-    /** A client restores its consumers before it replays transactions. */
-    private boolean restoring = true;
 
     private final Map<Id.ConsumerId, OpenWireConsumer> open = new LinkedHashMap<>();
 
@@ -82,9 +75,7 @@ final class Consumers {
                     () -> nextSequence++,
                     new SeenGroups(connection::addHandles));
             open.put(id, consumer);
-            if (restoring && settles && connection.isAwaitingPredecessor()) {
-                restored.add(id.sessionId());
-            }
+
             consumer.attach(connection.receiver(
                     source,
                     info.browser(),
@@ -126,9 +117,11 @@ final class Consumers {
                 SubscriptionSpec.Kind.UNSHARED_DURABLE, clientId, name.isEmpty() ? "(empty)" : name, noLocal);
     }
 
-    boolean takeRestored(long sessionId) {
-        restoring = false;
-        return restored.remove(sessionId);
+    /** Whether a session has a consumer whose acknowledgments consume messages. */
+    boolean settlesIn(long sessionId) {
+        return open.entrySet().stream()
+                .anyMatch(each -> each.getKey().sessionId() == sessionId
+                        && each.getValue().settles());
     }
 
     Optional<OpenWireConsumer> find(Id.ConsumerId id) {

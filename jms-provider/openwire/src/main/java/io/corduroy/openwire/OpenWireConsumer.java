@@ -71,6 +71,10 @@ final class OpenWireConsumer implements Receiver.Listener {
         setPrefetch(prefetch);
     }
 
+    boolean settles() {
+        return dispatches.settles;
+    }
+
     private Receiver receiver() {
         return Objects.requireNonNull(receiver);
     }

@@ -1,20 +1,18 @@
 package io.corduroy.openwire;
 
-import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.xa.XAOutcome;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.gateway.CommandNumbers;
 import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.gateway.Transaction;
 import io.corduroy.gateway.XaBranches;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.protocol.BranchId;
-import io.corduroy.protocol.ErrorCode;
 import jakarta.jms.JMSException;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +27,15 @@ final class Transactions {
     private final GatewayConnection connection;
     private final Replies replies;
     private final Map<Id.TransactionId, Transaction> local = new HashMap<>();
-    private final Set<Id.TransactionId> unacknowledged = new HashSet<>();
     private final XaBranches branches;
+    private final CommandNumbers arrived = new CommandNumbers();
+    private final boolean reconnected;
+
+    /** Local transactions that may be replays and may have consumed, with the numbers of their first commands. */
+    private final Map<Id.TransactionId, Long> replayed = new HashMap<>();
+
+    /** A client replays its transactions before it acknowledges, pulls or commits anything. */
+    private boolean replaying;
 
     /**
      * Branches that have acknowledged, and whether they turned out read-only, as those of non-durable subscribers do. The client
@@ -41,14 +46,19 @@ final class Transactions {
     Transactions(GatewayConnection connection, Replies replies, boolean reconnected) {
         this.connection = connection;
         this.replies = replies;
+        this.reconnected = reconnected;
+        replaying = reconnected;
         branches = connection.branches();
         if (reconnected) {
-            branches.expectReplays();
+            branches.expectReplays(arrived);
         }
     }
 
-    void onCommand(int number) {
-        branches.onCommand(number);
+    void onCommand(Command command) {
+        if (reconnected) {
+            arrived.add(command.commandId());
+            replaying &= !(command instanceof Command.MessageAck || command instanceof Command.MessagePull);
+        }
     }
 
     /** The open transaction that a send or an acknowledgment names. */
@@ -68,9 +78,13 @@ final class Transactions {
         return Set.copyOf(local.keySet());
     }
 
-    /** A replay has the sends of a transaction but not its acknowledgments, and must not commit without them. */
-    void requireAcknowledgment(Id.TransactionId id) {
-        unacknowledged.add(id);
+    boolean mayLackAcknowledgments(Id.TransactionId id) {
+        return replayed.containsKey(id);
+    }
+
+    /** The transaction's session has no consumer, so a replay of it is complete. */
+    void onOnlySending(Id.TransactionId id) {
+        replayed.remove(id);
     }
 
     /** Like {@link #find}, for an acknowledgment. */
@@ -123,20 +137,25 @@ final class Transactions {
         switch (info.operation()) {
             case BEGIN -> {
                 local.computeIfAbsent(id, absent -> connection.transaction());
+                if (replaying) {
+                    replayed.putIfAbsent(id, arrived.latest());
+                }
                 replies.succeed(info);
             }
             case COMMIT_ONE_PHASE -> {
-                if (unacknowledged.remove(id) && !find(id).hasAccepted()) {
-                    find(id).fail(Failure.refused(
-                            ErrorCode.TRANSACTION_ROLLED_BACK,
-                            "its acknowledgments may have been lost in the failover"));
+                replaying = false;
+                Long first = replayed.remove(id);
+                if (first != null) {
+                    arrived.requireAll(first, arrived.latest(), find(id));
                 }
                 find(id).commit(replies.to(info));
                 local.remove(id);
             }
-            case ROLLBACK ->
+            case ROLLBACK -> {
+                replayed.remove(id);
                 Optional.ofNullable(local.remove(id))
                         .ifPresentOrElse(open -> open.rollback(replies.to(info)), () -> replies.succeed(info));
+            }
             default -> throw new JMSException(info.operation() + " needs an XA transaction");
         }
     }

@@ -261,24 +261,42 @@ class RecoveryTest extends ListenerFixture {
         }
     }
 
-    @Test
-    void aReplayedTransactionDoesNotCommitItsSendsWithoutItsAcknowledgments() throws Exception {
+    /** The lost command may be an acknowledgment, unless the session has no consumer. */
+    @ParameterizedTest
+    @CsvSource({
+        "true, true, true, a*",
+        "true, false, true, a*",
+        "true, true, false, a* sent",
+        "false, true, true, a sent"
+    })
+    void aReplayedTransactionDoesNotCommitWithoutItsAcknowledgments(
+            boolean consumes, boolean sends, boolean losesCommand, String left) throws Exception {
         send("a");
         try (OpenWireClient client = raw()) {
             ConnectionInfo login = client.login();
             login.setFailoverReconnect(true);
             client.must(login);
-            first(client, 1);
+            if (consumes) {
+                first(client, 1);
+            }
             LocalTransactionId id = new LocalTransactionId(client.id(), 1);
-            ActiveMQMessage forwarded = client.message(wireQueue(), 1);
-            forwarded.setTransactionId(id);
-            client.send(client.step(id, TransactionInfo.BEGIN), forwarded);
+            ActiveMQTextMessage sent = new ActiveMQTextMessage();
+            client.message(sent, wireQueue(), new byte[0]).setTransactionId(id);
+            sent.setText("sent");
+            client.must(client.step(id, TransactionInfo.BEGIN));
+            if (sends) {
+                client.must(sent);
+            }
+            if (losesCommand) {
+                client.loseCommand();
+            }
 
-            assertThat(client.ask(client.step(id, TransactionInfo.COMMIT_ONE_PHASE)))
-                    .contains("TransactionRolledBackException");
+            String failure = client.ask(client.step(id, TransactionInfo.COMMIT_ONE_PHASE));
+
+            assertThat(failure.contains("TransactionRolledBackException")).isEqualTo(consumes && losesCommand);
             client.must(login.createRemoveCommand());
         }
 
-        assertThat(rest()).containsExactly("a*");
+        assertThat(rest()).containsExactly(left.split(" "));
     }
 }

@@ -170,6 +170,11 @@ public final class OpenWireClient implements AutoCloseable {
         return responseTo(last);
     }
 
+    /** Skips a command's number, as a failover client does when it drops an acknowledgment. */
+    public void loseCommand() {
+        lastNumber++;
+    }
+
     private Command requesting(Command command) {
         command.setCommandId(++lastNumber);
         command.setResponseRequired(true);
