@@ -13,11 +13,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A node's gateway connections, of all protocols. Hands a client's name over to its next login, and ends them all. Any thread. */
 final class Connections implements OrderlyStop {
+    private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
     private static final String VACATE = "gateway.vacate";
-    private static final Failure STOPPING = Failure.refused(ErrorCode.SHUTTING_DOWN, "the server is shutting down");
+    static final Failure STOPPING = Failure.refused(ErrorCode.SHUTTING_DOWN, "the server is shutting down");
     private static final Failure DRAINED =
             Failure.refused(ErrorCode.SHUTTING_DOWN, "this node is drained; connect to another node");
 
@@ -52,18 +55,14 @@ final class Connections implements OrderlyStop {
         context.serve(VACATE, this::onVacate);
     }
 
-    /** Completes when no earlier connection of this node is about to free the name. Empty while it {@linkplain #refusal refuses} logins. */
+    /** Completes when no earlier connection of this node is about to free the name. Empty if the node is stopping. */
     synchronized Optional<CompletionStage<?>> enter(Claim claim, Member member) {
-        if (stopping || drained) {
+        if (stopping) {
             return Optional.empty();
         }
         CompletionStage<?> free = vacate(claim);
         byName.computeIfAbsent(claim.name(), first -> new LinkedHashSet<>(2)).add(member);
         return Optional.of(free);
-    }
-
-    synchronized Failure refusal() {
-        return stopping ? STOPPING : DRAINED;
     }
 
     synchronized void leave(Claim claim, Member member) {
@@ -102,10 +101,12 @@ final class Connections implements OrderlyStop {
         return dismissAll(STOPPING);
     }
 
+    /** A client that returns has no other address, so logins go on. */
     @Override
     public synchronized void setDrained(boolean value) {
         if (value && !drained && !stopping) {
-            CompletableFuture<?> unused = dismissAll(DRAINED);
+            CompletableFuture<?> unused = dismissAll(DRAINED)
+                    .thenRun(() -> LOG.info("this drained node has ended its OpenWire, AMQP and STOMP connections"));
         }
         drained = value;
     }

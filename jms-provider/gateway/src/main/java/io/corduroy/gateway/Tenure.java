@@ -63,7 +63,7 @@ final class Tenure implements Connections.Member {
             all.enter(own, this)
                     .ifPresentOrElse(
                             free -> free.thenRun(() -> onLoop(() -> unlessClosed.accept(first))),
-                            () -> completion.onFailed(all.refusal()));
+                            () -> completion.onFailed(Connections.STOPPING));
         });
     }
 

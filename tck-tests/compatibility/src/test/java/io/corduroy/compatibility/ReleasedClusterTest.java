@@ -75,7 +75,6 @@ final class ReleasedClusterTest {
         nodes.get(1).start();
         restart(1, current);
         restart(3, current);
-        current.corduroy("cluster", "drain", "3", "--undo", "--url", url).succeeded();
         raiseLevel(url);
         after.write(released, url);
         nodes.get(0).kill();

@@ -4,7 +4,6 @@ import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
-import io.corduroy.harness.Delay;
 import io.corduroy.model.History.Layout;
 import io.corduroy.model.History.Redelivery;
 import io.corduroy.protocol.AdminVerb;
@@ -28,6 +27,7 @@ final class Corduroy implements Provider {
     private final List<BrokerProcess> nodes = new ArrayList<>();
     private final Map<String, CorduroyXAConnectionFactory> factories = new ConcurrentHashMap<>();
     private final AtomicLong elections = new AtomicLong();
+    private final AtomicLong dismissals = new AtomicLong();
     private final String url;
     private final int partitions;
     private final AdminConnection admin;
@@ -62,8 +62,7 @@ final class Corduroy implements Provider {
             List<String> options = settings.stream().map("--set="::concat).toList();
             nodes.add(new BrokerProcess(directory.resolve("node" + id), jvm, options));
             if (nodeCount > 1) {
-                nodes.get(id - 1)
-                        .onOutput(line -> elections.addAndGet(line.contains(": this node leads, epoch ") ? 1 : 0));
+                nodes.get(id - 1).onOutput(this::count);
             }
             addresses.add(nodes.get(id - 1).url().substring("corduroy://".length()));
         }
@@ -75,6 +74,11 @@ final class Corduroy implements Provider {
             nodes.forEach(BrokerProcess::close);
             throw e;
         }
+    }
+
+    private void count(String line) {
+        elections.addAndGet(line.contains(": this node leads, epoch ") ? 1 : 0);
+        dismissals.addAndGet(line.contains("this drained node has ended its") ? 1 : 0);
     }
 
     /** Starts the nodes that do not run, all at once, because a new cluster waits for all. */
@@ -121,13 +125,13 @@ final class Corduroy implements Provider {
     Runner.Fault drain(int node, boolean stops) {
         return () -> {
             String number = String.valueOf(node);
+            long before = dismissals.get();
             create(AdminVerb.CLUSTER_DRAIN, Map.of("node", number));
             Await.until("node " + node + " leads no partition", () -> !leads(number));
             if (stops) {
                 nodes.get(node - 1).terminate(Driver.TIMEOUT_MS);
             } else {
-                // The node sends its clients away at its next health check.
-                Delay.forMs(2_000);
+                Await.until("node " + node + " has sent its clients away", () -> dismissals.get() > before);
             }
         };
     }

@@ -73,25 +73,19 @@ class DrainTest {
         drain(second, 1, false);
 
         assertThat(stomp.read().header("message")).contains("drained");
-        assertThat(stomp(first).tryConnect("1.2").header("message")).contains("drained");
+        assertThat(stomp(first).tryConnect("1.2").command())
+                .as("a client that knows no other node")
+                .isEqualTo("CONNECTED");
         assertThat(List.of(status(first, "traffic"), status(first, "ready"), status(second, "traffic")))
                 .containsExactly(503, 200, 200);
         Await.until("the JMS clients have moved", () -> hasJmsClients(second) && !hasJmsClients(first));
         for (Worker worker : workers) {
             assertThat(worker.receiveAll()).containsExactly("0", "1", "2", "3", "4", "5");
         }
-        for (ConnectionFactory later :
-                List.of(new ActiveMQConnectionFactory(openWire), new JmsConnectionFactory(amqp))) {
-            assertThat(new Worker(later, "later-" + later.getClass().getSimpleName()).receiveAll())
-                    .hasSize(ORDERS);
-        }
 
         drain(second, 1, true);
 
-        Await.until(
-                "it accepts clients",
-                () -> stomp(first).tryConnect("1.2").command().equals("CONNECTED"));
-        assertThat(status(first, "traffic")).isEqualTo(200);
+        Await.until("it asks for traffic", () -> status(first, "traffic") == 200);
     }
 
     private Node start(int id) throws IOException {

@@ -7,6 +7,6 @@ public interface OrderlyStop {
     /** Called once, while the partitions still serve. The node waits for the result, but not for long. */
     CompletionStage<?> stop();
 
-    /** Called periodically. While the node is drained, it sends its clients to the other nodes. */
+    /** Called periodically. When the node becomes drained, it asks its clients to reconnect to the other nodes. */
     void setDrained(boolean drained);
 }
