@@ -68,6 +68,8 @@ enum Deviation {
      * drops it from the session's buffer.
      */
     DELAY_BURIES_PREFETCH,
+    /** Without the duplicate check, a message that was on its way to a listener or receiver at a failover arrives from both sockets. */
+    UNCHECKED_COPY_REPEATS,
     /** The timer for lazy acknowledgments also acknowledges the message that a listener is about to fail on. */
     TIMER_ACKNOWLEDGES_CURRENT,
     /**

@@ -25,6 +25,9 @@ final class Ledger {
         boolean committed;
         boolean dead;
 
+        /** The latest delivery count. */
+        int count;
+
         Entry(String address) {
             this.address = address;
         }
@@ -34,6 +37,7 @@ final class Ledger {
     private final Map<String, Integer> waivedLosses = new HashMap<>();
     private final Set<String> waivedCharges = new HashSet<>();
     private final Set<String> waivedBurials = new HashSet<>();
+    private boolean waivesCopies;
 
     /** Before a send. */
     synchronized void sending(int id, String address, boolean expires) {
@@ -50,12 +54,15 @@ final class Ledger {
     /** An application has got a message. */
     synchronized void delivered(int id, int count) {
         Entry entry = entry(id);
-        if (entry.committed) {
+        if (entry.committed && waivesCopies && count == entry.count) {
+            entry.committed = false;
+        } else if (entry.committed) {
             throw new Violation("repeated", "#" + id + " arrives after the commit that consumed it");
         } else if (!entry.seen && count > 1 && !entry.expires && !waivedCharges.contains(entry.address)) {
             throw new Violation("charged", "no application has seen #" + id + ", but its delivery count is " + count);
         }
         entry.seen = true;
+        entry.count = count;
     }
 
     /** Before an acknowledgment or a commit, whatever its outcome. */
@@ -98,6 +105,11 @@ final class Ledger {
     /** See {@link Deviation#DELAY_BURIES_PREFETCH}. */
     synchronized void waiveBurials(String address) {
         waivedBurials.add(address);
+    }
+
+    /** See {@link Deviation#UNCHECKED_COPY_REPEATS}. A message that returns with a higher count is no such copy. */
+    synchronized void waiveCopies() {
+        waivesCopies = true;
     }
 
     /** The messages of an address that must still reach an application for the first time. */

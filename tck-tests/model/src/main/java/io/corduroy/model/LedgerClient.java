@@ -64,6 +64,11 @@ final class LedgerClient {
                 && deviates(Deviation.CLOSE_CHARGES_PASSED)) {
             sources.forEach(source -> ledger.waiveCharges(source.name()));
         }
+        if (driver.options.has(Effect.FAILOVER)
+                && driver.options.query().contains("checkForDuplicates=false")
+                && deviates(Deviation.UNCHECKED_COPY_REPEATS)) {
+            ledger.waiveCopies();
+        }
     }
 
     /** Opens what is not open. */

@@ -159,6 +159,7 @@ record ClassicClient(Provider broker, List<String> addresses) implements Foreign
                 Deviation.RECOVER_HIDES_DELIVERIES,
                 Deviation.FIRST_PULL_RACES_FAILOVER,
                 Deviation.DELAY_BURIES_PREFETCH,
+                Deviation.UNCHECKED_COPY_REPEATS,
                 Deviation.TIMER_ACKNOWLEDGES_CURRENT);
     }
 

@@ -54,6 +54,16 @@ class LedgerTest {
     }
 
     @Test
+    void aWaivedCopyHasTheSameCount() {
+        ledger.waiveCopies();
+        ledger.delivered(0, 1);
+        ledger.committed(List.of(0));
+
+        assertThatThrownBy(() -> ledger.delivered(0, 2)).hasMessageStartingWith("repeated");
+        ledger.delivered(0, 1);
+    }
+
+    @Test
     void aWaiverCoversOnlyItsNumberOfMessages() {
         ledger.waiveLosses("q", 1);
 
