@@ -16,7 +16,7 @@ final class InputTurn {
     private static final long SHARED_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long OWN_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
-    /** What the queue gets of a turn beside active consumers. Their windows take several turns to return, and must not be outrun. */
+    /** What producers get of a turn beside active consumers. Their windows take several turns to return, and must not be outrun. */
     private static final long YIELDING_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
     /** Consumers count as active in proportion to what they take, so that a slow one costs the producers little. */
@@ -114,7 +114,7 @@ final class InputTurn {
          */
         boolean mayRead(long inputBytes) {
             long nowNs = loop.nowNs();
-            boolean shared = !isUsedUp(nowNs) && waiting.isEmpty();
+            boolean shared = !isUsedUp(nowNs) && waiting.isEmpty() && !mustYield(nowNs);
             if (turn != number) {
                 turn = number;
                 ownStartNs = nowNs;

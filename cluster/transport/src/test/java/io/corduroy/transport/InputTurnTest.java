@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InputTurnTest {
     private static final int FRAME_BYTES = 16_000;
@@ -97,11 +97,11 @@ class InputTurnTest {
 
     /** Sends cost 50 µs and acknowledgments 25 µs. A consumer's window of 1,000 takes so many turns to return. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 4, 20})
-    void aConsumerKeepsUpWithPipeliningProducers(int turnsPerWindow) {
+    @CsvSource({"32, 1", "32, 4", "32, 20", "1, 20"})
+    void aConsumerKeepsUpWithPipeliningProducers(int links, int turnsPerWindow) {
 
         List<Peer> producers =
-                Stream.generate(() -> new Peer(1_000, 50_000, 20)).limit(32).toList();
+                Stream.generate(() -> new Peer(1_000, 50_000, 20)).limit(links).toList();
         Peer consumer = new Peer(200, 25_000, 0);
         consumer.writtenBytes = 1_000;
         consumer.send(1); // it subscribes
