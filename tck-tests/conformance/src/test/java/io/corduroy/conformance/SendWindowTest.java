@@ -6,18 +6,25 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.conformance.Broker.Reach;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Only its own window makes a producer wait, which on a distant link decides its rate. */
+/** A producer waits for its own window, and for consumers only while its sends hold them up. */
 @Timeout(60)
 class SendWindowTest {
+    private static final int FULL_WINDOW = 8_192;
 
     @Test
     void aPublisherDoesNotWaitForConfirmationsBesideAConsumer() throws Exception {
@@ -43,6 +50,55 @@ class SendWindowTest {
             long waited = waits() - before;
             uplink.setStalled(false);
             assertThat(waited).as("waits of the sending thread").isZero();
+        }
+    }
+
+    /** Each acknowledgment or commit travels behind the sends that are unconfirmed at that time. */
+    @ParameterizedTest
+    @ValueSource(ints = {Session.AUTO_ACKNOWLEDGE, Session.CLIENT_ACKNOWLEDGE, Session.SESSION_TRANSACTED})
+    void aConsumerDoesNotWaitForAFullSendWindowAfterEveryMessage(int mode) throws Exception {
+        int jobs = 30;
+        try (Broker broker = Broker.reached(Reach.TCP);
+                SlowUplink uplink =
+                        new SlowUplink(URI.create(broker.factory.getUrl()).getPort());
+                Connection connection = new CorduroyConnectionFactory(uplink.url()).createConnection()) {
+            connection.start();
+            Session publishing = connection.createSession();
+            MessageProducer producer = publishing.createProducer(null);
+            producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+            Queue queue = publishing.createQueue("jobs");
+            for (int i = 0; i < jobs; i++) {
+                producer.send(queue, publishing.createMessage());
+            }
+            Session working = connection.createSession(mode);
+            CountDownLatch left = new CountDownLatch(jobs);
+            MessageConsumer worker = working.createConsumer(queue);
+            Topic topic = publishing.createTopic("prices");
+            Message price = publishing.createTextMessage("x".repeat(200));
+
+            for (int sent = 0; sent < 20 * FULL_WINDOW && left.getCount() > 0; sent++) {
+                producer.send(topic, price);
+                if (sent == FULL_WINDOW) {
+                    worker.setMessageListener(job -> {
+                        settle(working, job);
+                        left.countDown();
+                    });
+                }
+            }
+
+            assertThat(left.getCount()).as("jobs left after 20 windows").isZero();
+        }
+    }
+
+    private static void settle(Session session, Message message) {
+        try {
+            if (session.getTransacted()) {
+                session.commit();
+            } else {
+                message.acknowledge();
+            }
+        } catch (JMSException e) {
+            throw new IllegalStateException(e);
         }
     }
 

@@ -2,6 +2,8 @@ package io.corduroy.client.link;
 
 import io.corduroy.transport.Loop;
 import io.corduroy.transport.Loops;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -18,6 +20,7 @@ public final class ClientLoop {
     final ErrorWatch watch;
 
     private final Loop loop;
+    private final Map<Object, SendPacing> pacings = new WeakHashMap<>();
     private final AtomicInteger blockingSends = new AtomicInteger();
     private final ConcurrentLinkedQueue<Runnable> deferred = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean timerSet = new AtomicBoolean();
@@ -30,6 +33,11 @@ public final class ClientLoop {
 
     Loop loop() {
         return loop;
+    }
+
+    /** Equal factories have the same. */
+    synchronized SendPacing pacingOf(Object factory) {
+        return pacings.computeIfAbsent(factory, any -> new SendPacing(System.nanoTime()));
     }
 
     /** A lone blocking send writes to the socket itself. Concurrent ones go through the loop, which writes them together. */

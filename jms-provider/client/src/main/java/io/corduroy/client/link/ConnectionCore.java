@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -89,6 +90,7 @@ public final class ConnectionCore implements EngineOutbox {
 
     private final LinkConnector connector;
     private final ClientLoop shared;
+    private final SendPacing pacing;
     private final Loop loop;
     private final ClientEngine engine;
     private final Observer observer;
@@ -127,12 +129,14 @@ public final class ConnectionCore implements EngineOutbox {
     public ConnectionCore(
             LinkConnector connector,
             ClientLoop shared,
+            Object factory,
             EngineConfig config,
             @Nullable TokenCache tokens,
             Observer observer) {
         this.tokenLogins = tokens == null ? null : new TokenLogin.Shared(tokens);
         this.connector = connector;
         this.shared = shared;
+        this.pacing = shared.pacingOf(factory);
         this.sharing = connector.sharing();
         this.loop = shared.loop();
         this.observer = observer;
@@ -243,6 +247,20 @@ public final class ConnectionCore implements EngineOutbox {
     /** Runs the deferred commands now, because no other command follows. */
     public void flushDeferred() {
         executor.flush();
+    }
+
+    public SendPacing pacing() {
+        return pacing;
+    }
+
+    /** A session has waited for the broker after messages of these consumers. That has held up those that have further messages. */
+    public void onConsumersWaited(Set<Integer> consumerIds, long sinceNs) {
+        for (int consumerId : consumerIds) {
+            if (bufferedBytes(consumerId) > 0) {
+                pacing.onConsumerWaited(sinceNs, System.nanoTime());
+                return;
+            }
+        }
     }
 
     public ClientLoop sharedLoop() {
@@ -495,6 +513,7 @@ public final class ConnectionCore implements EngineOutbox {
     /** One of the engine's links. */
     private final class EngineLink implements LinkHandler<Frame> {
         private final int number;
+        private final RequestTimer requests = new RequestTimer(pacing, System::nanoTime);
         private @Nullable Link<Frame> link;
         private @Nullable TokenLogin login;
         private long openedMs;
@@ -538,6 +557,7 @@ public final class ConnectionCore implements EngineOutbox {
                 from.close(refusal.text());
             } else if (frame instanceof ServerFrame received && links.get(number) == this) {
                 status.onFrame();
+                requests.onReceived(received);
                 if (received instanceof ServerFrame.Welcome welcome) {
                     acceptsRuns = connector.isRemote() && WireFeature.SEND_RUNS.isIn(welcome.version());
                 }
@@ -553,6 +573,7 @@ public final class ConnectionCore implements EngineOutbox {
         }
 
         private void send(ClientFrame frame) {
+            requests.onSent(frame);
             runs.send(
                     number,
                     login != null && frame instanceof ClientFrame.Hello hello ? login.withToken(hello) : frame,

@@ -2,6 +2,7 @@ package io.corduroy.client.send;
 
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.BrokerWait;
+import io.corduroy.client.link.SendPacing;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import java.util.concurrent.TimeUnit;
@@ -13,12 +14,16 @@ import java.util.function.IntSupplier;
  */
 public final class SendWindow {
 
+    private static final int MAX_YIELD_MS = 1_000;
+
     private final IntSupplier maxCount;
     private final long maxBytes;
     private final Runnable onFull;
     private int count;
     private long bytes;
     private boolean closed;
+    /** Whether nothing was confirmed since a sender began to yield. */
+    private boolean stalled;
 
     public SendWindow(int maxCount, long maxBytes) {
         this(() -> maxCount, maxBytes, () -> {});
@@ -33,6 +38,23 @@ public final class SendWindow {
         this.onFull = onFull;
         this.maxCount = maxCount;
         this.maxBytes = maxBytes;
+    }
+
+    /**
+     * Lets a sender that is far ahead wait for a confirmation while its sends hold up consumers. The wait is limited, so a
+     * sender that the broker blocks can still fill its window. An interrupt ends it and is kept.
+     */
+    @SuppressWarnings("WaitNotInLoop") // the next send checks again
+    public synchronized void yieldTo(SendPacing pacing) {
+        if (count >= SendPacing.MIN_UNCONFIRMED && !closed && !stalled && pacing.holdsBack(count, System.nanoTime())) {
+            onFull.run();
+            stalled = true;
+            try {
+                wait(MAX_YIELD_MS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     public synchronized void acquire(int messageBytes) throws JMSException {
@@ -67,6 +89,7 @@ public final class SendWindow {
     }
 
     public synchronized void release(int messages, long totalBytes) {
+        stalled = false;
         count -= messages;
         bytes -= totalBytes;
         notifyAll();

@@ -46,15 +46,16 @@ final class BrokerClient implements ConnectionCore.Observer {
     private @Nullable Failure failure;
 
     @SuppressWarnings("this-escape") // no callback comes before it connects
-    private BrokerClient(LinkConnector connector, EngineConfig config, @Nullable TokenCache tokens) {
+    private BrokerClient(LinkConnector connector, Object factory, EngineConfig config, @Nullable TokenCache tokens) {
         instance = config.instance();
-        core = new ConnectionCore(connector, ClientLoops.acquire(), config, tokens, this);
+        core = new ConnectionCore(connector, ClientLoops.acquire(), factory, config, tokens, this);
     }
 
     /** Connects. The caller must {@linkplain #leave leave} the client. */
-    static BrokerClient connect(LinkConnector connector, EngineConfig config, @Nullable TokenCache tokens)
+    static BrokerClient connect(
+            LinkConnector connector, Object factory, EngineConfig config, @Nullable TokenCache tokens)
             throws JMSException {
-        BrokerClient made = new BrokerClient(connector, config, tokens);
+        BrokerClient made = new BrokerClient(connector, factory, config, tokens);
         try {
             made.core.<Nothing>askInterruptibly((engine, completion) -> {
                 if (connector.isRemote()) {

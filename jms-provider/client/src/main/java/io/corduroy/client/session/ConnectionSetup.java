@@ -84,7 +84,7 @@ public record ConnectionSetup(
                 connector.isRemote() ? options.reconnectTimeoutMs() : 0,
                 FIRST_BACKOFF_MS,
                 MAX_BACKOFF_MS);
-        BrokerClient client = BrokerClient.connect(connector, config, tokens);
+        BrokerClient client = BrokerClient.connect(connector, request.factory(), config, tokens);
         if (options.keepJvmAlive()) {
             client.core().status().keepJvmAlive();
         }

@@ -256,6 +256,9 @@ public final class SessionSends {
 
     /** The end of the connection empties the window, which a waiting sender must not take for room. */
     private void enterWindow(int bytes, @Nullable CompletionListener listener) throws JMSException {
+        if (!transacted) { // a transaction's confirmations linger until its commit
+            window.yieldTo(core.pacing());
+        }
         window.acquire(bytes);
         try {
             if (listener == null) { // a listener gets the failure

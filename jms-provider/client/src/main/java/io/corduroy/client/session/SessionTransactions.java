@@ -43,11 +43,13 @@ public final class SessionTransactions {
 
     /** Acknowledgments travel with the commit, so a rollback has none to undo. */
     public void commit(Map<Integer, List<LaneRange>> seen) throws JMSException {
+        long sinceNs = System.nanoTime();
         end(seen, (engine, completion) -> {
             seen.forEach((consumerId, ranges) ->
                     engine.acknowledgeThrough(sessionId, consumerId, true, ranges, Completion.ignored()));
             engine.commit(sessionId, completion);
         });
+        core.onConsumersWaited(seen.keySet(), sinceNs);
         deliveries.loaded.onSettled(seen);
     }
 

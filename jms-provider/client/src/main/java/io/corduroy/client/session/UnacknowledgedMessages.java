@@ -16,11 +16,13 @@ import io.corduroy.transport.InliningBarrier;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -330,9 +332,9 @@ final class UnacknowledgedMessages {
         switch (wait) {
             case NOTHING -> core.post(engine -> send(engine, delivery, taken, Completion.ignored()));
             case TRANSMISSION -> {
-                gate.beginWrite();
+                Runnable written = beginWrite(Set.of(delivery.consumerId()));
                 core.runOrPost(engine -> {
-                    core.whenAcknowledgmentsWritten(delivery.partition(), sessionId, gate::endWrite);
+                    core.whenAcknowledgmentsWritten(delivery.partition(), sessionId, written);
                     core.allowReceipts(delivery);
                     send(engine, delivery, taken, Completion.ignored());
                 });
@@ -341,12 +343,22 @@ final class UnacknowledgedMessages {
         }
     }
 
+    /** Holds the next message back until the result is run. */
+    private Runnable beginWrite(Set<Integer> consumerIds) {
+        long sinceNs = System.nanoTime();
+        gate.beginWrite();
+        return () -> {
+            core.onConsumersWaited(consumerIds, sinceNs);
+            gate.endWrite();
+        };
+    }
+
     /** If the deadline ends the wait, the next message waits instead. */
     private void awaitConfirmation(Delivery delivery, int taken, @Nullable ReceiveDeadline deadline) {
-        gate.beginWrite();
+        Runnable confirmed = beginWrite(Set.of(delivery.consumerId()));
         try {
             PendingResponse<Nothing> response =
-                    core.request((engine, reply) -> send(engine, delivery, taken, reply.precededBy(gate::endWrite)));
+                    core.request((engine, reply) -> send(engine, delivery, taken, reply.precededBy(confirmed)));
             if (deadline == null) {
                 response.await();
             } else {
@@ -404,12 +416,11 @@ final class UnacknowledgedMessages {
             return;
         }
         int writes = core.isRemote() ? partitions.length : 0;
-        for (int i = 0; i < writes; i++) {
-            gate.beginWrite();
-        }
+        Runnable[] written = new Runnable[writes];
+        Arrays.setAll(written, any -> beginWrite(taken.keySet()));
         core.runOrPost(engine -> {
             for (int i = 0; i < writes; i++) {
-                core.whenAcknowledgmentsWritten(partitions[i], sessionId, gate::endWrite);
+                core.whenAcknowledgmentsWritten(partitions[i], sessionId, written[i]);
             }
             if (one != null && writes > 0) {
                 core.allowReceipts(one.delivery);
@@ -421,11 +432,13 @@ final class UnacknowledgedMessages {
     }
 
     private void acknowledgeDurably(Map<Integer, List<LaneRange>> taken) throws JMSException {
+        long sinceNs = System.nanoTime();
         try {
             askEach(
                     taken.entrySet(),
                     (engine, each, reply) ->
                             engine.acknowledgeThrough(sessionId, each.getKey(), false, each.getValue(), reply));
+            core.onConsumersWaited(taken.keySet(), sinceNs);
         } finally {
             deliveries.loaded.onSettled(taken);
         }

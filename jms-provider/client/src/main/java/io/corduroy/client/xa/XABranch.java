@@ -160,10 +160,13 @@ final class XABranch {
 
     private int run(Consumer<Consumer<XAOutcome>> step) throws XAException {
         awaitsBroker = true;
+        long sinceNs = System.nanoTime();
         try {
             return XAErrors.check(step);
         } finally {
             awaitsBroker = false;
+            works.forEach(
+                    work -> work.session().core().onConsumersWaited(work.seen().keySet(), sinceNs));
             if (state() == State.ENDED) {
                 end();
             }
