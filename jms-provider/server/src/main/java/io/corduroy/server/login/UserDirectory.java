@@ -3,8 +3,12 @@ package io.corduroy.server.login;
 import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.access.LoginTable;
 import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** The users of a node's file and those that its cluster stores, and whether their logins still hold. The file wins. Any thread. */
 public final class UserDirectory {
@@ -13,7 +17,13 @@ public final class UserDirectory {
     private volatile StoredLogins cluster = StoredLogins.NONE;
     private volatile Parsed parsed = new Parsed(0, Users.none());
 
+    /** Each connection's account is read every second and for each listing, partly on event loops. */
+    private final Map<String, Known> known = new ConcurrentHashMap<>();
+
     private record Parsed(long version, Users users) {}
+
+    /** @param source the file's account or the stored text, from which the rest is derived */
+    private record Known(Object source, Account account, List<Long> secretIds) {}
 
     UserDirectory(UsersFile file) {
         this.file = file;
@@ -35,26 +45,47 @@ public final class UserDirectory {
 
     /** Call about once a second; it may block. Returns the users that have left the file and are not stored either. */
     public Set<String> poll() {
+        known.keySet().removeIf(name -> !isInFile(name) && storedTextOf(name).isEmpty());
         Set<String> gone = file.poll();
         gone.removeIf(name -> !isInFile(name) && isStoredAndEnabled(name));
         return gone;
     }
 
     Optional<Account> accountOf(String name) {
-        return file.users().accountOf(name).or(() -> storedAccountOf(name));
+        return lookUp(name).map(Known::account);
+    }
+
+    private Optional<Known> lookUp(String name) {
+        return file.users()
+                .accountOf(name)
+                .map(account -> known(name, account, () -> account))
+                .or(() -> storedTextOf(name).map(text -> known(name, text, () -> Account.parse(text))));
+    }
+
+    private Known known(String name, Object source, Supplier<Account> derive) {
+        Known found = known.get(name);
+        if (found == null || !found.source().equals(source)) {
+            Account account = derive.get();
+            found = new Known(
+                    source,
+                    account,
+                    account.secrets().stream().map(Account.Secret::id).toList());
+            known.put(name, found);
+        }
+        return found;
     }
 
     boolean isInFile(String name) {
         return file.users().accountOf(name).isPresent();
     }
 
-    private Optional<Account> storedAccountOf(String name) {
-        return Optional.ofNullable(cluster.policy().logins().accounts().get(name))
-                .map(Account::parse);
+    private Optional<String> storedTextOf(String name) {
+        return Optional.ofNullable(cluster.policy().logins().accounts().get(name));
     }
 
+    /** For a user who is not in the file. */
     private boolean isStoredAndEnabled(String name) {
-        return storedAccountOf(name).filter(account -> !account.disabled()).isPresent();
+        return accountOf(name).filter(account -> !account.disabled()).isPresent();
     }
 
     private Users stored() {
@@ -108,11 +139,8 @@ public final class UserDirectory {
 
     /** Which password a connection has logged in with: current, old, or replaced if that no longer works. */
     public String passwordOf(String user, Grant grant) {
-        int index = accountOf(user)
-                .map(account -> account.secrets().stream()
-                        .map(Account.Secret::id)
-                        .toList()
-                        .indexOf(grant.secret()))
+        int index = lookUp(user)
+                .map(found -> found.secretIds().indexOf(grant.secret()))
                 .orElse(-1);
         return index < 0 ? "replaced" : index == 0 ? "current" : "old";
     }
