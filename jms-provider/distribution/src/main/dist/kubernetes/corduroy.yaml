@@ -1,4 +1,4 @@
-# Three nodes on Kubernetes 1.28 or later. Create the Secret "corduroy" first; see docs/installation.md.
+# Three nodes on Kubernetes 1.28 or later. Create the Secrets "corduroy" and "corduroy-tls" first; see docs/installation.md.
 apiVersion: v1
 kind: Service
 metadata:
@@ -10,6 +10,7 @@ spec:
   selector: {app: corduroy}
   ports:
     - {name: client, port: 9750}
+    - {name: kafka, port: 9093}
     - {name: replication, port: 9760}
     - {name: membership, port: 9761}
 ---
@@ -24,6 +25,10 @@ spec:
   ports:
     - {name: client, port: 9750}
     - {name: http, port: 9780}
+    - {name: kafka, port: 9093}
+    - {name: openwire, port: 61617}
+    - {name: amqp, port: 5671}
+    - {name: stomp, port: 61612}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -98,9 +103,26 @@ spec:
               value: 1=corduroy-1.$(DOMAIN):9760, 2=corduroy-2.$(DOMAIN):9760, 3=corduroy-3.$(DOMAIN):9760
             - {name: CORDUROY_CLUSTER_BIND, value: "0.0.0.0:9760"}
             - {name: CORDUROY_CLUSTER_SECRET_FILE, value: /etc/corduroy/cluster-secret}
+            # The nodes share one certificate, and trust only that one.
+            - {name: CORDUROY_CLUSTER_TLS_ENABLED, value: "true"}
+            - {name: CORDUROY_CLUSTER_TLS_CERTIFICATES, value: /etc/corduroy/cluster.crt}
+            - {name: CORDUROY_CLUSTER_TLS_PRIVATE_KEY, value: /etc/corduroy/cluster.key}
+            # For every client port. A renewed certificate needs no restart.
+            - {name: CORDUROY_TLS_ENABLED, value: "true"}
+            - {name: CORDUROY_TLS_CERTIFICATES, value: /etc/corduroy-tls/tls.crt}
+            - {name: CORDUROY_TLS_PRIVATE_KEY, value: /etc/corduroy-tls/tls.key}
+            - {name: CORDUROY_LISTEN_ADDRESS, value: "0.0.0.0:9750"}
             - {name: CORDUROY_LISTEN_ADVERTISED, value: "corduroy-$(CORDUROY_NODE_ID).$(DOMAIN):9750"}
             - {name: CORDUROY_LOGIN_USERS, value: /etc/corduroy/users}
+            - {name: CORDUROY_LOGIN_SUPERUSERS, value: admin}
+            # Remove the protocols that no application uses.
+            - {name: CORDUROY_KAFKA_ADDRESS, value: "0.0.0.0:9093"}
+            - {name: CORDUROY_KAFKA_ADVERTISED, value: "corduroy-$(CORDUROY_NODE_ID).$(DOMAIN):9093"}
+            - {name: CORDUROY_OPENWIRE_ADDRESS, value: "0.0.0.0:61617"}
+            - {name: CORDUROY_AMQP_ADDRESS, value: "0.0.0.0:5671"}
+            - {name: CORDUROY_STOMP_ADDRESS, value: "0.0.0.0:61612"}
             - {name: CORDUROY_HTTP_ADDRESS, value: "0.0.0.0:9780"}
+            - {name: CORDUROY_HTTP_TLS, value: "true"}
             # Add the name of an Ingress; change cluster.local if your domain differs.
             - name: CORDUROY_HTTP_ALLOWED_HOSTS
               value: >-
@@ -114,16 +136,20 @@ spec:
             - {name: replication, containerPort: 9760}
             - {name: membership, containerPort: 9761}
             - {name: http, containerPort: 9780}
+            - {name: kafka, containerPort: 9093}
+            - {name: openwire, containerPort: 61617}
+            - {name: amqp, containerPort: 5671}
+            - {name: stomp, containerPort: 61612}
           startupProbe:
-            httpGet: {path: /health/live, port: http}
+            httpGet: {path: /health/live, port: http, scheme: HTTPS}
             periodSeconds: 5
             failureThreshold: 120
           livenessProbe:
-            httpGet: {path: /health/live, port: http}
+            httpGet: {path: /health/live, port: http, scheme: HTTPS}
             timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:
-            httpGet: {path: /health/ready, port: http}
+            httpGet: {path: /health/ready, port: http, scheme: HTTPS}
             periodSeconds: 5
             timeoutSeconds: 5
           resources:
@@ -136,10 +162,13 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/corduroy}
             - {name: secrets, mountPath: /etc/corduroy, readOnly: true}
+            - {name: tls, mountPath: /etc/corduroy-tls, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: secrets
           secret: {secretName: corduroy}
+        - name: tls
+          secret: {secretName: corduroy-tls}
         - name: tmp
           emptyDir: {}
   volumeClaimTemplates:
