@@ -18,27 +18,18 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  */
 final class AdminCommands {
 
-    private static final Map<String, String> GROUPS = Map.of(
-            "queue",
-            "List, create, alter, delete and inspect queues.",
-            "topic",
-            "List, create, alter, delete and inspect topics.",
-            "stream",
-            "Create, inspect and read streams; the topic commands list, alter and delete them.",
-            "subscription",
-            "List, create, delete and inspect topic subscriptions.",
-            "transaction",
-            "List transactions, resolve in-doubt XA branches and abort Kafka transactions.",
-            "acl",
-            "Manage access rights, roles and per-user limits.",
-            "connection",
-            "List and close client connections.",
-            "group",
-            "List, describe, reset and delete Kafka consumer groups.",
-            "consumer",
-            "List consumers and the messages they hold.",
-            "node",
-            "Inspect and back up the server.");
+    private static final Map<String, String> GROUPS = Map.ofEntries(
+            Map.entry("queue", "List, create, alter, delete and inspect queues."),
+            Map.entry("topic", "List, create, alter, delete and inspect topics."),
+            Map.entry("stream", "Create, inspect and read streams; the topic commands list, alter and delete them."),
+            Map.entry("subscription", "List, create, delete and inspect topic subscriptions."),
+            Map.entry("transaction", "List transactions, resolve in-doubt XA branches and abort Kafka transactions."),
+            Map.entry("acl", "Manage access rights, roles and per-user limits."),
+            Map.entry("connection", "List and close client connections."),
+            Map.entry("group", "List, describe, reset and delete Kafka consumer groups."),
+            Map.entry("consumer", "List consumers and the messages they hold."),
+            Map.entry("producer", "List who sends to each destination."),
+            Map.entry("node", "Inspect and back up the server, and change its log level."));
 
     /** A command shows the lines that start with it. */
     private static final String EXAMPLES = """
@@ -71,6 +62,12 @@ final class AdminCommands {
             corduroy cluster leave 2 --force  # accept fewer replicas
             corduroy cluster upgrade  # when all servers run the new release
             corduroy connection close-all --of-user billing --dry-run
+            corduroy producer list --pattern orders
+            corduroy queue delete-idle 'test.*' 30d --dry-run
+            corduroy topic delete-idle 'test.*' 30d --dry-run
+            corduroy subscription delete-idle '*' 7d --with-messages --dry-run
+            corduroy node set-log-level debug --logger io.corduroy.server --for 5m
+            corduroy node set-log-level reset --logger io.corduroy.server
             corduroy subscription create news archive --client-id ops
             """;
 

@@ -73,7 +73,7 @@ class AdminCommandTest {
         CommandRun gone = run("queue", "stat", "life");
 
         assertThat(listed.out().lines().toList().get(0)).startsWith("NAME  KIND   PARTITION  MESSAGES");
-        assertThat(listed.out().lines().toList().get(1)).matches("life  queue +[12] +2 +0 +0 +false");
+        assertThat(listed.out().lines().toList().get(1)).matches("life  queue +[12] +2 +0 +0 +false +0 +[0-9]+");
         assertThat(shown.out())
                 .contains("\"name\": \"life\"", "\"messages\": 2", "\"max-deliveries\": 3", "\"max-messages\": 2");
         assertThat(busy.status()).isEqualTo(ExitCode.CONFLICT);
@@ -114,7 +114,7 @@ class AdminCommandTest {
         CommandRun subscriptions = run("subscription", "list", "--topic", "news");
 
         assertThat(purged.out()).isEqualToNormalizingNewlines("AFFECTED\n       3\n");
-        assertThat(subscriptions.out().lines().toList().get(1)).matches("news +archive +ops +\\S+ +1 +0");
+        assertThat(subscriptions.out().lines().toList().get(1)).matches("news +archive +ops +\\S+ +1 +0 +[0-9]+");
         assertThat(run("subscription", "delete", "news", "archive", "--client-id", "ops")
                         .status())
                 .isZero();

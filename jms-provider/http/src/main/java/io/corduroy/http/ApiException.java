@@ -47,6 +47,10 @@ final class ApiException extends RuntimeException {
         return new ApiException(504, "OUTCOME_UNKNOWN", message);
     }
 
+    String code() {
+        return code;
+    }
+
     int status() {
         return status;
     }

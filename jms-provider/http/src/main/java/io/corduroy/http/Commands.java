@@ -17,7 +17,7 @@ import java.util.function.Function;
 /** Runs administrative verbs through the node's administration service, which authorizes them. */
 record Commands(AdminService service) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
-    private static final int MAX_DETAILED_ROWS = 1_000;
+    static final int MAX_DETAILED_ROWS = 1_000;
     private static final int DETAILS_AT_ONCE = 32;
     private static final Map<AdminVerb, AdminVerb> DETAILS =
             Map.of(AdminVerb.QUEUE_LIST, AdminVerb.QUEUE_STAT, AdminVerb.TOPIC_LIST, AdminVerb.TOPIC_STAT);
@@ -50,7 +50,7 @@ record Commands(AdminService service) {
         boolean hidesInternal = query.chooses("internal", "true", "false");
         Map<String, String> arguments = new LinkedHashMap<>();
         body.forEach((name, value) -> arguments.put(name, Fields.scalar(name, value)));
-        List<Map<String, String>> rows = start(caller, verb, arguments).await(TIMEOUT).stream()
+        List<Map<String, String>> rows = rows(caller, verb, arguments).stream()
                 .filter(paging::matches)
                 .filter(row -> !hidesInternal || !isInternal(row.getOrDefault("name", "")))
                 .toList();
@@ -58,7 +58,11 @@ record Commands(AdminService service) {
         return Json.object("total", rows.size(), "rows", stat == null ? page : withDetails(caller, stat, page));
     }
 
-    private List<Map<String, String>> withDetails(Caller caller, AdminVerb stat, List<Map<String, String>> page) {
+    List<Map<String, String>> rows(Caller caller, AdminVerb verb, Map<String, String> arguments) {
+        return start(caller, verb, arguments).await(TIMEOUT);
+    }
+
+    List<Map<String, String>> withDetails(Caller caller, AdminVerb stat, List<Map<String, String>> page) {
         List<Map<String, String>> detailed = new ArrayList<>();
         for (int from = 0; from < page.size(); from += DETAILS_AT_ONCE) {
             detailed.addAll(details(caller, stat, page.subList(from, Math.min(page.size(), from + DETAILS_AT_ONCE))));
@@ -94,7 +98,7 @@ record Commands(AdminService service) {
         return result;
     }
 
-    private static boolean isInternal(String name) {
+    static boolean isInternal(String name) {
         return name.startsWith(DestinationName.OUTBOX_PREFIX) || name.startsWith("corduroy.transfer.");
     }
 }

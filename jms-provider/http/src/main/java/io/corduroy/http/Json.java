@@ -43,19 +43,24 @@ final class Json {
     }
 
     /** Reads one object; an empty body is an empty object. */
+    @SuppressWarnings("unchecked") // readObject has made it
     static Map<String, Object> parse(ByteBuffer body) {
+        if (parseValue(body) instanceof Map<?, ?> object) {
+            return (Map<String, Object>) object;
+        }
+        throw ApiException.invalid("the body must be one JSON object");
+    }
+
+    /** The same for a value of any type. */
+    static Object parseValue(ByteBuffer body) {
         byte[] bytes = new byte[body.remaining()];
         body.duplicate().get(bytes);
         try (JsonParser in = FACTORY.createParser(bytes)) {
-            Map<String, Object> object = Map.of();
-            if (in.nextToken() == JsonToken.START_OBJECT) {
-                object = readObject(in);
-                in.nextToken();
-            }
-            if (in.hasCurrentToken()) {
+            Object value = in.nextToken() == null ? Map.of() : read(in);
+            if (in.nextToken() != null) {
                 throw ApiException.invalid("the body must be one JSON object");
             }
-            return object;
+            return value;
         } catch (IOException e) {
             throw ApiException.invalid("invalid JSON: "
                     + (e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage()));

@@ -71,6 +71,26 @@ final class OpenApi {
                         "clustered",
                         Map.of("type", "boolean")));
         add(paths, "session.close", "Invalidate the bearer token.", objectOf(), List.of(), objectOf());
+        Map<String, Object> count = Map.of("type", "integer");
+        paths.put(
+                Routes.QUEUE_DEPTH,
+                Map.of(
+                        "get",
+                        operation(
+                                "queue.depth",
+                                "Read the depth of a queue, for an autoscaler.",
+                                QueueDepths.OF_ONE,
+                                objectOf(
+                                        "messages",
+                                        count,
+                                        "due",
+                                        count,
+                                        "in-flight",
+                                        count,
+                                        "delayed",
+                                        count,
+                                        "consumers",
+                                        count))));
         return Json.object(
                 "openapi",
                 "3.0.3",
@@ -99,6 +119,12 @@ final class OpenApi {
             Object body,
             List<Fields.Field> query,
             Object result) {
+        Map<String, Object> operation = operation(key, summary, query, result);
+        operation.put("requestBody", Json.object("required", true, "content", content(body)));
+        paths.put(Router.API + key.replace('.', '/'), Map.of("post", operation));
+    }
+
+    private static Map<String, Object> operation(String key, String summary, List<Fields.Field> query, Object result) {
         List<?> parameters = query.stream()
                 .map(field -> Json.object(
                         "name",
@@ -116,7 +142,7 @@ final class OpenApi {
                 "default",
                 Json.object(
                         "description", "Failure.", "content", content(Map.of("$ref", "#/components/schemas/Error"))));
-        Object operation = Json.object(
+        return Json.object(
                 "operationId",
                 key,
                 "tags",
@@ -125,11 +151,8 @@ final class OpenApi {
                 summary,
                 "parameters",
                 parameters,
-                "requestBody",
-                Json.object("required", true, "content", content(body)),
                 "responses",
                 responses);
-        paths.put(Router.API + key.replace('.', '/'), Map.of("post", operation));
     }
 
     private static Map<String, Object> arguments(AdminVerb verb) {

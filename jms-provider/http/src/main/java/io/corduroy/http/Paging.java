@@ -18,9 +18,9 @@ record Paging(NamePattern search, String sort, long offset, long count) {
             new Fields.Field("sort", "string", "Column to sort by; with a leading minus, descending."),
             new Fields.Field("offset", "integer", "Rows to skip."),
             new Fields.Field("count", "integer", "Rows to return, up to 10000. Default: 1000."));
-    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}(\\.\\d)?");
 
-    private record Keyed(long number, String text, String name, Map<String, String> row) {}
+    private record Keyed(double number, String text, String name, Map<String, String> row) {}
 
     static Paging of(Fields query, List<String> columns) {
         Paging paging = new Paging(
@@ -46,12 +46,12 @@ record Paging(NamePattern search, String sort, long offset, long count) {
 
     List<Map<String, String>> page(List<Map<String, String>> rows) {
         String column = column();
-        Comparator<Keyed> order = Comparator.comparingLong(Keyed::number).thenComparing(Keyed::text);
+        Comparator<Keyed> order = Comparator.comparingDouble(Keyed::number).thenComparing(Keyed::text);
         return rows.stream()
                 .map(row -> {
                     String cell = row.getOrDefault(column, "");
                     return new Keyed(
-                            NUMBER.matcher(cell).matches() ? Long.parseLong(cell) : -1,
+                            NUMBER.matcher(cell).matches() ? Double.parseDouble(cell) : -1,
                             cell,
                             row.getOrDefault("name", ""),
                             row);

@@ -8,18 +8,22 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.HttpService;
 import io.corduroy.server.admin.AdminAuthorizer;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
+import io.corduroy.server.config.HttpSettings;
 import io.corduroy.server.config.Settings;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Dispatches requests. Health checks and metrics never wait behind API calls, and pending logins occupy no worker. */
 final class Router implements AutoCloseable {
@@ -40,6 +44,11 @@ final class Router implements AutoCloseable {
     private final MessageBrowsing browsing;
     private final Map<String, Operation> operations = new HashMap<>();
     private final ThreadPoolExecutor apiThreads = pool("corduroy-http-api", API_THREADS);
+
+    /** Scalers keep polling while a partition has no leader, and must not take the threads of the operator. */
+    private final ThreadPoolExecutor depthThreads = pool("corduroy-http-depth", API_THREADS);
+
+    private final QueueDepths depths;
     private final HttpLimits limits;
     private final ThreadPoolExecutor listThreads;
     private final ThreadPoolExecutor browseThreads;
@@ -72,6 +81,7 @@ final class Router implements AutoCloseable {
         for (AdminVerb verb : AdminVerb.values()) {
             operations.put(path(verb), (caller, body, query) -> commands.run(caller, verb, body, query));
         }
+        depths = new QueueDepths(commands, limits.bufferBytes());
         NodeListings nodes = new NodeListings(context, commands);
         operations.put(
                 API + "node/resources", (caller, body, query) -> nodes.resources(caller, withoutQuery(body, query)));
@@ -119,6 +129,16 @@ final class Router implements AutoCloseable {
         if (path.equals(Routes.METRICS)) {
             return metricsAccess.check(request).thenApplyAsync(allowed -> read(request), publicThread);
         }
+        if (path.equals(Routes.QUEUE_DEPTH) || path.equals(Routes.QUEUE_METRICS)) {
+            requireRead(request);
+            return path.equals(Routes.QUEUE_DEPTH)
+                    ? asCaller(request, depthThreads, caller -> depths.one(caller, request.query()))
+                    : asCaller(request, listThreads, caller -> depths.prometheus(caller, request.query()));
+        }
+        Optional<String> ofJolokia = JolokiaReads.restOf(path);
+        if (ofJolokia.isPresent()) {
+            return jolokia(request, ofJolokia.get());
+        }
         if (!isCall(path)) {
             return CompletableFuture.supplyAsync(() -> read(request), publicThread);
         }
@@ -131,6 +151,29 @@ final class Router implements AutoCloseable {
                         result instanceof Response raw ? raw : Json.response(200, result, limits.bufferBytes()));
     }
 
+    private <T> CompletableFuture<T> asCaller(Request request, Executor threads, Function<Caller, T> work) {
+        return sessions.authenticate(request)
+                .thenApplyAsync(
+                        identity -> work.apply(new Caller(AdminAuthorizer.Source.HTTP, identity, request.peer())),
+                        threads);
+    }
+
+    /** Scripts send any origin and content type. That is harmless: nothing changes, and no other site can read the response. */
+    private CompletableFuture<Response> jolokia(Request request, String rest) {
+        if (!context.config().get(HttpSettings.JOLOKIA)) {
+            throw new ApiException(404, "NOT_FOUND", "Jolokia reads are off; set http.jolokia=true");
+        }
+        boolean posted = request.method().equals("POST");
+        if (!posted) {
+            requireRead(request);
+        }
+        return asCaller(
+                request,
+                posted || rest.contains("*") ? listThreads : depthThreads,
+                caller -> new JolokiaReads(depths, context.notReady(), caller)
+                        .respond(request, posted ? parse(request, Json::parseValue) : JolokiaRequest.ofPath(rest)));
+    }
+
     private boolean isCall(String path) {
         return operations.containsKey(path) || path.equals(API + "session/open") || path.equals(API + "session/close");
     }
@@ -138,13 +181,10 @@ final class Router implements AutoCloseable {
     private CompletableFuture<?> call(Request request) {
         Operation operation = operations.get(request.path());
         if (operation != null) {
-            return sessions.authenticate(request)
-                    .thenApplyAsync(
-                            identity -> operation.run(
-                                    new Caller(AdminAuthorizer.Source.HTTP, identity, request.peer()),
-                                    parse(request),
-                                    request.query()),
-                            threadsFor(request));
+            return asCaller(
+                    request,
+                    threadsFor(request),
+                    caller -> operation.run(caller, parse(request, Json::parse), request.query()));
         }
         if (request.path().endsWith("close")) {
             return sessions.close(request).thenApply(closed -> Map.of());
@@ -163,11 +203,11 @@ final class Router implements AutoCloseable {
                         context.node().clusterHealth().isPresent()));
     }
 
-    private Map<String, Object> parse(Request request) {
+    private <T> T parse(Request request, Function<ByteBuffer, T> parser) {
         int permits = isLarge(request) ? 1 : 0;
         largeParses.acquireUninterruptibly(permits);
         try {
-            return Json.parse(request.body());
+            return parser.apply(request.body());
         } finally {
             largeParses.release(permits);
         }
@@ -187,6 +227,7 @@ final class Router implements AutoCloseable {
             return browseThreads;
         }
         return path.endsWith("/list")
+                        || path.equals(path(AdminVerb.CONNECTION_RATES))
                         || path.equals(path(AdminVerb.STREAM_LAG))
                         || path.equals(path(AdminVerb.TOPIC_LAYOUT))
                 ? listThreads
@@ -278,6 +319,7 @@ final class Router implements AutoCloseable {
     @Override
     public void close() {
         apiThreads.shutdownNow();
+        depthThreads.shutdownNow();
         listThreads.shutdownNow();
         browseThreads.shutdownNow();
         downloadThreads.shutdownNow();

@@ -11,13 +11,16 @@ public final class Routes {
     static final String READY = "/health/ready";
     static final String TRAFFIC = "/health/traffic";
     static final String METRICS = "/metrics";
+    static final String QUEUE_METRICS = "/metrics/queues";
+    static final String QUEUE_DEPTH = Router.API + "queue/depth";
     static final String OPEN_API = Router.API + "openapi.json";
 
     private Routes() {}
 
     /** All paths; {@code /} stands for the console's files. */
     public static Set<String> all() {
-        Set<String> paths = new LinkedHashSet<>(List.of("/", LIVE, READY, TRAFFIC, METRICS, OPEN_API));
+        Set<String> paths = new LinkedHashSet<>(List.of("/", LIVE, READY, TRAFFIC, METRICS, QUEUE_METRICS, OPEN_API));
+        paths.addAll(JolokiaReads.PATHS);
         if (OpenApi.describe().get("paths") instanceof Map<?, ?> described) {
             described.keySet().forEach(path -> paths.add(path.toString()));
         }

@@ -146,6 +146,11 @@ final class TestNode implements AutoCloseable {
                 .POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
+    /** Without a content type. */
+    Response postTo(String path, String body) {
+        return send(HttpRequest.newBuilder(URI.create(url + path)).POST(HttpRequest.BodyPublishers.ofString(body)));
+    }
+
     Response post(String operation, Object... arguments) {
         return postText(operation, new String(json(arguments), StandardCharsets.UTF_8));
     }

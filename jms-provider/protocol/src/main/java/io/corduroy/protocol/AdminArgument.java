@@ -82,7 +82,15 @@ public enum AdminArgument {
     SCRAM("scram", Type.FLAG, "Also store keys for Kafka clients that use SCRAM. Default: only if the user has them."),
     KEEP_OLD("keep-old", Type.FLAG, "Let the present password work too, until \"user drop-old\"."),
     OF_USER("of-user", Type.RESTRICTION, "Only connections of this user."),
-    ADDRESS("address", Type.RESTRICTION, "Only connections from this IP address, as shown by \"connection list\".");
+    ADDRESS("address", Type.RESTRICTION, "Only connections from this IP address, as shown by \"connection list\"."),
+    MATCHING("pattern", Type.RESTRICTION, "Names to consider, where * matches any characters."),
+    IDLE("idle", Type.DURATION, "How long each must have been unused, such as 30d."),
+    IF_IDLE("if-idle", Type.DURATION, "Delete it only if it has been unused for this long, such as 30d."),
+    WITH_MESSAGES("with-messages", Type.FLAG, "Delete an idle one even if it holds messages."),
+    LOG_LEVEL("level", Type.LOG_LEVEL, "error, warn, info, debug or trace; reset restores the configured level."),
+    LOGGER("logger", Type.RESTRICTION, "Only this package or class, such as io.corduroy.replication."),
+    FOR("for", Type.DURATION, "How long the level lasts, up to 1d. Default: 15m. A restart also ends it."),
+    ONLY_NODE("node", Type.COUNT, "Only this node. Default: all that are online.");
 
     private enum Type {
         POINT,
@@ -98,9 +106,12 @@ public enum AdminArgument {
         BRANCH,
         FILE_NAME,
         NODES,
-        ZONE
+        ZONE,
+        DURATION,
+        LOG_LEVEL
     }
 
+    private static final long MAX_DURATION_MS = 36_500 * 86_400_000L;
     private static final Pattern NODE_LIST = Pattern.compile("[1-9][0-9]{0,4}(,[1-9][0-9]{0,4}){0,255}");
     private static final Pattern FILE_NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}");
 
@@ -168,9 +179,18 @@ public enum AdminArgument {
                         "up to 100 letters, digits, dots, dashes and underscores, not starting with a dot");
             case NODES -> require(NODE_LIST.matcher(value).matches(), value, "up to 256 node IDs, separated by commas");
             case ZONE -> require(ZoneName.isValid(value) || value.equals(ZoneName.NONE), value, ZoneName.FORM);
+            case DURATION -> {
+                long ms = SettingText.parseDurationMs(value).orElse(0);
+                require(ms >= 1_000 && ms <= MAX_DURATION_MS, value, "1s to 36500d (units: ms, s, m, h, d)");
+            }
+            case LOG_LEVEL ->
+                require(
+                        value.matches("error|warn|info|debug|trace|reset"),
+                        value,
+                        "error, warn, info, debug, trace or reset");
             case COUNT -> {
                 long number = SettingText.parseNumber(value).orElse(0);
-                boolean isId = this == NODE || this == PARTITION;
+                boolean isId = this == NODE || this == ONLY_NODE || this == PARTITION;
                 boolean isInt = number <= Integer.MAX_VALUE && value.equals(value.strip());
                 require(number > 0 && (isInt || !isId), value, "a number from 1" + (isId ? " to 2147483647" : ""));
             }

@@ -94,7 +94,9 @@ public enum AdminColumn {
     PEER("peer", "Remote address."),
     PRODUCT("product", "Name and version of the client library."),
     PROTOCOL("protocol", "The protocol that the client speaks: corduroy, kafka, openwire, amqp or stomp."),
-    STATUS("status", "connected or reconnecting; of a consumer: active, browsing, closed or reconnecting."),
+    STATUS(
+            "status",
+            "connected or reconnecting; of a producer also closed; of a consumer: active, browsing, closed or reconnecting."),
     CONNECTED_MS("connected-ms", "Milliseconds since the client connected or last reconnected."),
     CONSUMER("consumer", "Number of the consumer within its connection."),
     HELD_MS("held-ms", "Milliseconds for which it has held messages without settling one; empty if it holds none."),
@@ -143,7 +145,15 @@ public enum AdminColumn {
     GENERATED("generated-password", "The password that was generated, if any. It cannot be read again."),
     PASSWORD_USED(
             "password-used",
-            "Which of its user's passwords the connection has logged in with: current, old or replaced.");
+            "Which of its user's passwords the connection has logged in with: current, old or replaced."),
+    SEND_RATE("send-rate", "Messages sent per second, over the last 5 to 10 seconds."),
+    ACK_RATE("ack-rate", "Messages acknowledged per second, over the last 5 to 10 seconds."),
+    IDLE_MS("idle-ms", "Milliseconds for which it is known to be unused; of a producer, since its last send."),
+    LAST_USED("last-used", "Time of the last use, in UTC; empty if there was none since the leader took over."),
+    OUTCOME("outcome", "deleted, would-delete, kept, or gone if another request has deleted it."),
+    LOGGER("logger", "Package or class; ROOT stands for all that have no level of their own."),
+    LOG_LEVEL("log-level", "error, warn, info, debug or trace; empty if the node has not responded with one."),
+    UNTIL("until", "When the configured level returns, in UTC; empty if it is in effect.");
 
     private final String key;
     private final String description;
@@ -163,9 +173,16 @@ public enum AdminColumn {
         return description;
     }
 
+    /** Formats the value of a rate column, with one decimal. */
+    public static String formatRate(double perSecond) {
+        long tenths = Math.round(perSecond * 10);
+        return tenths / 10 + "." + tenths % 10;
+    }
+
     /** The column keys of each kind of result, in order; {@link AdminVerb} assigns them to the verbs. */
     static final class Columns {
-        static final List<String> QUEUE_LIST = keys(NAME, KIND, PARTITION, MESSAGES, IN_FLIGHT, CONSUMERS, PAUSED);
+        static final List<String> QUEUE_LIST =
+                keys(NAME, KIND, PARTITION, MESSAGES, IN_FLIGHT, CONSUMERS, PAUSED, DELAYED, IDLE_MS);
         static final List<String> QUEUE_STAT = withSettings(
                 keys(
                         NAME,
@@ -185,9 +202,11 @@ public enum AdminColumn {
                         EXPIRED,
                         DEAD_LETTERED,
                         DROPPED,
-                        BLOCKED_PRODUCERS),
+                        BLOCKED_PRODUCERS,
+                        IDLE_MS,
+                        LAST_USED),
                 DestinationSetting.keys());
-        static final List<String> TOPIC_LIST = keys(NAME, KIND, PARTITION, SUBSCRIPTIONS, SENT, BYTES);
+        static final List<String> TOPIC_LIST = keys(NAME, KIND, PARTITION, SUBSCRIPTIONS, SENT, BYTES, IDLE_MS);
         static final List<String> TOPIC_STAT = withSettings(
                 keys(
                         NAME,
@@ -204,9 +223,12 @@ public enum AdminColumn {
                         DEAD_LETTERED,
                         DELAYED,
                         DROPPED,
-                        BLOCKED_PRODUCERS),
+                        BLOCKED_PRODUCERS,
+                        IDLE_MS,
+                        LAST_USED),
                 DestinationSetting.keys());
-        static final List<String> SUBSCRIPTION_LIST = keys(TOPIC, SUBSCRIPTION, CLIENT_ID, KIND, MESSAGES, CONSUMERS);
+        static final List<String> SUBSCRIPTION_LIST =
+                keys(TOPIC, SUBSCRIPTION, CLIENT_ID, KIND, MESSAGES, CONSUMERS, IDLE_MS);
         static final List<String> SUBSCRIPTION_STAT = keys(
                 TOPIC,
                 SUBSCRIPTION,
@@ -219,7 +241,9 @@ public enum AdminColumn {
                 DELAYED,
                 OLDEST_MS,
                 CONSUMERS,
-                NO_LOCAL);
+                NO_LOCAL,
+                IDLE_MS,
+                LAST_USED);
         static final List<String> AFFECTED_COUNT = keys(AFFECTED);
         static final List<String> MIRROR_LIST = keys(MIRROR, CUT_AGE_MS, LAST_CONTACT_MS, COPYING);
         static final List<String> TRANSACTION_LIST = keys(
@@ -300,7 +324,18 @@ public enum AdminColumn {
                 CONSUMERS,
                 IN_FLIGHT,
                 PROTOCOL,
-                PASSWORD_USED);
+                PASSWORD_USED,
+                SENT,
+                ACKNOWLEDGED,
+                SEND_RATE,
+                ACK_RATE);
+        static final List<String> CONNECTION_RATES = keys(USER, SEND_RATE, ACK_RATE);
+        static final List<String> PRODUCER_LIST =
+                keys(NAME, KIND, CONNECTION, CLIENT_ID, USER, PEER, PROTOCOL, STATUS, SENT, SEND_RATE, IDLE_MS);
+        static final List<String> IDLE_DESTINATIONS = keys(NAME, KIND, IDLE_MS, MESSAGES, OUTCOME, DETAIL);
+        static final List<String> IDLE_SUBSCRIPTIONS =
+                keys(TOPIC, SUBSCRIPTION, CLIENT_ID, KIND, IDLE_MS, MESSAGES, OUTCOME, DETAIL);
+        static final List<String> LOG_LEVELS = keys(NODE, LOGGER, LOG_LEVEL, UNTIL, DETAIL);
         static final List<String> USER_LIST =
                 keys(USER_NAME, LOCAL, SUPERUSER, IN_CLUSTER, DISABLED, OLD_PASSWORD, SCRAM);
         static final List<String> USER_PASSWORD = keys(USER_NAME, GENERATED);

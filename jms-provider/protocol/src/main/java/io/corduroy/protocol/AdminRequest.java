@@ -51,6 +51,11 @@ public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
         return text(argument).map(SettingText::parseNumber).orElseGet(OptionalLong::empty);
     }
 
+    /** The value of an argument that is a duration. */
+    public OptionalLong durationMs(AdminArgument argument) {
+        return text(argument).map(SettingText::parseDurationMs).orElseGet(OptionalLong::empty);
+    }
+
     /** The arguments that are destination settings, for {@link DestinationSettings#with}. */
     public Map<String, String> settings() {
         Map<String, String> settings = new LinkedHashMap<>(arguments);

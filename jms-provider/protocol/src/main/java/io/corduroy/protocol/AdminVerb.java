@@ -10,14 +10,20 @@ import static io.corduroy.protocol.AdminArgument.CONNECTION;
 import static io.corduroy.protocol.AdminArgument.DRY_RUN;
 import static io.corduroy.protocol.AdminArgument.FACTOR;
 import static io.corduroy.protocol.AdminArgument.FEWER;
+import static io.corduroy.protocol.AdminArgument.FOR;
 import static io.corduroy.protocol.AdminArgument.FORCE;
 import static io.corduroy.protocol.AdminArgument.FORK_FROM;
 import static io.corduroy.protocol.AdminArgument.FORK_NAME;
 import static io.corduroy.protocol.AdminArgument.FROM;
 import static io.corduroy.protocol.AdminArgument.GROUP;
 import static io.corduroy.protocol.AdminArgument.HELD;
+import static io.corduroy.protocol.AdminArgument.IDLE;
+import static io.corduroy.protocol.AdminArgument.IF_IDLE;
 import static io.corduroy.protocol.AdminArgument.LABEL;
 import static io.corduroy.protocol.AdminArgument.LIMIT;
+import static io.corduroy.protocol.AdminArgument.LOGGER;
+import static io.corduroy.protocol.AdminArgument.LOG_LEVEL;
+import static io.corduroy.protocol.AdminArgument.MATCHING;
 import static io.corduroy.protocol.AdminArgument.MAX_CONNECTIONS;
 import static io.corduroy.protocol.AdminArgument.MAX_RATE;
 import static io.corduroy.protocol.AdminArgument.MESSAGE_ID;
@@ -26,6 +32,7 @@ import static io.corduroy.protocol.AdminArgument.NODE;
 import static io.corduroy.protocol.AdminArgument.NODES;
 import static io.corduroy.protocol.AdminArgument.NO_LOCAL;
 import static io.corduroy.protocol.AdminArgument.ON;
+import static io.corduroy.protocol.AdminArgument.ONLY_NODE;
 import static io.corduroy.protocol.AdminArgument.ONLY_STREAM_PARTITION;
 import static io.corduroy.protocol.AdminArgument.ONLY_TO;
 import static io.corduroy.protocol.AdminArgument.ONLY_TOPIC;
@@ -45,6 +52,7 @@ import static io.corduroy.protocol.AdminArgument.TO;
 import static io.corduroy.protocol.AdminArgument.TOPIC;
 import static io.corduroy.protocol.AdminArgument.UNDO;
 import static io.corduroy.protocol.AdminArgument.UNREAD;
+import static io.corduroy.protocol.AdminArgument.WITH_MESSAGES;
 import static io.corduroy.protocol.AdminArgument.ZONE;
 import static io.corduroy.protocol.VerbSpec.Access.ADMIN;
 import static io.corduroy.protocol.VerbSpec.Access.CREATE;
@@ -98,7 +106,7 @@ public enum AdminVerb {
     QUEUE_DELETE(
             "queue.delete",
             "Delete a queue.",
-            changes(ONE_QUEUE, MANAGE, STEPS, FREE).requires(NAME).accepts(FORCE)),
+            changes(ONE_QUEUE, MANAGE, STEPS, FREE).requires(NAME).accepts(FORCE, IF_IDLE, WITH_MESSAGES)),
     /** Changes the settings that are named and leaves the others. Returns nothing. */
     QUEUE_ALTER(
             "queue.alter",
@@ -126,7 +134,7 @@ public enum AdminVerb {
     TOPIC_DELETE(
             "topic.delete",
             "Delete a topic.",
-            changes(ONE_TOPIC, MANAGE, STEPS, FREE).requires(NAME).accepts(FORCE, UNREAD)),
+            changes(ONE_TOPIC, MANAGE, STEPS, FREE).requires(NAME).accepts(FORCE, UNREAD, IF_IDLE, WITH_MESSAGES)),
     /** Changes the settings that are named and leaves the others. Returns nothing. */
     TOPIC_ALTER(
             "topic.alter",
@@ -165,7 +173,7 @@ public enum AdminVerb {
             "Delete a durable subscription.",
             changes(ONE_TOPIC, MANAGE, STEPS, FREE)
                     .requires(TOPIC, SUBSCRIPTION)
-                    .accepts(CLIENT_ID, SHARED, FORCE)),
+                    .accepts(CLIENT_ID, SHARED, FORCE, IF_IDLE, WITH_MESSAGES)),
     /** One row. */
     SUBSCRIPTION_STAT(
             "subscription.stat",
@@ -549,7 +557,57 @@ public enum AdminVerb {
     USER_REMOVE(
             "user.remove",
             "Remove a user and end their connections. Their access rules stay.",
-            changes(VerbSpec.Scope.USERS, ADMIN, SERVICE, FREE).requires(AdminArgument.USER));
+            changes(VerbSpec.Scope.USERS, ADMIN, SERVICE, FREE).requires(AdminArgument.USER)),
+
+    /** A row per destination and connection that has sent to it, and one per user for the closed connections. */
+    PRODUCER_LIST(
+            "producer.list",
+            "List the connections that send to each destination, and their rates.",
+            lists(CONNECTIONS, MONITOR, MERGED_LIST, CHARGED)
+                    .accepts(PATTERN, CONNECTION, LIMIT)
+                    .returns(Columns.PRODUCER_LIST)),
+    /** A row per user. Closed connections count too. */
+    CONNECTION_RATES(
+            "connection.rates",
+            "Show the send and acknowledgment rates of each user.",
+            lists(ALL_PARTITIONS, MONITOR, MERGED_LIST, CHARGED).accepts(LIMIT).returns(Columns.CONNECTION_RATES)),
+    /** A row per idle queue. Each deletion is atomic, and checks again. */
+    QUEUE_DELETE_IDLE(
+            "queue.delete-idle",
+            "Delete the matching queues that have not been used for some time.",
+            changes(ALL_PARTITIONS, ADMIN, SERVICE, FREE)
+                    .requires(MATCHING, IDLE)
+                    .accepts(WITH_MESSAGES, DRY_RUN)
+                    .returns(Columns.IDLE_DESTINATIONS)),
+    /** As {@link #QUEUE_DELETE_IDLE}. */
+    TOPIC_DELETE_IDLE(
+            "topic.delete-idle",
+            "Delete the matching topics that have not been used for some time.",
+            changes(ALL_PARTITIONS, ADMIN, SERVICE, FREE)
+                    .requires(MATCHING, IDLE)
+                    .accepts(WITH_MESSAGES, DRY_RUN)
+                    .returns(Columns.IDLE_DESTINATIONS)),
+    /** As {@link #QUEUE_DELETE_IDLE}. */
+    SUBSCRIPTION_DELETE_IDLE(
+            "subscription.delete-idle",
+            "Delete the matching durable subscriptions that have long had no consumer.",
+            changes(ALL_PARTITIONS, ADMIN, SERVICE, FREE)
+                    .requires(MATCHING, IDLE)
+                    .accepts(TOPIC, WITH_MESSAGES, DRY_RUN)
+                    .returns(Columns.IDLE_SUBSCRIPTIONS)),
+    /** A row per node and logger. */
+    NODE_LOG_LEVELS(
+            "node.log-levels",
+            "Show the log levels of the nodes.",
+            reads(ALL_PARTITIONS, MONITOR, SERVICE, FREE).accepts(ONLY_NODE).returns(Columns.LOG_LEVELS)),
+    /** A row per node; an error if none has changed. */
+    NODE_SET_LOG_LEVEL(
+            "node.set-log-level",
+            "Change the log level of the running nodes for some time.",
+            changes(ALL_PARTITIONS, ADMIN, SERVICE, FREE)
+                    .requires(LOG_LEVEL)
+                    .accepts(LOGGER, FOR, ONLY_NODE)
+                    .returns(Columns.LOG_LEVELS));
 
     private final String key;
     private final String description;
@@ -635,6 +693,11 @@ public enum AdminVerb {
     /** Whether it reads or changes the access rules. */
     public boolean isOfAccessRules() {
         return spec.scope == ACCESS_RULES;
+    }
+
+    /** Whether it deletes the idle ones among many destinations or subscriptions. */
+    public boolean deletesIdle() {
+        return spec.required.contains(IDLE);
     }
 
     /** Whether it reads or changes the users. */

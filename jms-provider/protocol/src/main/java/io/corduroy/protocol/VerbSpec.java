@@ -129,6 +129,17 @@ public final class VerbSpec {
         for (Map.Entry<String, String> given : arguments.entrySet()) {
             check(verb, given.getKey(), given.getValue());
         }
+        boolean ifIdle = arguments.containsKey(AdminArgument.IF_IDLE.key());
+        if (ifIdle
+                && ("true".equals(arguments.get(AdminArgument.FORCE.key()))
+                        || "true".equals(arguments.get(AdminArgument.UNREAD.key())))) {
+            throw new InvalidArgumentException("\"if-idle\" cannot be combined with \"force\" or \"unread\"");
+        }
+        if (!ifIdle
+                && optional.contains(AdminArgument.IF_IDLE)
+                && arguments.containsKey(AdminArgument.WITH_MESSAGES.key())) {
+            throw new InvalidArgumentException("\"with-messages\" needs \"if-idle\"");
+        }
     }
 
     private void check(String verb, String name, String value) throws InvalidArgumentException {

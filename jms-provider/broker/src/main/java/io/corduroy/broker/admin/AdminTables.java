@@ -15,6 +15,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.frame.Row;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,6 +74,7 @@ public final class AdminTables {
         cells.put(AdminColumn.DEAD_LETTERED, Long.toString(traffic.deadLettered()));
         cells.put(AdminColumn.DROPPED, Long.toString(traffic.dropped()));
         cells.put(AdminColumn.BLOCKED_PRODUCERS, Integer.toString(destination.blockedProducerCount()));
+        putUse(verb, cells, destination.usedMs(), totals.consumers > 0, nowMs);
         Row row = row(verb, cells);
         row.set(AdminColumn.PAUSED.key(), String.valueOf(destination.settings().paused()));
         if (row.containsKey(DestinationSetting.MAX_DELIVERIES.key())) { // lists have no other setting
@@ -96,7 +98,18 @@ public final class AdminTables {
         cells.put(AdminColumn.IN_FLIGHT, text(totals.inFlight));
         cells.put(AdminColumn.CONSUMERS, text(totals.consumers));
         cells.put(AdminColumn.OLDEST_MS, age(oldestMs, nowMs));
+        putUse(verb, cells, subscription.usedMs(), totals.consumers > 0, nowMs);
         return row(verb, cells);
+    }
+
+    private void putUse(AdminVerb verb, Map<AdminColumn, String> cells, long usedMs, boolean hasConsumers, long nowMs) {
+        cells.put(AdminColumn.IDLE_MS, text(hasConsumers ? 0 : state.uses().idleMs(usedMs)));
+        if (!verb.isList() && (hasConsumers || state.uses().isKnown(usedMs))) {
+            cells.put(
+                    AdminColumn.LAST_USED,
+                    Instant.ofEpochSecond((hasConsumers ? nowMs : usedMs) / 1_000)
+                            .toString());
+        }
     }
 
     List<Map<String, String>> diagnosis(Destination queue, long nowMs) {
@@ -193,7 +206,7 @@ public final class AdminTables {
         return words(kind.name());
     }
 
-    private static String words(String constant) {
+    static String words(String constant) {
         return constant.toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -46,6 +46,8 @@ public final class Administration {
     private final IncrementalTasks chores;
     private final AdminTables tables;
     private final ClientTables clientTables;
+    private final TrafficTables traffic;
+    private final IdleRules idle;
     private final TransactionTable transactions;
     private final StreamTables streams;
     private final StreamTrims trims;
@@ -80,7 +82,9 @@ public final class Administration {
         this.clients = clients;
         this.chores = chores;
         this.tables = parts.tables();
-        this.clientTables = new ClientTables(partition, clients);
+        this.clientTables = new ClientTables(partition, clients, journal::nowMs);
+        this.traffic = new TrafficTables(state, journal, clients, clientTables);
+        this.idle = new IdleRules(state, clients, parts.deletions());
         this.transactions = transactions;
         this.streams = new StreamTables(reads);
         this.trims = new StreamTrims(state, journal, reads);
@@ -106,6 +110,7 @@ public final class Administration {
                         destinations,
                         subscriptions,
                         messages,
+                        idle,
                         call -> execute("", call)));
     }
 
@@ -144,6 +149,10 @@ public final class Administration {
                     : AdminAccess.denial(state, client, request, journal.nowMs());
             if (denial.isPresent()) {
                 throw new Refused(ErrorCode.NOT_AUTHORIZED, denial.get());
+            }
+            if (request.text(AdminArgument.IF_IDLE).isPresent()
+                    || (request.verb().deletesIdle() && !client.instance.isInternal())) {
+                throw Refused.invalid("a deletion by idle time needs the administration service and cluster level 3");
             }
             Permissions user = client.access.permissions(state);
             if (request.verb().isCharged()
@@ -185,7 +194,13 @@ public final class Administration {
                 call.respond(tables.diagnosis(destinations.destination(call, AdminArgument.NAME), journal.nowMs()));
             case CONNECTION_LIST -> listings.add(user, call, clientTables.connections());
             case CONNECTION_CLOSE -> closeConnection(call);
-            case CONSUMER_LIST -> listings.add(user, call, clientTables.consumers(call.request(), journal::nowMs));
+            case CONSUMER_LIST -> listings.add(user, call, clientTables.consumers(call.request()));
+            case PRODUCER_LIST -> listings.add(user, call, traffic.producers(call.request()));
+            case CONNECTION_RATES -> listings.add(user, call, traffic.users(call.request()));
+            // The administration service deletes what these list.
+            case QUEUE_DELETE_IDLE -> listings.add(user, call, idle.destinations(call.request(), true));
+            case TOPIC_DELETE_IDLE -> listings.add(user, call, idle.destinations(call.request(), false));
+            case SUBSCRIPTION_DELETE_IDLE -> listings.add(user, call, idle.subscriptions(call.request()));
             case QUEUE_DELETE, TOPIC_DELETE -> destinations.delete(call);
             case QUEUE_LIST, TOPIC_LIST -> listings.add(user, call, destinations.list(call));
             case QUEUE_STAT, TOPIC_STAT -> destinations.statDestination(user, call, listings);
@@ -239,6 +254,8 @@ public final class Administration {
                     ACL_ENABLE,
                     ACL_DISABLE -> policies.onRequest(call.request(), call.link(), call.requestId());
             case CONNECTION_CLOSE_ALL,
+                    NODE_LOG_LEVELS,
+                    NODE_SET_LOG_LEVEL,
                     USER_LIST,
                     USER_ADD,
                     USER_PASSWORD,

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** The connections and consumers of one partition, as rows for administrators. */
-record ClientTables(int partition, AttachedClients clients) {
+record ClientTables(int partition, AttachedClients clients, LongSupplier clockMs) {
 
     Listing.Source<AttachedClient> connections() {
         return new Listing.Source<>() {
@@ -54,6 +54,9 @@ record ClientTables(int partition, AttachedClients clients) {
         List<Consumer> consumers = consumersOf(client);
         Map<AdminColumn, String> cells = cellsOf(client);
         cells.put(AdminColumn.STATUS, client.connected ? "connected" : "reconnecting");
+        if (client.hasTraffic()) {
+            cells.putAll(TrafficTables.cellsOf(client.traffic(), clockMs.getAsLong()));
+        }
         cells.put(
                 AdminColumn.IN_FLIGHT,
                 String.valueOf(consumers.stream().mapToLong(Consumer::heldCount).sum()));
@@ -86,7 +89,7 @@ record ClientTables(int partition, AttachedClients clients) {
     /** A consumer and what it belongs to. */
     record Listed(AttachedClient client, Consumer consumer, Destination destination) {}
 
-    Listing.Source<Listed> consumers(AdminRequest request, LongSupplier nowMs) {
+    Listing.Source<Listed> consumers(AdminRequest request) {
         return new Listing.Source<>() {
             @Override
             public void forEach(java.util.function.Consumer<Listed> action) {
@@ -112,7 +115,7 @@ record ClientTables(int partition, AttachedClients clients) {
 
             @Override
             public Optional<Map<String, String>> row(Listed item) {
-                return Optional.of(consumer(item.client(), item.consumer(), item.destination(), nowMs.getAsLong()));
+                return Optional.of(consumer(item.client(), item.consumer(), item.destination(), clockMs.getAsLong()));
             }
         };
     }

@@ -24,6 +24,9 @@ final class Listing<T> implements IncrementalTasks.SteppedTask {
     private static final int COMPARISON_WORK = 64;
     private static final int ROW_WORK = 1_024;
 
+    /** A row with this many {@link Source#parts} ends its step. */
+    static final int PARTS_PER_STEP = STEP_WORK / ITEM_WORK;
+
     private final AdminCall call;
     private final Source<T> source;
     private final NamePattern pattern;

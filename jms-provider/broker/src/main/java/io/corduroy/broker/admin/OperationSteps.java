@@ -99,6 +99,7 @@ final class OperationSteps {
                     (findings, rows) -> Work.attempt(link, requestId, () -> {
                         Map<String, String> all = new HashMap<>(arguments);
                         all.putAll(findings);
+                        StepVerbs.dropConditions(all);
                         ByteBuffer record = new PreparedStep(
                                         key, home, share, present == null ? 0 : present.id(), verb, all)
                                 .prepared();

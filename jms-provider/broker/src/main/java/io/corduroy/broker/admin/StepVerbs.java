@@ -28,6 +28,7 @@ record StepVerbs(
         DestinationVerbs destinations,
         SubscriptionVerbs subscriptions,
         MessageVerbs messages,
+        IdleRules idle,
         Executor executor) {
 
     /** By lane, the sequence at which a removal ends. */
@@ -90,12 +91,23 @@ record StepVerbs(
     void check(AdminCall call, List<Map<String, String>> surveyed) throws Refused, InvalidArgumentException {
         switch (call.verb()) {
             case QUEUE_CREATE -> destinations.checkCreation(call, DestinationName.Kind.QUEUE);
-            case QUEUE_DELETE, TOPIC_DELETE -> destinations.checkDeletion(call);
+            case QUEUE_DELETE, TOPIC_DELETE -> {
+                if (isIfIdle(call)) {
+                    idle.check(call.request(), destinations.destination(call, AdminArgument.NAME));
+                } else {
+                    destinations.checkDeletion(call);
+                }
+            }
             case QUEUE_ALTER, TOPIC_ALTER ->
                 destinations.checkAlteration(call, call.request().settings());
             case QUEUE_PAUSE, QUEUE_RESUME ->
                 destinations.checkAlteration(call, Map.of(DestinationSetting.PAUSED.key(), "true"));
-            case SUBSCRIPTION_DELETE -> subscriptions.checkDeletion(call);
+            case SUBSCRIPTION_DELETE -> {
+                subscriptions.checkDeletion(call);
+                if (isIfIdle(call)) {
+                    idle.check(call.request(), subscriptions.subscription(call));
+                }
+            }
             case SUBSCRIPTION_CREATE -> {
                 if (subscriptions.checkCreation(call)) {
                     subscriptions.respondExisting(call);
@@ -110,6 +122,16 @@ record StepVerbs(
             default -> throw Refused.invalid(call.verb().key() + " cannot be a step of an operation");
         }
         call.respond(surveyed);
+    }
+
+    private static boolean isIfIdle(AdminCall call) {
+        return call.request().text(AdminArgument.IF_IDLE).isPresent();
+    }
+
+    /** Removes the arguments that only {@link #check} needs. An older release could not commit a step that has them. */
+    static void dropConditions(Map<String, String> arguments) {
+        arguments.remove(AdminArgument.IF_IDLE.key());
+        arguments.remove(AdminArgument.WITH_MESSAGES.key());
     }
 
     /** Carries out a step, or what is left of it. */

@@ -50,6 +50,9 @@ public final class AttachedClient {
     /** Between the attachment and Resumed. */
     public boolean resuming;
 
+    /** Whether it has sent Resumed to this leader. */
+    public boolean hasResumed;
+
     /** Consumers that it has opened with claims which were not accepted, for example because it lost a right. */
     public int refusedClaims;
 
@@ -96,6 +99,8 @@ public final class AttachedClient {
     /** One bit per opened home of a partitioned queue or movable topic, by ID modulo 64. */
     private long openedLayouts;
 
+    private @Nullable ClientTraffic traffic;
+
     public AttachedClient(
             ClientInstanceId instance, ClientIdentity info, Effects shell, int partition, WorkQueue work) {
         this.work = work;
@@ -111,6 +116,23 @@ public final class AttachedClient {
             throw new IllegalStateException("client " + instance + " is not attached");
         }
         return found;
+    }
+
+    /** Whether it was attached under an earlier leader, and has yet to reopen its consumers. */
+    public boolean isAwaitedFromEarlierEpoch() {
+        return !hasResumed && !detaching && !instance.isInternal() && (attached ? reattached : client != null);
+    }
+
+    /** Its counters, which a client that neither sends nor acknowledges does not need. */
+    public ClientTraffic traffic() {
+        if (traffic == null) {
+            traffic = new ClientTraffic();
+        }
+        return traffic;
+    }
+
+    public boolean hasTraffic() {
+        return traffic != null;
     }
 
     /** Whether a consumer belongs to this client's current or previous link. */
@@ -203,7 +225,7 @@ public final class AttachedClient {
             return instance;
         }
 
-        /** Whether the client is run by a server. */
+        @Override
         public boolean isInternal() {
             return instance.isInternal();
         }

@@ -91,6 +91,9 @@ public record DestinationOpener(
                 || relay.holdsOpen(link, command.requestId(), destination, retry)) {
             return;
         }
+        if (!link.isInternal()) {
+            destination.onUsed(context.journal().nowMs());
+        }
         if (destination.settings().partitions() > 1
                 || context.state().movableTopics().contains(destination)) {
             client.onLayoutRead(destination.id());

@@ -59,6 +59,8 @@ public final class AttachedClients {
     private final List<AttachedClient> inOrder = new ArrayList<>();
     /** Clients of the previous epoch that have not claimed their messages yet. */
     private final AwaitedClients awaited;
+
+    private final TrafficTable traffic;
     /** Clients whose detachment is appended and not yet applied; for look-ups only. */
     private final Map<ClientInstanceId, Integer> departing = new HashMap<>();
 
@@ -86,6 +88,11 @@ public final class AttachedClients {
         this.journal = context.journal();
         this.awaited = awaited;
         this.shell = context.shell();
+        this.traffic = new TrafficTable(state, journal, inOrder);
+    }
+
+    public TrafficTable traffic() {
+        return traffic;
     }
 
     public void use(Sessions newSessions) {
@@ -332,6 +339,7 @@ public final class AttachedClients {
 
     public void onResumed(AttachedClient client, Resumed command) {
         client.resuming = false;
+        client.hasResumed = true;
         client.hasStaleSequences = false;
         NumberMap<Consumer> unclaimed = client.stale;
         client.stale = new NumberMap<>();
@@ -508,6 +516,7 @@ public final class AttachedClients {
         markDeparting(client.instance);
         stopAwaiting(client, false);
         client.work.pace(false); // the shell keeps a pause by instance, which may connect again
+        traffic.onDeparted(client);
         inOrder.remove(client);
         byInstance.remove(client.instance, client);
     }

@@ -176,6 +176,7 @@ public final class Deliveries {
         RangeBuilder accepted = new RangeBuilder();
         long withOthers = selectAcknowledgeable(client, consumer, delivery, ranges, accepted);
         for (LaneRange range : accepted.build()) {
+            client.traffic().acknowledged.add(range.count(), journal.nowMs());
             if (subscription.isDurable(range.lane())) {
                 durable.add(range);
                 continue;
@@ -292,6 +293,7 @@ public final class Deliveries {
         for (LaneRange range : held) {
             release(delivery, range, draft.holder);
             draft.acknowledgments += range.count();
+            client.traffic().acknowledged.add(range.count(), journal.nowMs());
             draft.acknowledged.add(
                     new TransactionDraft.HeldBefore(subscription, consumer.id(), consumer.redelivery(), range));
         }

@@ -71,6 +71,9 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
     @Override
     public void run(int budget) {
         queued = false;
+        if (!consumer.link().isInternal()) {
+            destination.onUsed(dispatcher.port.nowMs());
+        }
         if (consumer.isClosed()) {
             return;
         }

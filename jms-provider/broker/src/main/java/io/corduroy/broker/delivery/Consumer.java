@@ -70,6 +70,11 @@ public final class Consumer implements Holder {
             return true;
         }
 
+        /** Whether the client is run by a server. */
+        default boolean isInternal() {
+            return false;
+        }
+
         /** The protocol version negotiated for the link. */
         default int protocolVersion() {
             return ProtocolVersion.NEWEST;

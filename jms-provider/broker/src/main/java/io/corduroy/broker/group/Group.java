@@ -66,6 +66,19 @@ final class Group {
         return GroupError.NONE;
     }
 
+    /** How many offsets a commit passes. A partition's first commit counts none, because its start is unknown. */
+    long advanceOf(List<GroupOffset> given) {
+        Map<GroupOffset.Key, GroupOffset> stored = offsets.find(given);
+        long count = 0;
+        for (GroupOffset offset : distinct(given)) {
+            GroupOffset before = stored.get(offset.key());
+            if (before != null && before.offset() >= 0 && offset.offset() > before.offset()) {
+                count += Math.min(Integer.MAX_VALUE, offset.offset() - before.offset());
+            }
+        }
+        return count;
+    }
+
     /** The last offset of each partition. */
     static List<GroupOffset> distinct(List<GroupOffset> given) {
         Map<GroupOffset.Key, GroupOffset> last = new TreeMap<>();

@@ -150,7 +150,7 @@ public final class GroupCoordinator {
             reply.accept(GroupResponse.of(delete(group)));
         } else {
             long oldBytes = group.bytes();
-            execute(group, request, client.info.user(), reply);
+            execute(group, request, client, reply);
             if (group.bytes() > oldBytes) {
                 groups.keepFor(group, user);
             } else if (known != null) {
@@ -173,7 +173,17 @@ public final class GroupCoordinator {
         if (error == GroupError.NONE && groups.get(group.name) == null) {
             return errorForUnknownGroup(commit);
         }
-        return error == GroupError.NONE ? group.membership.checkTransactionalCommit(commit) : error;
+        return error == GroupError.NONE
+                ? counted(client, group.advanceOf(commit.offsets()), group.membership.checkTransactionalCommit(commit))
+                : error;
+    }
+
+    /** The offsets that an accepted commit passes count as its client's acknowledgments. */
+    private GroupError counted(AttachedClient client, long advance, GroupError outcome) {
+        if (outcome == GroupError.NONE && advance > 0) {
+            client.traffic().acknowledged.add(advance, journal.nowMs());
+        }
+        return outcome;
     }
 
     /**
@@ -209,13 +219,16 @@ public final class GroupCoordinator {
         groups.keep(group);
     }
 
-    private static void execute(Group group, GroupRequest request, String user, Consumer<GroupResponse> reply) {
+    private void execute(Group group, GroupRequest request, AttachedClient client, Consumer<GroupResponse> reply) {
         switch (request.operation()) {
-            case JOIN, JOIN_IN_TWO_STEPS -> group.membership.join(request, user, reply);
+            case JOIN, JOIN_IN_TWO_STEPS -> group.membership.join(request, client.info.user(), reply);
             case SYNC -> group.membership.sync(request, reply);
             case HEARTBEAT -> reply.accept(GroupResponse.of(group.membership.heartbeat(request)));
             case LEAVE -> reply.accept(GroupResponse.of(group.membership.leave(request.member())));
-            case COMMIT -> reply.accept(GroupResponse.of(group.commit(request)));
+            case COMMIT -> {
+                long advance = group.advanceOf(request.offsets());
+                reply.accept(GroupResponse.of(counted(client, advance, group.commit(request))));
+            }
             case DELETE_OFFSETS -> reply.accept(GroupResponse.of(group.deleteOffsets(request.offsets())));
             case FETCH_OFFSETS -> reply.accept(GroupResponse.of("", group.viewOfOffsets()));
             case FETCH_STABLE_OFFSETS -> reply.accept(GroupResponse.of("", group.viewOfStableOffsets()));

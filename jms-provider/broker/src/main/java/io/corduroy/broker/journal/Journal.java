@@ -101,6 +101,7 @@ public final class Journal {
             log.sealForRead();
         }
         nowMs = newNowMs;
+        state.uses().setNow(newNowMs);
     }
 
     public long nowMs() {

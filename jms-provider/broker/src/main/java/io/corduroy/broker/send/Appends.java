@@ -1,6 +1,7 @@
 package io.corduroy.broker.send;
 
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.connection.TrafficTable;
 import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.Overflow;
 import io.corduroy.broker.destination.Quotas;
@@ -60,6 +61,7 @@ final class Appends {
     private final Deletions deletions;
     private final Quotas quotas;
     private final MemoryLimits limits;
+    private final TrafficTable traffic;
     private final int maxProducers;
     private final long maxProducerBytes;
     private final ArrayDeque<Request> unapplied = new ArrayDeque<>();
@@ -107,7 +109,8 @@ final class Appends {
         }
     }
 
-    Appends(PartitionContext context, Deletions deletions, Quotas quotas, MemoryLimits limits) {
+    Appends(PartitionContext context, Deletions deletions, Quotas quotas, MemoryLimits limits, TrafficTable traffic) {
+        this.traffic = traffic;
         this.partition = context.partition();
         this.config = context.config();
         this.state = context.state();
@@ -176,6 +179,7 @@ final class Appends {
                 write(request, batch, append, contents);
             }
             unapplied.add(request);
+            traffic.onSent(client, stream.id(), batch.count());
         } catch (LogFullException e) {
             refuse(request, batch, new Refusal(ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(e.getMessage())));
         }

@@ -3,6 +3,7 @@ package io.corduroy.broker.send;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.connection.TrafficTable;
 import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.Overflow;
 import io.corduroy.broker.destination.Placement;
@@ -68,6 +69,7 @@ public final class Sends {
     private final DuplicateIdLimit duplicateIds;
     private final PatternGroups patternGroups;
     private final BlockedProducers blocked;
+    private final TrafficTable traffic;
     private boolean warnedOfCopies;
 
     public Sends(
@@ -88,7 +90,8 @@ public final class Sends {
         this.transactions = transactions;
         this.quotas = quotas;
         this.blocked = new BlockedProducers(journal, quotas);
-        this.appends = new Appends(context, deletions, quotas, limits);
+        this.traffic = clients.traffic();
+        this.appends = new Appends(context, deletions, quotas, limits, traffic);
         this.duplicateIds = new DuplicateIdLimit(partition, state, journal, limits);
         this.patternGroups = new PatternGroups(partition, state, journal);
         this.large = new LargeSends(partition, config, journal, clients, limits);
@@ -351,6 +354,7 @@ public final class Sends {
             }
             transaction = draft.id;
         }
+        traffic.onSent(client, destination.id(), 1);
         boolean repeated = transaction == 0 && send.repeated() && !destination.isQueue();
         boolean listened = repeated
                 ? state.routes().any(destination, Destination::hasDurableSubscription)

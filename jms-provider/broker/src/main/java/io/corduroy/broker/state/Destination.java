@@ -44,6 +44,7 @@ public final class Destination {
     private long transientDelayedCount;
     private long discardingCount;
     private int blockedProducerCount;
+    private long usedMs;
 
     Destination(int id, DestinationName name, long owner, DestinationSettings settings, LaneMemory laneMemory) {
         this.id = id;
@@ -265,6 +266,15 @@ public final class Destination {
     /** The lane for a message in the partition's log. */
     public int durableLane(int priority) {
         return settings.stream() ? Streams.LANE : priority;
+    }
+
+    /** When it was last created, opened, sent to, read or left by a consumer; see {@link UseClock}. */
+    public long usedMs() {
+        return usedMs;
+    }
+
+    public void onUsed(long nowMs) {
+        usedMs = Math.max(usedMs, nowMs);
     }
 
     /** Message counters since the node started. */

@@ -176,6 +176,7 @@ final class Destinations {
         retention.onCreated(destination);
         lanes.routes.onCreated(destination);
         destination.traffic().contributeTo(traffic);
+        destination.onUsed(lanes.uses.nowMs());
     }
 
     /** The new destination inherits the duplicate IDs, unless they were turned off. */
@@ -266,6 +267,7 @@ final class Destinations {
 
     void add(Subscription subscription) {
         subscription.unfilteredWatcher = unfilteredWatcher;
+        subscription.onUsed(lanes.uses.nowMs());
         subscriptions.put(subscription.id(), subscription);
         subscription.destination().add(subscription);
         if (subscription.isRelay()) {

@@ -38,6 +38,8 @@ final class Lanes {
     /** Timestamp of the batch being applied. */
     private long appliedMs;
 
+    final UseClock uses = new UseClock();
+
     Lanes(Liveness durable, Liveness transientLive) {
         this.durable = new RecordReferences(durable);
         this.transientRecords = new RecordReferences(transientLive);
@@ -128,6 +130,7 @@ final class Lanes {
             progress.onAppended(sequence, true);
             queue.traffic().onSent();
         } while (++next < sends.count && isPlain(sends, next, queue.id(), number));
+        queue.onUsed(uses.nowMs());
         subscription.signal(number);
         return next;
     }
@@ -279,6 +282,7 @@ final class Lanes {
             long expirationMs,
             int needers) {
         destination.traffic().onSent();
+        destination.onUsed(uses.nowMs());
         if (destination.dropsOldest()) {
             overflowWatcher.accept(destination);
         }

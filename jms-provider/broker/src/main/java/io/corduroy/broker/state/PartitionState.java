@@ -105,6 +105,10 @@ public final class PartitionState {
         transactionalIds.resetCounts();
     }
 
+    public UseClock uses() {
+        return lanes.uses;
+    }
+
     /** The traffic of all destinations, including deleted ones. */
     public Traffic traffic() {
         return destinations.traffic;

@@ -34,6 +34,7 @@ public final class Subscription {
     private boolean transientUnfiltered;
     UnfilteredWatcher unfilteredWatcher = UnfilteredWatcher.NONE;
     private boolean deleted;
+    private long usedMs;
     /** Moves in progress that need its messages; leader only. */
     int pendingMoves;
 
@@ -125,6 +126,16 @@ public final class Subscription {
     /** Whether it has lost its last consumer, and exists only until its dead letters have moved and its backlog is released. */
     public boolean isEnding() {
         return ending;
+    }
+
+    /** When it was created or its last consumer closed; see {@link UseClock}. */
+    public long usedMs() {
+        return usedMs;
+    }
+
+    public void onUsed(long nowMs) {
+        usedMs = Math.max(usedMs, nowMs);
+        destination.onUsed(nowMs);
     }
 
     public boolean isDeleted() {

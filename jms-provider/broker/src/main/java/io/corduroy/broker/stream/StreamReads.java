@@ -216,6 +216,9 @@ public final class StreamReads {
                     "partition " + partition
                             + " has too many pending stream reads; use fewer readers or raise the heap");
         } else {
+            if (!link.isInternal()) {
+                stream.onUsed(journal.nowMs());
+            }
             requests += weight;
             requestsByClient.merge(link.instance(), weight, Integer::sum);
             return stream;

@@ -2,8 +2,11 @@ package io.corduroy.cli.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.AmqpClient.Delivery;
+import io.corduroy.harness.Await;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.EmbeddedBroker;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -21,6 +24,10 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.messaging.AmqpValue;
@@ -111,6 +118,41 @@ class MixedProtocolsTest {
 
         assertThat(table).hasSizeGreaterThan(10);
         assertThat(wrong).isEmpty();
+    }
+
+    @Test
+    void producersAndAcknowledgmentsOfEveryProtocolAreListed() throws Exception {
+        for (Endpoint from : clients.values()) {
+            from.publish(Map.of());
+            for (Endpoint to : clients.values()) {
+                to.next();
+            }
+        }
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", broker.kafkaAddress().orElseThrow(), "group.id", "g");
+        try (KafkaConsumer<String, String> member =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            for (int offset : List.of(1, 4)) {
+                member.commitSync(Map.of(new TopicPartition(Endpoint.STREAM, 0), new OffsetAndMetadata(offset)));
+            }
+            AdminConnection admin = (AdminConnection) ours.connection;
+            List<String> protocols = List.of("corduroy", "openwire", "amqp", "stomp", "kafka");
+
+            assertThat(admin.administer(AdminVerb.PRODUCER_LIST, Map.of("pattern", Endpoint.STREAM)))
+                    .hasSize(clients.size())
+                    .allMatch(row -> !"0".equals(row.get("sent"))
+                            && !row.getOrDefault("peer", "").isEmpty())
+                    .extracting(row -> row.get("protocol"))
+                    .containsAll(protocols);
+            Await.until(
+                    "each protocol has acknowledged",
+                    () -> admin.administer(AdminVerb.CONNECTION_LIST, Map.of()).stream()
+                            .filter(row -> !"0".equals(row.get("acknowledged")))
+                            .map(row -> row.get("protocol"))
+                            .toList()
+                            .containsAll(protocols));
+            assertThat(admin.administer(AdminVerb.CONNECTION_RATES, Map.of())).hasSize(1);
+        }
     }
 
     @Test

@@ -2,7 +2,7 @@
 
 import {access} from './access.js';
 import {call, forgetSession, session, signIn} from './api.js';
-import {connections, consumers, transactions} from './clients.js';
+import {connections, consumers, producers, transactions} from './clients.js';
 import {queue, queues, topic, topics} from './destinations.js';
 import {closeDialogs, field, form} from './dialogs.js';
 import {fill, h, visible} from './dom.js';
@@ -13,7 +13,7 @@ import {overview} from './overview.js';
 import {trace} from './trace.js';
 
 const PAGES = new Map(Object.entries(
-  {overview, queues, queue, topics, topic, connections, consumers, groups, group, transactions, trace, nodes, access}));
+  {overview, queues, queue, topics, topic, connections, producers, consumers, groups, group, transactions, trace, nodes, access}));
 const [MIN_POLL_MS, MAX_POLL_MS] = [2000, 15_000];
 const find = selector => document.querySelector(selector);
 const heading = title => h('h1', {tabindex: -1}, title);

@@ -1,4 +1,4 @@
-// Connections, consumers and transactions.
+// Connections, producers, consumers and transactions.
 
 import {action} from './dialogs.js';
 import {badge, h, link} from './dom.js';
@@ -22,6 +22,12 @@ const USER = {
   cell: ({user, 'password-used': used}) => ['old', 'replaced'].includes(used) ? [user, ' ', badge(`${label(used)} password`, 'warn')] : user,
 };
 
+const SEND_RATE = amount('send-rate', 'Sent/s');
+const ACK_RATE = amount('ack-rate', 'Acked/s');
+const DESTINATION = {
+  ...text('name', 'Destination'), cell: row => destinationLink(row.kind.endsWith('queue') ? 'queue' : 'topic', row.name),
+};
+
 const disconnect = (connection, subject) => action('Disconnect', 'connection/close', {
   subject, fixed: {connection},
   confirm: 'I understand that its unacknowledged messages will be redelivered.', done: () => 'Closed the connection.',
@@ -36,16 +42,29 @@ export const connections = () => ({
   parts: [table({
     title: 'All connections', operation: 'connection/list', keys: ['connection'], empty: 'No client is connected.',
     columns: [CLIENT, USER, text('peer', 'Address'), text('protocol'), text('node'), STATUS,
-      amount('connected-ms', 'Age', duration), amount('consumers'), amount('in-flight'),
+      amount('connected-ms', 'Age', duration), amount('consumers'), amount('in-flight'), SEND_RATE, ACK_RATE,
       actions(row => disconnect(row.connection, row['client-id'] || row.connection))],
+  }), table({
+    title: 'Rates by user', operation: 'connection/rates', query: {sort: '-send-rate'}, paged: true, keys: ['user'],
+    empty: 'No client has sent or acknowledged a message.', columns: [text('user'), SEND_RATE, ACK_RATE],
   })],
 });
+
+export const producerTable = options => table({
+  operation: 'producer/list', query: {sort: '-send-rate'}, keys: ['name', 'kind', 'connection', 'user'], empty: 'There are no producers.',
+  columns: [
+    DESTINATION, {...CLIENT, cell: row => row.connection ? CLIENT.cell(row) : '–'}, text('user'), text('peer', 'Address'),
+    text('protocol'), STATUS, amount('sent'), SEND_RATE, amount('idle-ms', 'Idle for', duration),
+  ],
+  ...options,
+});
+
+export const producers = () => ({title: 'Producers', parts: [producerTable({title: 'All producers'})]});
 
 export const consumerTable = options => table({
   operation: 'consumer/list', keys: ['connection', 'consumer', 'partition'], empty: 'There are no consumers.',
   columns: [
-    {...text('name', 'Destination'), cell: row => destinationLink(row.kind.endsWith('queue') ? 'queue' : 'topic', row.name)},
-    text('subscription'), CLIENT, text('user'), text('selector'), text('stream-partition', 'Partition'), text('partition', 'Log'),
+    DESTINATION, text('subscription'), CLIENT, text('user'), text('selector'), text('stream-partition', 'Partition'), text('partition', 'Log'),
     STATUS, amount('in-flight'), amount('held-ms', 'Held for', duration),
   ],
   ...options,

@@ -2,11 +2,11 @@
 
 import {rowsOf} from './api.js';
 import {trafficCharts} from './charts.js';
-import {consumerTable} from './clients.js';
+import {consumerTable, producerTable} from './clients.js';
 import {diagnosis} from './diagnosis.js';
 import {action, ask, field} from './dialogs.js';
 import {badge, button, fill, h, panel, tiles} from './dom.js';
-import {duration, number, rateMeter} from './format.js';
+import {counted, duration, number, rateMeter} from './format.js';
 import {groupsOfStream} from './groups.js';
 import {messageBrowser, sendButton} from './messages.js';
 import {forkButton, rewindButton} from './replay.js';
@@ -15,6 +15,7 @@ import {addPartitionsButton, lagTable, offsetTable, trimButton} from './streams.
 import {actions, amount, table, text, unsorted} from './table.js';
 
 const STREAM_SETTINGS = ['compact', 'compaction-lag', 'tombstone-retention', 'discard-when-full'];
+const IF_IDLE = ['if-idle', 'with-messages'];
 const isCompacted = row => ['true', 'with-retention'].includes(row?.compact);
 
 const nameColumn = kind => ({
@@ -30,11 +31,24 @@ const nameColumn = kind => ({
 const RATE_IN = unsorted(amount('in', 'In/s'));
 const OLDEST = unsorted(amount('oldest-ms', 'Oldest', duration));
 
+const IDLE = amount('idle-ms', 'Idle for', duration);
+
+const namesWith = (outcome, {rows}) => rows.filter(row => row.outcome === outcome).map(row => row.name ?? row.subscription);
+const deleteIdleButton = (kind, fixed) => action(`Delete idle ${kind}s`, `${kind}/delete-idle`, {
+  fixed, confirm: `Delete these ${kind}s permanently.`,
+  preview(result) {
+    const names = namesWith('would-delete', result);
+    const listed = names.length > 0 ? `: ${names.slice(0, 50).join(', ')}${names.length > 50 ? ', …' : ''}` : '';
+    return `${counted(names.length, kind)} would be deleted${listed}. Idle but kept: ${namesWith('kept', result).length}.`;
+  },
+  done: result => `Deleted ${counted(namesWith('deleted', result).length, kind)}.`,
+});
+
 export const queueTable = (title, query, paged) => table({
   title, paged, operation: 'queue/list', query: {details: true, ...query}, keys: ['name'], prepare: rateMeter(),
   empty: 'There are no queues.',
   columns: [nameColumn('queue'), amount('messages'), amount('in-flight'), amount('consumers'), RATE_IN,
-    unsorted(amount('out', 'Out/s')), OLDEST],
+    unsorted(amount('out', 'Out/s')), OLDEST, IDLE],
 });
 
 /** A shortcut for the setting layout=even. */
@@ -49,7 +63,10 @@ const createButton = (noun, kind, options) => action(`Create ${noun}`, `${kind}/
 
 export const queues = () => ({
   title: 'Queues',
-  buttons: createButton('queue', 'queue', {main: ['name', 'partitions'], omit: ['stream', ...STREAM_SETTINGS], extra: evenPlacement}),
+  buttons: [
+    createButton('queue', 'queue', {main: ['name', 'partitions'], omit: ['stream', ...STREAM_SETTINGS], extra: evenPlacement}),
+    deleteIdleButton('queue'),
+  ],
   parts: [queueTable('All queues')],
 });
 
@@ -61,11 +78,13 @@ export const topics = () => ({
       summary: 'Create a topic that retains its messages, by default for 7 days, and gives each an offset.',
       fixed: {stream: true}, main: ['name', 'partitions', 'retention-time', 'compact'], extra: evenPlacement,
     }),
+    deleteIdleButton('topic'),
+    deleteIdleButton('subscription'),
   ],
   parts: [table({
     title: 'All topics', operation: 'topic/list', query: {details: true}, keys: ['name'], prepare: rateMeter(),
     empty: 'There are no topics.',
-    columns: [nameColumn('topic'), amount('subscriptions'), unsorted(amount('consumers')), amount('sent'), RATE_IN, OLDEST],
+    columns: [nameColumn('topic'), amount('subscriptions'), unsorted(amount('consumers')), amount('sent'), RATE_IN, OLDEST, IDLE],
   })],
 });
 
@@ -86,20 +105,21 @@ function destinationPage(kind, name, {title = name, buttons, parts, onStat}) {
   const settings = button('Settings', () => ask(`${kind}/alter`,
     {title: `Settings of ${name}`, verb: 'Save', fixed: {name}, omit, current, done: () => 'Saved the settings.'}));
   const remove = action('Delete', `${kind}/delete`, {
-    subject: name, style: 'danger', fixed: {name}, confirm: `Delete this ${kind} permanently.`,
+    subject: name, style: 'danger', fixed: {name}, omit: IF_IDLE, confirm: `Delete this ${kind} permanently.`,
     done() {
       location.hash = `${kind}s`;
       return `Deleted ${name}.`;
     },
   });
+  const own = {
+    body: {pattern: name}, paged: false,
+    prepare: rows => rows.filter(row => row.name === name && row.kind.endsWith('queue') === (kind === 'queue')),
+  };
   return {
     title,
     section: `${kind}s`,
     buttons: [buttons, settings, remove],
-    parts: [stat, ...parts, consumerTable({
-      title: 'Consumers', body: {pattern: name}, paged: false,
-      prepare: rows => rows.filter(row => row.name === name && row.kind.endsWith('queue') === (kind === 'queue')),
-    })],
+    parts: [stat, ...parts, consumerTable({title: 'Consumers', ...own}), producerTable({title: 'Producers', ...own})],
   };
 }
 
@@ -136,13 +156,13 @@ function subscriptionTable(name, isStream) {
       : ['Unsubscribe', 'Delete the subscription and its messages permanently.', `Deleted ${subject}.`];
     return [
       !patternOf(name) && !isBinding(row) && rewindButton('subscription', subject, fixed, isStream),
-      action(verb, 'subscription/delete', {subject, fixed, confirm, done: () => notice}),
+      action(verb, 'subscription/delete', {subject, fixed, omit: IF_IDLE, confirm, done: () => notice}),
     ];
   }
   return table({
     title: 'Subscriptions', operation: 'subscription/list', body: {topic: name}, keys: ['subscription', 'client-id', 'kind'],
     empty: 'There are no subscriptions.',
-    columns: [...SUBSCRIBER_COLUMNS, amount('messages'), amount('consumers'), actions(row => row.kind.endsWith('durable') && buttons(row))],
+    columns: [...SUBSCRIBER_COLUMNS, amount('messages'), amount('consumers'), IDLE, actions(row => row.kind.endsWith('durable') && buttons(row))],
   });
 }
 

@@ -64,6 +64,7 @@ final class AdminAdmission {
     static boolean isTable(AdminRequest request) {
         return request.verb().isList()
                 || request.verb() == AdminVerb.STREAM_LAG
+                || request.verb().deletesIdle()
                 || request.verb() == AdminVerb.CONNECTION_CLOSE_ALL
                 || (request.verb() == AdminVerb.TOPIC_LAYOUT
                         && request.text(AdminArgument.NAME).isEmpty());

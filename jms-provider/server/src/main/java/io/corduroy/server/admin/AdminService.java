@@ -37,6 +37,7 @@ public final class AdminService implements AdminEndpoint {
     private final InternalClients clients;
     private final PolicySource policies;
     private final NodeQueries nodeQueries;
+    private final LogLevels logLevels;
     private final ClusterLogins logins;
     private final Optional<UserDirectory> directory;
     private final AdminWorker worker = new AdminWorker();
@@ -57,6 +58,8 @@ public final class AdminService implements AdminEndpoint {
         this.cluster = cluster;
         this.clients = clients;
         this.nodeQueries = new NodeQueries(cluster, clients);
+        this.logLevels = new LogLevels(nodeQueries, worker.executor());
+        nodeQueries.register(LogLevels.QUERY, logLevels);
     }
 
     /** Queries between this node and the others. */
@@ -206,6 +209,12 @@ public final class AdminService implements AdminEndpoint {
             new AclCommands(policies, clients, worker).run(caller, request, completion);
         } else if (request.verb().isOfCluster() || !clients.isAvailable()) {
             AdminEndpoint.askCluster(cluster, request, completion);
+        } else if (request.verb() == AdminVerb.NODE_LOG_LEVELS || request.verb() == AdminVerb.NODE_SET_LOG_LEVEL) {
+            logLevels.run(request, completion);
+        } else if (request.verb().deletesIdle()) {
+            Consumer<String> record = deleted ->
+                    audit(AuditLog.Outcome.ALLOWED, caller, request.verb().key(), deleted);
+            new IdleDeletion(clients, request, record, completion).start(worker);
         } else if (request.verb() == AdminVerb.GROUP_LIST) {
             GroupQueries.run(
                     clients,
@@ -218,7 +227,8 @@ public final class AdminService implements AdminEndpoint {
             new ConnectionCommand(clients, nodeQueries, logins, worker).run(request, completion);
         } else if (request.verb().route() == VerbSpec.Route.MERGED_LIST) {
             clients.run(operation -> operation.collect(request), completion);
-        } else if (request.verb() == AdminVerb.TOPIC_DELETE) {
+        } else if (request.verb() == AdminVerb.TOPIC_DELETE
+                && request.text(AdminArgument.IF_IDLE).isEmpty()) {
             GroupQueries.run(
                     clients,
                     queries -> new UnreadRecords(queries, request, user, caller.user()).check(),

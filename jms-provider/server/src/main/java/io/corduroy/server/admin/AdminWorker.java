@@ -4,6 +4,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.transport.TaskGuard;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +29,10 @@ final class AdminWorker {
 
     AdminWorker() {
         executor.allowCoreThreadTimeOut(true);
+    }
+
+    Executor executor() {
+        return executor;
     }
 
     /** A completion that handles its result on this thread. An exception there is reported as a failure. */

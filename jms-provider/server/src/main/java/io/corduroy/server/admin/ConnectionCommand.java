@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Lists or closes connections in the whole cluster. The nodes know every open connection, even an idle one; the partitions know
+ * Lists or closes connections, or lists producers, in the whole cluster. The nodes know every open connection, even an idle one; the partitions know
  * what a client holds, even while it reconnects.
  */
 record ConnectionCommand(InternalClients clients, NodeQueries queries, ClusterLogins logins, AdminWorker worker) {
@@ -46,7 +46,10 @@ record ConnectionCommand(InternalClients clients, NodeQueries queries, ClusterLo
             clients.run(operation -> operation.executeOnConnections(request, rows), completion);
             return;
         }
-        clients.askNode(nodes.get(0), request, completion.after(more -> {
+        AdminRequest ofNode = request.verb() == AdminVerb.PRODUCER_LIST
+                ? new AdminRequest(AdminVerb.CONNECTION_LIST, Map.of())
+                : request;
+        clients.askNode(nodes.get(0), ofNode, completion.after(more -> {
             rows.addAll(more);
             ask(nodes.subList(1, nodes.size()), request, rows, completion);
         }));

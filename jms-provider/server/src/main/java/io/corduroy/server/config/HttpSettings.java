@@ -25,5 +25,11 @@ public final class HttpSettings {
             "",
             "Users who may read /metrics at http.address. Empty: it needs no login.");
 
+    public static final Setting<Boolean> JOLOKIA = Setting.of(
+            "http.jolokia",
+            ValueType.flag(),
+            false,
+            "Serve queue depths in Jolokia's protocol at /api/jolokia and /console/jolokia, for tools written for ActiveMQ.");
+
     private HttpSettings() {}
 }

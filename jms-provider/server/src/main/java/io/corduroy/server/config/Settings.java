@@ -482,6 +482,7 @@ public final class Settings {
             HttpSettings.TLS,
             HttpSettings.ALLOWED_HOSTS,
             HttpSettings.METRICS_USERS,
+            HttpSettings.JOLOKIA,
             KafkaSettings.ADDRESS,
             KafkaSettings.ADVERTISED,
             KafkaSettings.MAX_REQUEST_SIZE,

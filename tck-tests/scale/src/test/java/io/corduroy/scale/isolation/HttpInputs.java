@@ -15,6 +15,7 @@ import java.net.SocketException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,16 @@ final class HttpInputs implements Catalogue {
                 VerbInputs.input("http: largest bodies", Set.copyOf(WITHOUT_ARGUMENTS), HttpInputs::largestBodies),
                 VerbInputs.input(
                         "http: unfinished requests and unread responses", Set.copyOf(READS), HttpInputs::unfinished),
+                VerbInputs.input(
+                                "http: depths of many queues",
+                                Set.of(
+                                        "/api/jolokia",
+                                        "/console/jolokia",
+                                        "/metrics/queues",
+                                        AdminCalls.API + "queue/depth"),
+                                HttpInputs::depths)
+                        .withSettings("http.jolokia=true")
+                        .spoilingServer(),
                 VerbInputs.input("http: largest sends", Set.of(SEND), HttpInputs::largestSends),
                 VerbInputs.input("http: cursors on large messages", Set.of(BROWSE), HttpInputs::cursors),
                 VerbInputs.input(
@@ -73,6 +84,24 @@ final class HttpInputs implements Catalogue {
             AdminCalls.inParallel(CALLERS, Target.size(8, 1_200), i -> calls.post(path, bodies.get(i % bodies.size())));
             assertThat(calls.post(path, "{}").statusCode()).isEqualTo(200);
         }
+    }
+
+    private static void depths(Target target, AdminCalls calls) throws Exception {
+        String name = "\u20ac".repeat(1_000);
+        AdminCalls.inParallel(
+                16, Target.size(100, 5_000), i -> calls.tries(AdminVerb.QUEUE_CREATE, Map.of("name", name + i)));
+        calls.must(AdminVerb.QUEUE_CREATE, "name", "one");
+        String read = "{\"type\":\"read\",\"mbean\":\"org.apache.activemq:type=Broker,brokerName=" + "b".repeat(1_000)
+                + ",destinationType=Queue,destinationName=*\"%s}";
+        int callers = Target.size(4, 24);
+        for (String attribute : List.of("", ",\"attribute\":\"QueueSize\"")) {
+            String bulk = "[" + String.join(",", Collections.nCopies(100, read.formatted(attribute))) + "]";
+            AdminCalls.inParallel(
+                    callers, callers, i -> calls.post(i % 2 == 0 ? "/api/jolokia" : "/console/jolokia", bulk));
+        }
+        AdminCalls.inParallel(callers, callers, i -> calls.get("/metrics/queues"));
+        AdminCalls.inParallel(CALLERS, CALLERS, i -> calls.get(AdminCalls.API + "queue/depth?name=one"));
+        assertThat(calls.get("/metrics/queues?pattern=o*").body()).contains("corduroy_queue_messages{name=\"one\"} 0");
     }
 
     private static void unfinished(Target target, AdminCalls calls) throws Exception {

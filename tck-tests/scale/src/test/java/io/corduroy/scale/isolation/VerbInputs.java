@@ -82,6 +82,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.Session;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,13 +133,8 @@ final class VerbInputs implements Catalogue {
                         TRANSACTION_FORGET,
                         MIRROR_LIST,
                         MIRROR_FORGET,
-                        AdminVerb.USER_LIST,
-                        AdminVerb.USER_ADD,
-                        AdminVerb.USER_PASSWORD,
-                        AdminVerb.USER_DROP_OLD,
-                        AdminVerb.USER_DISABLE,
-                        AdminVerb.USER_ENABLE,
-                        AdminVerb.USER_REMOVE,
+                        AdminVerb.NODE_LOG_LEVELS,
+                        AdminVerb.NODE_SET_LOG_LEVEL,
                         CLUSTER_STATUS,
                         CLUSTER_PROBLEMS,
                         CLUSTER_PARTITIONS,
@@ -174,6 +170,8 @@ final class VerbInputs implements Catalogue {
                         CONNECTION_CLOSE,
                         AdminVerb.CONNECTION_CLOSE_ALL,
                         CONSUMER_LIST,
+                        AdminVerb.PRODUCER_LIST,
+                        AdminVerb.CONNECTION_RATES,
                         TRANSACTION_LIST),
                 input(
                         "many groups",
@@ -190,6 +188,7 @@ final class VerbInputs implements Catalogue {
                         SUBSCRIPTION_STAT,
                         SUBSCRIPTION_DELETE,
                         STREAM_LAG,
+                        AdminVerb.SUBSCRIPTION_DELETE_IDLE,
                         TOPIC_STAT,
                         TOPIC_DELETE),
                 input("a compacted stream with many keys", VerbInputs::manyKeys, TOPIC_ALTER, STREAM_OFFSETS),
@@ -203,7 +202,20 @@ final class VerbInputs implements Catalogue {
                                 TOPIC_LIST,
                                 TOPIC_LAYOUT,
                                 NODE_STAT,
+                                AdminVerb.QUEUE_DELETE_IDLE,
+                                AdminVerb.TOPIC_DELETE_IDLE,
                                 NODE_BACKUP)
+                        .spoilingServer(),
+                input(
+                                "most users",
+                                VerbInputs::mostUsers,
+                                Stream.of(AdminVerb.values())
+                                        .filter(AdminVerb::isOfUsers)
+                                        .toArray(AdminVerb[]::new))
+                        .withSettings(
+                                "login.users="
+                                        + Path.of("src/test/resources/no-users").toAbsolutePath(),
+                                "login.anonymous=true")
                         .spoilingServer(),
                 input(
                                 "largest access policy",
@@ -241,9 +253,17 @@ final class VerbInputs implements Catalogue {
 
     /** Gives each argument and setting of each verb in turn the longest texts, while the others are plausible. */
     private static void longestArguments(Target target, AdminCalls calls) throws Exception {
+        longestArguments(calls, List.of(AdminVerb.values()));
+        assertThat(calls.flood(2, CLUSTER_GROW, "partition-count", "257")).isZero();
+        assertThat(calls.flood(CALLERS, AdminVerb.NODE_SET_LOG_LEVEL, "level", "info"))
+                .isPositive();
+        assertThat(calls.flood(CALLERS, AdminVerb.NODE_LOG_LEVELS)).isPositive();
+    }
+
+    private static void longestArguments(AdminCalls calls, List<AdminVerb> verbs) throws Exception {
         List<String> texts =
                 List.of("9".repeat(TEXT_BYTES), "1,".repeat(TEXT_BYTES / 2) + "1", "*".repeat(TEXT_BYTES - 1) + "x");
-        for (AdminVerb verb : AdminVerb.values()) {
+        for (AdminVerb verb : verbs) {
             Map<String, String> plausible = new LinkedHashMap<>();
             verb.required().forEach(argument -> plausible.put(argument.key(), "1"));
             List<String> keys = new ArrayList<>(plausible.keySet());
@@ -262,7 +282,31 @@ final class VerbInputs implements Catalogue {
                 calls.flood(CALLERS, verb);
             }
         }
-        assertThat(calls.flood(2, CLUSTER_GROW, "partition-count", "257")).isZero();
+    }
+
+    /** Fills the table of users, and changes it while each change costs a slow hash or a parse of all accounts. */
+    private static void mostUsers(Target target, AdminCalls calls) throws Exception {
+        longestArguments(
+                calls,
+                Stream.of(AdminVerb.values()).filter(AdminVerb::isOfUsers).toList());
+        String name = "u".repeat(240);
+        calls.must(AdminVerb.USER_ADD, "name", name, "password", "p", "scram", "true");
+        int added = untilRefused(
+                Target.size(30, 4_000),
+                2,
+                i -> calls.tries(AdminVerb.USER_ADD, arguments("name", name + i, "generate", "true")));
+        assertThat(calls.must(AdminVerb.USER_LIST)).hasSizeGreaterThan(added).hasSizeGreaterThan(30);
+        assertThat(calls.flood(CALLERS, AdminVerb.USER_LIST)).isPositive();
+        assertThat(calls.flood(CALLERS, AdminVerb.USER_REMOVE, "name", name + 0))
+                .isPositive();
+        calls.flood(CALLERS, AdminVerb.USER_PASSWORD, "name", name, "password", "p".repeat(TEXT_BYTES));
+        assertThat(calls.flood(CALLERS, AdminVerb.USER_PASSWORD, "name", name, "password", "q"))
+                .isPositive();
+        calls.flood(CALLERS, AdminVerb.USER_PASSWORD, "name", name + 1, "generate", "true", "keep-old", "true");
+        calls.flood(CALLERS, AdminVerb.USER_DROP_OLD, "name", name + 1);
+        for (AdminVerb verb : List.of(AdminVerb.USER_DISABLE, AdminVerb.USER_ENABLE)) {
+            assertThat(calls.flood(CALLERS, verb, "name", name + 2)).isPositive();
+        }
     }
 
     private static void costlySelectors(Target target, AdminCalls calls) throws Exception {
@@ -367,6 +411,9 @@ final class VerbInputs implements Catalogue {
             assertThat(calls.flood(CALLERS, CONSUMER_LIST, "pattern", "*q".repeat(500) + "*"))
                     .isPositive();
             assertThat(calls.flood(CALLERS, TRANSACTION_LIST)).isPositive();
+            assertThat(calls.flood(CALLERS, AdminVerb.PRODUCER_LIST, "pattern", "*q".repeat(500) + "*"))
+                    .isPositive();
+            assertThat(calls.flood(CALLERS, AdminVerb.CONNECTION_RATES)).isPositive();
             assertThat(calls.must(CONSUMER_LIST, "pattern", "qq*")).hasSize(Target.size(20, 1_000));
             assertThat(calls.flood(CALLERS, AdminVerb.CONNECTION_CLOSE_ALL, "address", "127.0.0.1", "dry-run", "true"))
                     .isPositive();
@@ -413,6 +460,7 @@ final class VerbInputs implements Catalogue {
             assertThat(calls.flood(CALLERS, SUBSCRIPTION_LIST, "pattern", "*" + "s".repeat(30_000) + "x*"))
                     .isPositive();
             calls.flood(CALLERS, SUBSCRIPTION_LIST);
+            calls.flood(CALLERS, AdminVerb.SUBSCRIPTION_DELETE_IDLE, "pattern", "*", "idle", "1s", "dry-run", "true");
             calls.flood(CALLERS, STREAM_LAG, "name", "popular");
             assertThat(calls.flood(CALLERS, TOPIC_STAT, "name", "popular")).isPositive();
             assertThat(calls.flood(
@@ -517,6 +565,12 @@ final class VerbInputs implements Catalogue {
         assertThat(calls.flood(CALLERS, NODE_STAT)).isPositive();
         AdminCalls.inParallel(CALLERS, CALLERS, i -> calls.get("/metrics"));
         calls.flood(CALLERS, NODE_BACKUP, "label", "b".repeat(100));
+        for (AdminVerb verb : List.of(AdminVerb.QUEUE_DELETE_IDLE, AdminVerb.TOPIC_DELETE_IDLE)) {
+            assertThat(calls.flood(CALLERS, verb, "pattern", WIDE + "*", "idle", "1s", "dry-run", "true"))
+                    .isPositive();
+            assertThat(calls.flood(2, verb, "pattern", WIDE + "*10", "idle", "1s"))
+                    .isPositive();
+        }
     }
 
     private static void largestPolicy(Target target, AdminCalls calls) throws Exception {

@@ -153,7 +153,14 @@ public final class AdminOperation {
     private void exclusively(
             AdminRequest request, BiConsumer<AtomicChanges, DestinationName> atomic, Runnable unrecorded) {
         DestinationName name = request.destination();
-        atomically(name, true, attempt -> atomic.accept(new AtomicChanges(attempt, request, timer), name), unrecorded);
+        Runnable refuse = () -> completion.onFailed(
+                Failure.invalid(
+                        "a deletion by idle time requires cluster level 3; upgrade all nodes, then run \"corduroy cluster upgrade\""));
+        atomically(
+                name,
+                true,
+                attempt -> atomic.accept(new AtomicChanges(attempt, request, timer), name),
+                request.text(AdminArgument.IF_IDLE).isPresent() ? refuse : unrecorded);
     }
 
     /** Only a server can have an operation recorded, and only from cluster level 3. */
@@ -213,7 +220,7 @@ public final class AdminOperation {
     public void executeOnConnections(AdminRequest request, List<Map<String, String>> ofNodes) {
         steps.askAll(request.verb(), request.arguments(), rows -> {
             rows.addAll(0, ofNodes);
-            if (request.verb() == AdminVerb.CONNECTION_LIST) {
+            if (request.verb().isList()) {
                 completion.onDone(rows);
             } else if (rows.isEmpty()) {
                 completion.onFailed(Failure.invalid("unknown connection \"" + request.required(AdminArgument.CONNECTION)

@@ -35,9 +35,12 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
         steps.stat(
                 name,
                 found -> unbinding(name, unbind -> {
-                    if (found.others().isEmpty() && unbind.isEmpty()) {
+                    // Only a prepared step keeps clients out between the check of the idle time and the deletion.
+                    boolean ifIdle = request.text(AdminArgument.IF_IDLE).isPresent();
+                    if (found.others().isEmpty() && unbind.isEmpty() && !ifIdle) {
                         direct(attempt.once()).delete(found);
-                    } else if (request.flag(AdminArgument.FORCE)
+                    } else if (ifIdle
+                            || request.flag(AdminArgument.FORCE)
                             || !direct(steps).refusesAsUsed(found)) {
                         attempt.carryOut(List.of(
                                 unbind,

@@ -53,7 +53,12 @@ final class ConnectionRows {
                 .distinct()
                 .count();
         row.put(AdminColumn.CONSUMERS.key(), String.valueOf(consumers));
-        row.put(AdminColumn.IN_FLIGHT.key(), String.valueOf(ShareRows.sum(parts, AdminColumn.IN_FLIGHT)));
+        for (AdminColumn column : List.of(AdminColumn.IN_FLIGHT, AdminColumn.SENT, AdminColumn.ACKNOWLEDGED)) {
+            row.put(column.key(), String.valueOf(ShareRows.sum(parts, column)));
+        }
+        for (AdminColumn column : List.of(AdminColumn.SEND_RATE, AdminColumn.ACK_RATE)) {
+            row.put(column.key(), ShareRows.sumOfRates(parts, column));
+        }
         return row;
     }
 

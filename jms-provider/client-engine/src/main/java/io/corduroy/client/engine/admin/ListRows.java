@@ -18,6 +18,8 @@ public final class ListRows {
             case QUEUE_LIST, TOPIC_LIST -> ShareRows.mergeByName(rows);
             case SUBSCRIPTION_LIST -> ShareRows.mergeSubscriptions(rows);
             case CONNECTION_LIST -> ConnectionRows.merge(request, rows);
+            case PRODUCER_LIST -> TrafficRows.mergeProducers(request, rows);
+            case CONNECTION_RATES -> TrafficRows.mergeUsers(request, rows);
             case CONSUMER_LIST ->
                 rows.stream()
                         .sorted(Comparator.comparing(row -> row.getOrDefault(AdminColumn.NAME.key(), "")))
@@ -25,5 +27,20 @@ public final class ListRows {
                         .toList();
             default -> rows;
         };
+    }
+
+    /** Of the candidates for a deletion by idle time, those that are idle on all their partitions. */
+    public static List<Map<String, String>> idle(AdminRequest request, List<Map<String, String>> rows) {
+        long idleMs = request.durationMs(AdminArgument.IDLE).orElseThrow();
+        return ShareRows.mergeBy(
+                        rows,
+                        AdminColumn.NAME,
+                        AdminColumn.TOPIC,
+                        AdminColumn.SUBSCRIPTION,
+                        AdminColumn.CLIENT_ID,
+                        AdminColumn.KIND)
+                .stream()
+                .filter(row -> ShareRows.number(row, AdminColumn.IDLE_MS) >= idleMs)
+                .toList();
     }
 }

@@ -2,6 +2,8 @@ package io.corduroy.client.engine.admin;
 
 import io.corduroy.protocol.AdminColumn;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,6 +37,8 @@ final class ShareRows {
     private static final Set<AdminColumn> GREATEST =
             Set.of(AdminColumn.CONSUMERS, AdminColumn.SUBSCRIPTIONS, AdminColumn.OLDEST_MS);
 
+    private static final Set<AdminColumn> RATES = Set.of(AdminColumn.SEND_RATE, AdminColumn.ACK_RATE);
+
     private ShareRows() {}
 
     static long number(Map<String, String> row, AdminColumn column) {
@@ -44,6 +48,16 @@ final class ShareRows {
 
     static long sum(List<Map<String, String>> rows, AdminColumn column) {
         return rows.stream().mapToLong(row -> number(row, column)).sum();
+    }
+
+    static double rate(Map<String, String> row, AdminColumn column) {
+        String text = row.getOrDefault(column.key(), "");
+        return text.isEmpty() ? 0 : Double.parseDouble(text);
+    }
+
+    static String sumOfRates(List<Map<String, String>> rows, AdminColumn column) {
+        return AdminColumn.formatRate(
+                rows.stream().mapToDouble(row -> rate(row, column)).sum());
     }
 
     /** Merges rows about one queue. The partition column lists all, home first. */
@@ -63,6 +77,16 @@ final class ShareRows {
                     .toList();
             if (column == AdminColumn.PAUSED) {
                 whole.put(key, String.valueOf(texts.contains("true")));
+            } else if (column == AdminColumn.IDLE_MS) { // a leader of an older release does not know it
+                whole.put(
+                        key,
+                        texts.size() < shares.size()
+                                ? ""
+                                : Collections.min(texts, Comparator.comparingLong(Long::parseLong)));
+            } else if (!texts.isEmpty() && (column == AdminColumn.LAST_USED || column == AdminColumn.DETAIL)) {
+                whole.put(key, Collections.max(texts));
+            } else if (RATES.contains(column)) {
+                whole.put(key, sumOfRates(shares, column));
             } else if (column == AdminColumn.PARTITION) {
                 whole.put(key, String.join(",", new LinkedHashSet<>(texts)));
             } else if (!texts.isEmpty() && SUMS.contains(column)) {
@@ -97,10 +121,16 @@ final class ShareRows {
 
     /** Merges the partitions' rows by destination. */
     static List<Map<String, String>> mergeByName(List<Map<String, String>> rows) {
+        return mergeBy(rows, AdminColumn.KIND, AdminColumn.NAME);
+    }
+
+    /** Merges the rows that agree in some columns. */
+    static List<Map<String, String>> mergeBy(List<Map<String, String>> rows, AdminColumn... columns) {
         Map<List<String>, List<Map<String, String>>> byName = new LinkedHashMap<>();
         for (Map<String, String> row : rows) {
-            List<String> name =
-                    List.of(row.getOrDefault(AdminColumn.KIND.key(), ""), row.getOrDefault(AdminColumn.NAME.key(), ""));
+            List<String> name = Stream.of(columns)
+                    .map(column -> row.getOrDefault(column.key(), ""))
+                    .toList();
             byName.computeIfAbsent(name, any -> new ArrayList<>(1)).add(row);
         }
         List<Map<String, String>> merged = new ArrayList<>();

@@ -1,0 +1,215 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.routing.VirtualQueue;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Decides whether a destination or subscription may be deleted for being idle. The list of candidates and the check of each
+ * deletion use the same rules. The check runs in a prepared step, which keeps out sends and consumers until the outcome.
+ */
+record IdleRules(PartitionState state, AttachedClients clients, Deletions deletions) {
+    void check(AdminRequest request, Destination destination) throws Refused {
+        long idleMs = idleMs(destination);
+        check(request, destination.name().toString(), idleMs, obstacle(request, destination));
+    }
+
+    void check(AdminRequest request, Subscription subscription) throws Refused {
+        long idleMs = idleMs(subscription);
+        check(request, subscription.describe(), idleMs, obstacle(request, subscription));
+    }
+
+    private static void check(AdminRequest request, String subject, long idleMs, Optional<String> obstacle)
+            throws Refused {
+        if (idleMs < request.durationMs(AdminArgument.IF_IDLE).orElseThrow()) {
+            throw new Refused(
+                    ErrorCode.IN_USE,
+                    subject + (idleMs == 0 ? " is in use" : " is known to be idle for only " + idleMs + " ms"));
+        }
+        if (obstacle.isPresent()) {
+            throw new Refused(ErrorCode.IN_USE, subject + " " + obstacle.get());
+        }
+    }
+
+    private long idleMs(Destination destination) {
+        boolean hasConsumers =
+                destination.subscriptions().stream().anyMatch(each -> SubscriptionTotals.consumersOf(each) > 0);
+        return hasConsumers ? 0 : state.uses().idleMs(destination.usedMs());
+    }
+
+    private long idleMs(Subscription subscription) {
+        return SubscriptionTotals.consumersOf(subscription) > 0
+                ? 0
+                : state.uses().idleMs(subscription.usedMs());
+    }
+
+    private Optional<String> obstacle(AdminRequest request, Destination destination) {
+        if (destination.name().kind().isTemporary()
+                || destination.name().isOutbox()
+                || TopicPattern.isWildcardTopic(destination.name())) {
+            return Optional.of("is temporary or internal");
+        }
+        if (destination.settings().stream()) { // a paused member of a group leaves no trace here
+            return Optional.of("is a stream; delete it by name");
+        }
+        if (destination.isQueue() && VirtualQueue.of(destination.name().name()).isPresent()) {
+            return Optional.of("belongs to a virtual topic; delete it by name");
+        }
+        if (destination.scheduledCount() > 0 || state.replays().awaitsDelayed(destination)) {
+            return Optional.of("has messages that are not due yet");
+        }
+        if (state.hasUncommittedSends(destination)) {
+            return Optional.of("has messages in an open transaction");
+        }
+        return state.replays()
+                .obstacleToDeleting(destination)
+                .or(() -> destination.isQueue() ? Optional.empty() : deletions.useOf(destination))
+                .map(use -> "has " + use)
+                .or(() -> destination.isQueue()
+                        ? unsettled(destination.subscriptions().get(0))
+                        : reconnecting())
+                .or(() -> losing(request, messagesOf(destination)));
+    }
+
+    private Optional<String> obstacle(AdminRequest request, Subscription subscription) {
+        if (VirtualQueue.boundBy(subscription.spec()).isPresent()) {
+            return Optional.of("binds a queue to a virtual topic; delete it by name");
+        }
+        return unsettled(subscription).or(() -> losing(request, subscription.depth()));
+    }
+
+    private Optional<String> unsettled(Subscription subscription) {
+        boolean[] held = {
+            subscription.watcher() instanceof SubscriptionDelivery delivery
+                    && delivery.consumers().hasHolder()
+        };
+        state.transactions()
+                .forEach(open -> open.forEachAcknowledged((id, range) -> held[0] |= id == subscription.id()));
+        return held[0] ? Optional.of("has messages that a session or transaction holds") : reconnecting();
+    }
+
+    /** The consumers of such a client are not known yet. */
+    private Optional<String> reconnecting() {
+        return clients.all().stream().anyMatch(AttachedClient::isAwaitedFromEarlierEpoch)
+                ? Optional.of("may have consumers that are reconnecting; try again")
+                : Optional.empty();
+    }
+
+    private static Optional<String> losing(AdminRequest request, long messages) {
+        return messages > 0 && !request.flag(AdminArgument.WITH_MESSAGES)
+                ? Optional.of("holds messages; add --with-messages to delete them")
+                : Optional.empty();
+    }
+
+    private static long messagesOf(Destination destination) {
+        return destination.waitingCount() + destination.retainedCount();
+    }
+
+    /** Busy ones have rows too, because another partition of the same destination may be idle. */
+    Listing.Source<Destination> destinations(AdminRequest request, boolean queues) {
+        return new Candidates<>(request) {
+            @Override
+            public void forEach(Consumer<Destination> action) {
+                state.destinations().forEach(each -> {
+                    if (each.isQueue() == queues
+                            && !each.name().kind().isTemporary()
+                            && !each.name().isOutbox()
+                            && !TopicPattern.isWildcardTopic(each.name())) {
+                        action.accept(each);
+                    }
+                });
+            }
+
+            @Override
+            public String name(Destination item) {
+                return item.name().name();
+            }
+
+            @Override
+            public Optional<Map<String, String>> row(Destination item) {
+                long idleMs = idleMs(item);
+                Map<AdminColumn, String> cells = cells(idleMs, messagesOf(item));
+                cells.put(AdminColumn.NAME, name(item));
+                cells.put(AdminColumn.KIND, AdminTables.kind(item.name().kind()));
+                if (idleMs >= minIdleMs) {
+                    cells.put(AdminColumn.DETAIL, obstacle(request, item).orElse(""));
+                }
+                return item.isDeleted() ? Optional.empty() : Optional.of(AdminTables.row(request.verb(), cells));
+            }
+        };
+    }
+
+    Listing.Source<Subscription> subscriptions(AdminRequest request) {
+        Optional<String> topic = request.text(AdminArgument.TOPIC);
+        return new Candidates<>(request) {
+            @Override
+            public void forEach(Consumer<Subscription> action) {
+                state.subscriptions().forEach(each -> {
+                    if (each.isDurable()
+                            && !each.destination().isQueue()
+                            && !each.isRelay()
+                            && topic.map(each.destination().name().name()::equals)
+                                    .orElse(true)) {
+                        action.accept(each);
+                    }
+                });
+            }
+
+            @Override
+            public String name(Subscription item) {
+                return item.spec().name();
+            }
+
+            @Override
+            public Optional<Map<String, String>> row(Subscription item) {
+                long idleMs = idleMs(item);
+                Map<AdminColumn, String> cells = cells(idleMs, item.depth());
+                cells.put(AdminColumn.TOPIC, item.destination().name().name());
+                cells.put(AdminColumn.SUBSCRIPTION, name(item));
+                cells.put(AdminColumn.CLIENT_ID, item.spec().clientId());
+                cells.put(AdminColumn.KIND, AdminTables.words(item.spec().kind().name()));
+                if (idleMs >= minIdleMs) {
+                    cells.put(AdminColumn.DETAIL, obstacle(request, item).orElse(""));
+                }
+                return item.isDeleted() ? Optional.empty() : Optional.of(AdminTables.row(request.verb(), cells));
+            }
+        };
+    }
+
+    private abstract class Candidates<T> implements Listing.Source<T> {
+        final long minIdleMs;
+
+        Candidates(AdminRequest request) {
+            minIdleMs = request.durationMs(AdminArgument.IDLE).orElseThrow();
+        }
+
+        Map<AdminColumn, String> cells(long idleMs, long messages) {
+            Map<AdminColumn, String> cells = new LinkedHashMap<>();
+            cells.put(AdminColumn.IDLE_MS, AdminTables.text(idleMs));
+            cells.put(AdminColumn.MESSAGES, AdminTables.text(messages));
+            return cells;
+        }
+
+        /** A transaction may have many sends, so each row gets a step of its own while any is open. */
+        @Override
+        public int parts(T item) {
+            return clients.all().size()
+                    + Listing.PARTS_PER_STEP * Math.min(1, state.transactions().size());
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.attachment.ClientTraffic;
+import io.corduroy.broker.attachment.RateMeter;
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The producers of one partition and the rates of its users, as rows that are added to those of the other partitions. */
+record TrafficTables(PartitionState state, Journal journal, AttachedClients clients, ClientTables clientTables) {
+    /** @param client null for the departed clients of the user */
+    record Sender(@Nullable AttachedClient client, String user, ClientTraffic traffic) {}
+
+    record Producer(Sender sender, Destination destination, RateMeter sent) {}
+
+    private void forEachSender(AdminRequest request, Consumer<Sender> action) {
+        for (AttachedClient client : clientTables.selected(request)) {
+            if (client.hasTraffic()) {
+                action.accept(new Sender(client, client.info.user(), client.traffic()));
+            }
+        }
+        if (request.text(AdminArgument.CONNECTION).isEmpty()) {
+            clients.traffic().forEachDeparted((user, traffic) -> action.accept(new Sender(null, user, traffic)));
+        }
+    }
+
+    Listing.Source<Producer> producers(AdminRequest request) {
+        return new Listing.Source<>() {
+            @Override
+            public void forEach(Consumer<Producer> action) {
+                forEachSender(
+                        request,
+                        sender -> sender.traffic().targets.forEach(target -> {
+                            Destination destination = state.destination(target.destinationId());
+                            if (destination != null) {
+                                action.accept(new Producer(sender, destination, target.sent()));
+                            }
+                        }));
+            }
+
+            @Override
+            public String name(Producer item) {
+                return item.destination().name().name();
+            }
+
+            /** All count as one: the limit applies to the merged rows. */
+            @Override
+            public Object identity(Producer item) {
+                return this;
+            }
+
+            @Override
+            public Optional<Map<String, String>> row(Producer item) {
+                return Optional.of(producer(item));
+            }
+        };
+    }
+
+    private Map<String, String> producer(Producer producer) {
+        AttachedClient client = producer.sender().client();
+        Map<AdminColumn, String> cells = new LinkedHashMap<>();
+        cells.put(AdminColumn.NAME, producer.destination().name().name());
+        cells.put(
+                AdminColumn.KIND, AdminTables.kind(producer.destination().name().kind()));
+        cells.put(AdminColumn.USER, producer.sender().user());
+        cells.put(AdminColumn.STATUS, client == null ? "closed" : client.connected ? "connected" : "reconnecting");
+        if (client != null) {
+            cells.put(AdminColumn.CONNECTION, client.instance.toString());
+            cells.put(AdminColumn.CLIENT_ID, client.info.clientId());
+        }
+        cells.put(AdminColumn.SENT, AdminTables.text(producer.sent().total()));
+        cells.put(AdminColumn.SEND_RATE, rate(producer.sent(), journal.nowMs()));
+        cells.put(
+                AdminColumn.IDLE_MS,
+                AdminTables.text(Math.max(0, journal.nowMs() - producer.sent().lastMs())));
+        return AdminTables.row(AdminVerb.PRODUCER_LIST, cells);
+    }
+
+    /** A row per sender; those of a user are merged later. */
+    Listing.Source<Sender> users(AdminRequest request) {
+        return new Listing.Source<>() {
+            @Override
+            public void forEach(Consumer<Sender> action) {
+                forEachSender(request, action);
+            }
+
+            @Override
+            public String name(Sender item) {
+                return item.user();
+            }
+
+            @Override
+            public Object identity(Sender item) {
+                return item.user();
+            }
+
+            @Override
+            public Optional<Map<String, String>> row(Sender item) {
+                Map<AdminColumn, String> cells = cellsOf(item.traffic(), journal.nowMs());
+                cells.put(AdminColumn.USER, item.user());
+                return Optional.of(AdminTables.row(AdminVerb.CONNECTION_RATES, cells));
+            }
+        };
+    }
+
+    static Map<AdminColumn, String> cellsOf(ClientTraffic traffic, long nowMs) {
+        Map<AdminColumn, String> cells = new LinkedHashMap<>();
+        cells.put(AdminColumn.SENT, AdminTables.text(traffic.sent.total()));
+        cells.put(AdminColumn.ACKNOWLEDGED, AdminTables.text(traffic.acknowledged.total()));
+        cells.put(AdminColumn.SEND_RATE, rate(traffic.sent, nowMs));
+        cells.put(AdminColumn.ACK_RATE, rate(traffic.acknowledged, nowMs));
+        return cells;
+    }
+
+    private static String rate(RateMeter meter, long nowMs) {
+        return AdminColumn.formatRate(meter.perSecond(nowMs));
+    }
+}
