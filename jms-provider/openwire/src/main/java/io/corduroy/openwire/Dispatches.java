@@ -143,12 +143,6 @@ final class Dispatches<H> {
         dropped = Math.min(dropped, unsettled.size());
     }
 
-    /** A client pulls only with an empty buffer. */
-    void onPull() {
-        buffered.clear();
-        unidentified = 0;
-    }
-
     /** Negative if the client will leave deliveries unreported. */
     int buffered() {
         return (int) Math.max(Short.MIN_VALUE, buffered.size() - unidentified - dropped);

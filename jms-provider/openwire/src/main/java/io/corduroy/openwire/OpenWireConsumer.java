@@ -105,7 +105,7 @@ final class OpenWireConsumer implements Receiver.Listener {
         pulling = true;
         pullTimeoutMs = timeoutMs;
         pulledNs = replies.link().loop().nowNs();
-        dispatches.onPull();
+
         receiver().pull();
         if (timeoutMs != 0 && !browses) {
             pullTimeout = replies.link()

@@ -26,6 +26,8 @@ import org.apache.activemq.command.LocalTransactionId;
 import org.apache.activemq.command.MessageAck;
 import org.apache.activemq.command.MessageDispatch;
 import org.apache.activemq.command.MessageId;
+import org.apache.activemq.command.MessagePull;
+import org.apache.activemq.command.RemoveInfo;
 import org.apache.activemq.command.TransactionInfo;
 import org.apache.activemq.command.XATransactionId;
 import org.junit.jupiter.api.Test;
@@ -125,6 +127,27 @@ class RecoveryTest extends ListenerFixture {
 
             assertThat(client.ask(replayed)).isEmpty();
         }
+    }
+
+    /** A replayed pull gets an empty dispatch of its own, which ends a later receive before its message has arrived. */
+    @Test
+    void aPullDoesNotShowThatTheMessageBeforeItWasSeen() throws Exception {
+        send("a");
+        try (OpenWireClient client = raw().logIn()) {
+            ConsumerInfo consumer = client.consumer(wireQueue(), 0);
+            client.must(consumer);
+            MessagePull pull = new MessagePull();
+            pull.configure(consumer);
+            client.must(pull);
+            client.next(MessageDispatch.class);
+            client.must(pull);
+
+            RemoveInfo close = consumer.createRemoveCommand();
+            close.setLastDeliveredSequenceId(-1);
+            client.must(close);
+        }
+
+        assertThat(rest()).containsExactly("a");
     }
 
     @Test
