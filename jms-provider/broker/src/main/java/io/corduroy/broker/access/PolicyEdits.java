@@ -60,7 +60,9 @@ public final class PolicyEdits {
      */
     public static AccessPolicy apply(AccessPolicy policy, LoginTable.Change change, int maxBytes, long nowMs)
             throws InvalidArgumentException {
-        long version = Math.max(policy.version() + 1, nowMs);
+        // A key alone must lose against any policy that another partition has kept.
+        boolean onlyKey = change.user().isEmpty() && change.revokes().isEmpty();
+        long version = Math.max(policy.version() + 1, onlyKey ? 0 : nowMs);
         AccessPolicy changed = new AccessPolicy(
                 version, policy.enforced(), policy.entries(), policy.logins().with(change, version, true));
         if (changed.text().getBytes(StandardCharsets.UTF_8).length <= maxBytes) {

@@ -37,6 +37,15 @@ class LoginTableTest {
                 .isEqualTo(policy.logins());
     }
 
+    /** Nodes offer a key by themselves, also to a partition 1 that has lost its policy and has yet to hear of the others'. */
+    @Test
+    void aKeyAloneOutranksNoRules() throws InvalidArgumentException {
+        AccessPolicy keyed = PolicyEdits.apply(AccessPolicy.NONE, revoke(List.of()), 1_000, 2_000);
+
+        assertThat(keyed.logins().proofKey()).isEqualTo("spare");
+        assertThat(keyed.version()).isPositive().isLessThan(policy.version());
+    }
+
     @Test
     void ofTwoConcurrentChangesOneFails() throws InvalidArgumentException {
         assertThat(apply(new Change("ada", "hash", "new", List.of(), "spare"), 1_000, 0)
