@@ -482,7 +482,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                 || code == ErrorCode.NOT_LEADER
                 || code == ErrorCode.LOGIN_PENDING) {
             LOG.debug("connection ended: peer={} code={} reason={}", peer(), code, Printable.line(reason));
-        } else if (code == ErrorCode.TOKEN_OUTDATED) { // routine for an idle Kafka connection
+        } else if (code == ErrorCode.TOKEN_OUTDATED
+                || (code == ErrorCode.CLIENT_ID_IN_USE && gateway().isPresent())) {
+            // Routine for an idle Kafka connection, and for a client that moves from another node and is tried again.
             LOG.info("connection ended: client={} peer={} reason={}", describe(), peer(), reason);
         } else {
             String client = login == null ? "" : " (client " + describe() + ")";
