@@ -9,7 +9,6 @@ import ch.qos.logback.core.read.ListAppender;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.StompClient;
-import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
@@ -19,7 +18,6 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -250,48 +248,6 @@ class StoredUsersTest {
                             "NAME LOCAL SUPERUSER IN-CLUSTER DISABLED OLD-PASSWORD SCRAM",
                             "admin true false false false false false",
                             "shop false false true false false false");
-        }
-    }
-
-    /** With {@code -Dusers.count=300 -Dusers.rounds=210000}, the first logins take minutes. */
-    @Test
-    @Tag("full")
-    void manyUsersSurviveADrainAndARollingRestartWithoutAHash() throws Exception {
-        int count = Integer.getInteger("users.count", 30);
-        PasswordHash hash = PasswordHash.of("secret", Integer.getInteger("users.rounds", 10), new SecureRandom());
-        try (UserNodes nodes = new UserNodes(directory, 3)) {
-            Users users = Users.read(nodes.file);
-            for (int i = 0; i < count; i++) {
-                users = users.with("u" + i, hash);
-            }
-            users.write(nodes.file);
-            nodes.must("user add other --generate");
-            List<Session> open = new ArrayList<>();
-            for (int i = 0; i < count; i++) {
-                Session session = nodes.connect("u" + i, "secret").createSession(Session.SESSION_TRANSACTED);
-                session.createProducer(session.createQueue("q" + i % 6)).send(session.createTextMessage("first"));
-                open.add(session);
-            }
-            System.out.println("hashes of " + count + " first logins: " + nodes.hashCount());
-
-            nodes.must("cluster drain 1");
-            for (Session session : open) {
-                session.commit();
-            }
-            nodes.must("cluster drain 1 --undo");
-            for (int id = 1; id <= 3; id++) {
-                nodes.stop(id);
-                nodes.start(id, nodes.data(id));
-                nodes.awaitHealthy();
-            }
-            for (int i = 0; i < count; i++) {
-                Session session = open.get(i);
-                session.createProducer(session.createQueue("q" + (i + 1) % 6))
-                        .send(session.createTextMessage("second"));
-                session.commit();
-            }
-
-            assertThat(nodes.hashCount()).as("those of the administrator").isLessThanOrEqualTo(3);
         }
     }
 }

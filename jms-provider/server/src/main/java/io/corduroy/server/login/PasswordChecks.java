@@ -121,6 +121,7 @@ final class PasswordChecks {
         Result result = REJECTED;
         try {
             hashCount.incrementAndGet();
+            LOG.debug("hashing the password of {}", attempt.login());
             result = match(attempt, secrets, decoy)
                     .map(secret -> new Result(Verdict.ACCEPTED, secret.id()))
                     .orElse(REJECTED);

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class Leaders {
     private static final Logger log = LoggerFactory.getLogger(Leaders.class);
     /** A node that is stopped or cut off does not keep us for long. */
-    private static final String IMPATIENT = "?connectTimeoutMs=1000&heartbeatMs=500";
+    private static final String IMPATIENT = "connectTimeoutMs=1000&heartbeatMs=500";
 
     private Leaders() {}
 
@@ -42,7 +42,9 @@ public final class Leaders {
     /** The rows from the first node that responds; empty if none does. */
     public static List<Map<String, String>> ask(List<String> urls, AdminVerb verb) {
         for (String url : urls) {
-            try (Connection connection = new CorduroyConnectionFactory(url + IMPATIENT).createConnection()) {
+            try (Connection connection = new CorduroyConnectionFactory(
+                            url + (url.contains("?") ? "&" : "?") + IMPATIENT)
+                    .createConnection()) {
                 return ((AdminConnection) connection).administer(verb, Map.of());
             } catch (JMSException e) {
                 log.debug("{} does not know: {}", url, e.getMessage());

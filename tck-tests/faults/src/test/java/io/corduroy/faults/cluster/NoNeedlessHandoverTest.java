@@ -50,6 +50,7 @@ class NoNeedlessHandoverTest {
                     load.accept(WatchedCluster.loadAverage());
                 }
                 over.set(true);
+                List<String> later = epochs(cluster);
                 System.out.printf(
                         "%d s, fsync +%d ms, load %.1f (%.1f to %.1f): epochs from %s to %s, longest gap %d ms, all %d messages received%n",
                         SECONDS,
@@ -58,9 +59,10 @@ class NoNeedlessHandoverTest {
                         load.getMin(),
                         load.getMax(),
                         epochs,
-                        epochs(cluster),
+                        later,
                         sends.longestGapMs(),
                         sends.verify());
+                assertThat(later).isEqualTo(epochs);
             }
 
             for (int node : WatchedCluster.NODES) {
