@@ -107,6 +107,24 @@ class OperationStepsTest {
         service.ask(prepare(verb, arguments), ServerFrame.Rows.class);
     }
 
+    @Test
+    void theConditionOfAnIdleDeletionIsCheckedButNotRecorded() {
+        Map<String, String> ifIdle = Map.of("if-idle", "1s", "with-messages", "true");
+        assertThat(service.failed(prepare("queue.delete", ifIdle)).code()).isEqualTo(ErrorCode.IN_USE);
+        tell(OperationCall.RELEASE, STEP);
+        partition.advance(1_000);
+
+        prepared("queue.delete", ifIdle);
+
+        assertThat(partition.engine.state().operations().prepared())
+                .singleElement()
+                .satisfies(step -> assertThat(step.arguments()).isEqualTo(ORDERS));
+        assertThat(application
+                        .failed(application.admin("queue.delete", Map.of("name", "any", "if-idle", "1s")))
+                        .text())
+                .contains("administration service");
+    }
+
     private void tell(OperationCall call, Map<String, String> arguments) {
         service.tell(service.admin(call.key(), arguments));
         partition.settle();

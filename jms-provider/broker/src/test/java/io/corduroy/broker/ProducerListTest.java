@@ -7,8 +7,10 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ProducerListTest {
@@ -53,6 +55,30 @@ class ProducerListTest {
         }
 
         assertThat(ask("producer.list")).hasSize(count).allMatch(row -> "2".equals(row.get("sent")));
+    }
+
+    @Test
+    void aFullTableMakesRoomByDroppingSilentProducers() {
+        int[] queues =
+                IntStream.range(0, 101).map(i -> admin.open(queue("q" + i))).toArray();
+        for (int i = 0; i < 100; i++) {
+            TestClient client = TestClient.attached(partition);
+            long producer = client.producer(1);
+            Arrays.stream(queues)
+                    .forEach(queue -> partition.engine.onCommand(
+                            client.id, client.message(producer, queue, "a"), partition.nowMs));
+            partition.settleAtOnce();
+        }
+        assertThat(List.of(countOf("q0"), countOf("q1"))).containsExactly(100, 99);
+
+        partition.advance(10_000);
+        admin.send(admin.producer(1), queues[0], "a");
+
+        assertThat(ask("producer.list")).hasSize(1);
+    }
+
+    private int countOf(String queue) {
+        return ask(admin, "producer.list", Map.of("pattern", queue)).size();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.corduroy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.jms.JMSContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,37 @@ class ConsoleInsightTest {
         browser.driver.get("about:blank");
         node.close();
         assertThat(browser.errors()).isEmpty();
+    }
+
+    @Test
+    void showsProducersAndDeletesIdleQueues() throws IOException {
+        node = new TestNode();
+        node.ok("queue/create", "name", "<b>unused");
+        try (JMSContext jms = node.jms("")) {
+            jms.setClientID("<b>shop");
+            jms.createProducer().send(jms.createQueue("orders"), "x");
+
+            browser.open(node, "producers")
+                    .sees("All producers", "orders", "<b>shop", "corduroy")
+                    .screenshot("producers");
+            browser.press("orders").sees("Producers", "<b>shop");
+            browser.press("Connections").sees("Rates by user", "Acked/s").screenshot("connections");
+        }
+        TestNode.await(
+                () -> "two idle queues",
+                () -> node.ok("queue/delete-idle", "pattern", "*", "idle", "1s", "dry-run", true)
+                                .rows()
+                                .size()
+                        == 2);
+        browser.press("Queues", "Delete idle queues")
+                .type("pattern", "*")
+                .type("idle", "1s")
+                .press("Dry run")
+                .sees("1 queue would be deleted: <b>unused. Idle but kept: 1.")
+                .screenshot("idle")
+                .press("confirm", "Delete idle queues")
+                .sees("Deleted 1 queue.");
+        assertThat(node.ok("queue/list").column("name")).containsExactly("orders");
     }
 
     @Test

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The producers of one partition and the rates of its users, as rows that are added to those of the other partitions. */
 record TrafficTables(PartitionState state, Journal journal, AttachedClients clients, ClientTables clientTables) {
+    /** A client has a row for each destination, and each repeats its ID. */
+    private static final int MAX_CLIENT_ID_LENGTH = 200;
+
     /** @param client null for the departed clients of the user */
     record Sender(@Nullable AttachedClient client, String user, ClientTraffic traffic) {}
 
@@ -77,7 +80,12 @@ record TrafficTables(PartitionState state, Journal journal, AttachedClients clie
         cells.put(AdminColumn.STATUS, client == null ? "closed" : client.connected ? "connected" : "reconnecting");
         if (client != null) {
             cells.put(AdminColumn.CONNECTION, client.instance.toString());
-            cells.put(AdminColumn.CLIENT_ID, client.info.clientId());
+            String id = client.info.clientId();
+            cells.put(
+                    AdminColumn.CLIENT_ID,
+                    id.length() > MAX_CLIENT_ID_LENGTH
+                            ? id.substring(0, id.offsetByCodePoints(0, MAX_CLIENT_ID_LENGTH / 2)) + "..."
+                            : id);
         }
         cells.put(AdminColumn.SENT, AdminTables.text(producer.sent().total()));
         cells.put(AdminColumn.SEND_RATE, rate(producer.sent(), journal.nowMs()));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrafficTable {
     /** Pairs of a sender and a destination. Sends of further ones count only for their client. */
-    public static final int MAX_TARGETS = 10_000;
+    private static final int MAX_TARGETS = 10_000;
 
     private static final int MAX_DEPARTED_USERS = 1_000;
     private static final int KEPT_MS = 10 * 60_000;

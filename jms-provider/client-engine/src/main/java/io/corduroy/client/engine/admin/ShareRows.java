@@ -83,7 +83,13 @@ final class ShareRows {
                         texts.size() < shares.size()
                                 ? ""
                                 : Collections.min(texts, Comparator.comparingLong(Long::parseLong)));
-            } else if (!texts.isEmpty() && (column == AdminColumn.LAST_USED || column == AdminColumn.DETAIL)) {
+            } else if (column
+                    == AdminColumn.LAST_USED) { // a new leader may have missed a later use than the others know
+                whole.put(
+                        key,
+                        Collections.min(shares, Comparator.comparingLong(row -> number(row, AdminColumn.IDLE_MS)))
+                                .getOrDefault(key, ""));
+            } else if (!texts.isEmpty() && column == AdminColumn.DETAIL) {
                 whole.put(key, Collections.max(texts));
             } else if (RATES.contains(column)) {
                 whole.put(key, sumOfRates(shares, column));

@@ -7,6 +7,16 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ShareRowsTest {
+    @Test
+    void theLastUseIsUnknownIfAShareMayHaveBeenUsedLater() {
+        Map<String, String> known = Map.of("idle-ms", "9000", "last-used", "2026-03-01T08:00:00Z");
+
+        assertThat(ShareRows.merge(List.of(known, Map.of("idle-ms", "10000", "last-used", ""))))
+                .containsExactly(known);
+        assertThat(ShareRows.merge(List.of(known, Map.of("idle-ms", "500", "last-used", ""))))
+                .containsExactly(Map.of("idle-ms", "500", "last-used", ""));
+        assertThat(ShareRows.merge(List.of(known, Map.of()))).containsExactly(Map.of("idle-ms", "", "last-used", ""));
+    }
 
     @Test
     void addsWhatEachShareHasAndKeepsWhatIsTheSameForAll() {
