@@ -14,8 +14,8 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.ReplayPoint;
 import io.corduroy.protocol.frame.Row;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,10 +105,7 @@ public final class AdminTables {
     private void putUse(AdminVerb verb, Map<AdminColumn, String> cells, long usedMs, boolean hasConsumers, long nowMs) {
         cells.put(AdminColumn.IDLE_MS, text(hasConsumers ? 0 : state.uses().idleMs(usedMs)));
         if (!verb.isList() && (hasConsumers || state.uses().isKnown(usedMs))) {
-            cells.put(
-                    AdminColumn.LAST_USED,
-                    Instant.ofEpochSecond((hasConsumers ? nowMs : usedMs) / 1_000)
-                            .toString());
+            cells.put(AdminColumn.LAST_USED, ReplayPoint.textOf(hasConsumers ? nowMs : usedMs));
         }
     }
 

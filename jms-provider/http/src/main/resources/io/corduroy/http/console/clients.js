@@ -22,6 +22,8 @@ const USER = {
   cell: ({user, 'password-used': used}) => ['old', 'replaced'].includes(used) ? [user, ' ', badge(`${label(used)} password`, 'warn')] : user,
 };
 
+/** A client that is reconnecting has no address. */
+const PEER = {...text('peer', 'Address'), cell: row => row.status === 'connected' ? row.peer || '–' : STATUS.cell(row)};
 const SEND_RATE = amount('send-rate', 'Sent/s');
 const ACK_RATE = amount('ack-rate', 'Acked/s');
 const DESTINATION = {
@@ -41,7 +43,7 @@ export const connections = () => ({
   }),
   parts: [table({
     title: 'All connections', operation: 'connection/list', keys: ['connection'], empty: 'No client is connected.',
-    columns: [CLIENT, USER, text('peer', 'Address'), text('protocol'), text('node'), STATUS,
+    columns: [CLIENT, USER, PEER, text('protocol'), text('node'),
       amount('connected-ms', 'Age', duration), amount('consumers'), amount('in-flight'), SEND_RATE, ACK_RATE,
       actions(row => disconnect(row.connection, row['client-id'] || row.connection))],
   }), table({

@@ -87,10 +87,11 @@ final class HttpInputs implements Catalogue {
     }
 
     private static void depths(Target target, AdminCalls calls) throws Exception {
+        calls.must(AdminVerb.QUEUE_CREATE, "name", "one");
         String name = "\u20ac".repeat(1_000);
         AdminCalls.inParallel(
                 16, Target.size(100, 5_000), i -> calls.tries(AdminVerb.QUEUE_CREATE, Map.of("name", name + i)));
-        calls.must(AdminVerb.QUEUE_CREATE, "name", "one");
+
         String read = "{\"type\":\"read\",\"mbean\":\"org.apache.activemq:type=Broker,brokerName=" + "b".repeat(1_000)
                 + ",destinationType=Queue,destinationName=*\"%s}";
         int callers = Target.size(4, 24);
