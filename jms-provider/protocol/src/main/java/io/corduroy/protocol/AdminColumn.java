@@ -324,11 +324,11 @@ public enum AdminColumn {
                 CONSUMERS,
                 IN_FLIGHT,
                 PROTOCOL,
-                PASSWORD_USED,
                 SENT,
                 ACKNOWLEDGED,
                 SEND_RATE,
-                ACK_RATE);
+                ACK_RATE,
+                PASSWORD_USED);
         static final List<String> CONNECTION_RATES = keys(USER, SEND_RATE, ACK_RATE);
         static final List<String> PRODUCER_LIST =
                 keys(NAME, KIND, CONNECTION, CLIENT_ID, USER, PEER, PROTOCOL, STATUS, SENT, SEND_RATE, IDLE_MS);
