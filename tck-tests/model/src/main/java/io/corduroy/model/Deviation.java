@@ -54,7 +54,10 @@ enum Deviation {
     RANGE_FITS_BY_CHANCE,
     /** With priorities, a close outside a transaction counts the messages that an unacknowledged one has passed. */
     CLOSE_CHARGES_PASSED,
-    /** With individual acknowledgments in a transaction, the next transaction may take what a rollback during a failover returns. */
+    /**
+     * With individual acknowledgments in a transaction, the next transaction may take what a rollback during a failover returns. Its
+     * start also cancels the closes that waited for that rollback, so the driver closes the session.
+     */
     FAILOVER_ROLLBACK_CONSUMES,
     /**
      * After a recovery the client leaves deliveries unreported, which can use up a small prefetch. Such individually acknowledging

@@ -103,8 +103,9 @@ final class LedgerClient {
         if (listens) {
             open.connection.stop();
         }
+        boolean forgetsClose = mode == Mode.TRANSACTED && driver.isDisrupted() && transactsIndividually();
         try {
-            if (withSession || mode == Mode.CLIENT || mode == Mode.INDIVIDUAL) {
+            if (withSession || forgetsClose || mode == Mode.CLIENT || mode == Mode.INDIVIDUAL) {
                 work = null;
                 open.session.close();
             } else {
