@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.ControlledBroker;
 import jakarta.jms.JMSConsumer;
@@ -110,7 +111,9 @@ class IdleDeletionTest {
             transacted.createProducer().send(queue("t.sending"), "x");
             take(transacted, "t.received");
             take(holding, "t.held");
-            transacted.createConsumer(queue("t.sending")).close(); // the send has arrived then
+            Await.until(
+                    "the send has arrived",
+                    () -> table(run(AdminVerb.PRODUCER_LIST), "name").contains("t.sending"));
             broker.advanceClock(TWO_HOURS);
 
             assertThat(table(run(QUEUE_DELETE_IDLE, "pattern", "*", "idle", "1h", "with-messages", "true"), "outcome"))
