@@ -11,8 +11,8 @@ public final class SendPacing {
     /** A quarter of the default prefetch, so that a consumer gains on a producer in each round trip. */
     public static final int MIN_UNCONFIRMED = 256;
 
-    /** Sends that are in transit hold up nothing, so a distant link may carry 100,000 a second. */
-    private static final long TRANSIT_NS_PER_SEND = TimeUnit.MICROSECONDS.toNanos(10);
+    /** Sends in transit hold up nothing. A round trip that was timed on a busy machine looks long, so this allows only 25,000 a second. */
+    private static final long TRANSIT_NS_PER_SEND = TimeUnit.MICROSECONDS.toNanos(40);
 
     /** A wait adds this multiple to the paced time, which therefore grows while consumers wait for over a quarter of theirs. */
     private static final int PACED_PER_WAITED = 4;
@@ -31,9 +31,10 @@ public final class SendPacing {
         untilNs = nowNs;
     }
 
-    /** A consumer could have taken further messages, but has waited for the broker. */
+    /** A consumer could have taken further messages, but has waited for the broker. Only the time beyond a round trip counts. */
     public synchronized void onConsumerWaited(long sinceNs, long nowNs) {
-        untilNs = nowNs + Math.min(MAX_PACED_NS, Math.max(0, untilNs - nowNs) + PACED_PER_WAITED * (nowNs - sinceNs));
+        long queuedNs = nowNs - sinceNs - Math.min(nowNs - sinceNs, shortestRoundTripNs);
+        untilNs = nowNs + Math.min(MAX_PACED_NS, Math.max(0, untilNs - nowNs) + PACED_PER_WAITED * queuedNs);
     }
 
     synchronized void onRoundTrip(long tookNs) {

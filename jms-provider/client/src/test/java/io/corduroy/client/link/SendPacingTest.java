@@ -50,12 +50,22 @@ class SendPacingTest {
     }
 
     @Test
-    void aDistantLinkStaysFull() {
+    void waitsThatDistanceCausesCostNothing() {
+        request(80);
+
+        for (int job = 0; job < 100; job++) {
+            consumerWaits(90);
+            assertThat(limit()).isEqualTo(FULL_WINDOW);
+        }
+    }
+
+    @Test
+    void aDistantLinkKeepsMoreSendsInTransit() {
         request(80);
 
         consumerWaits(1_000);
 
-        assertThat(limit()).isEqualTo(8_000);
+        assertThat(limit()).isEqualTo(2_000);
     }
 
     @Test
