@@ -1,7 +1,6 @@
 package io.corduroy.server.login;
 
 import io.corduroy.broker.access.AccessPolicy;
-import io.corduroy.broker.access.LoginTable;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -126,10 +125,12 @@ public final class UserDirectory {
 
     /** A proof of a login, for its connection; empty while the cluster has no key. */
     public Optional<String> proofOf(String user, String connection, Grant grant) {
-        LoginTable table = cluster.policy().logins();
-        return table.proofKey().isEmpty()
+        AccessPolicy policy = cluster.policy();
+        // A version from a clock that is ahead would outlast revocations.
+        Grant known = new Grant(grant.secret(), Math.min(grant.version(), policy.version()));
+        return policy.logins().proofKey().isEmpty()
                 ? Optional.empty()
-                : Optional.of(LoginProof.issue(table, user, connection, grant, cluster.nowMs()));
+                : Optional.of(LoginProof.issue(policy.logins(), user, connection, known, cluster.nowMs()));
     }
 
     /** Changes when the earlier proofs become void. */

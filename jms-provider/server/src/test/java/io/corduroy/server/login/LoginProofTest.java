@@ -2,12 +2,17 @@ package io.corduroy.server.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.access.LoginTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class LoginProofTest {
     private static final Grant GRANT = new Grant(7, 100);
@@ -46,6 +51,23 @@ class LoginProofTest {
             assertThat(LoginProof.verify(table("key", Map.of(subject, 100L)), "ada", "c1", proof, 1_000))
                     .isPresent();
         }
+    }
+
+    @Test
+    void aClockThatWasAheadAtTheLoginDoesNotProtectIt(@TempDir Path directory) throws IOException {
+        UserDirectory users = new UserDirectory(new UsersFile(Files.createFile(directory.resolve("users"))));
+        users.join(new StoredLogins() {
+            @Override
+            public AccessPolicy policy() {
+                return new AccessPolicy(100, false, List.of(), table);
+            }
+        });
+
+        String issued = users.proofOf("ada", "c1", new Grant(7, 5_000)).orElseThrow();
+
+        assertThat(LoginProof.verify(table, "ada", "c1", issued, 1_000)).isPresent();
+        assertThat(LoginProof.verify(table("key", Map.of("user:ada", 101L)), "ada", "c1", issued, 1_000))
+                .isEmpty();
     }
 
     @Test
