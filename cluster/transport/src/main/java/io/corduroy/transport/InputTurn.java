@@ -24,6 +24,9 @@ final class InputTurn {
 
     private static final long MAX_ACTIVE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** A lone link yields for this long after it has filled a turn. Cutting shorter bursts into several turns only costs CPU time. */
+    private static final long BUSY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final Loop loop;
     private final @Nullable InputTurn consumers;
     private final ArrayDeque<Share> waiting = new ArrayDeque<>();
@@ -33,6 +36,7 @@ final class InputTurn {
     private long number;
     private long startNs;
     private long activeUntilNs;
+    private long busyUntilNs;
     private long bytes;
 
     InputTurn(Loop loop) {
@@ -44,6 +48,7 @@ final class InputTurn {
         this.loop = loop;
         this.consumers = consumers;
         activeUntilNs = loop.nowNs();
+        busyUntilNs = activeUntilNs;
     }
 
     private void end() {
@@ -114,7 +119,11 @@ final class InputTurn {
          */
         boolean mayRead(long inputBytes) {
             long nowNs = loop.nowNs();
-            boolean shared = !isUsedUp(nowNs) && waiting.isEmpty() && !mustYield(nowNs);
+            boolean usedUp = isUsedUp(nowNs);
+            if (usedUp) {
+                busyUntilNs = nowNs + BUSY_NS;
+            }
+            boolean shared = !usedUp && waiting.isEmpty() && !(busyUntilNs - nowNs > 0 && mustYield(nowNs));
             if (turn != number) {
                 turn = number;
                 ownStartNs = nowNs;

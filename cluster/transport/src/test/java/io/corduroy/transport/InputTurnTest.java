@@ -127,6 +127,18 @@ class InputTurnTest {
     }
 
     @Test
+    void aBurstThatFitsIntoATurnIsNotCutBesideAConsumer() {
+        Peer consumer = new Peer(200, 25_000, 0);
+        consumer.writtenBytes = 1_000_000;
+        consumer.send(1);
+        Peer producer = new Peer(1_000, 10_000, 20);
+
+        producer.send(256);
+
+        assertThat(producer.unread).isZero();
+    }
+
+    @Test
     void aSlowConsumerShortensFewTurns() {
         Stream.generate(() -> new Peer(1_000, 50_000, 20)).limit(32).forEach(producer -> producer.send(1_000_000));
         Peer consumer = new Peer(200, 25_000, 0);
