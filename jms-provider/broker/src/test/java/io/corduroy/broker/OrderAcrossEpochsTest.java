@@ -252,6 +252,29 @@ class OrderAcrossEpochsTest {
         partition.assertRebuilt();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aConsumerThatClosesBeforeItsRegistrationIsAppliedIsNotAwaitedAfterATransfer(boolean transferFirst) {
+        sender.send(producer, queue, numbers(0, 3));
+        consuming(3).closeConsumer(1, List.of());
+        TestClient leaving = TestClient.attached(partition);
+        if (transferFirst) {
+            partition.engine.prepareTransfer();
+        }
+
+        leaving.tell(leaving.consumer(1, 1, queue, "", 0));
+        leaving.tell(new ClientFrame.CloseConsumer(partition.number, leaving.nextRequest(), 1, List.of()));
+        if (!transferFirst) {
+            partition.engine.prepareTransfer();
+        }
+        partition.settle();
+        partition.crash();
+
+        assertThat(consuming(10).deliveries())
+                .extracting(Deliver::deliveryCount)
+                .containsExactly(1, 1, 1);
+    }
+
     /** The client is told that it has closed, and its goodbye is lost with the leader. */
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "true, true"})

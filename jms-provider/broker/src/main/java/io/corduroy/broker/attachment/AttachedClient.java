@@ -15,6 +15,8 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.EncodedMessage;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The volatile state of a client instance: its link, consumers and open transactions. */
@@ -58,6 +60,9 @@ public final class AttachedClient {
 
     /** How many consumers it takes until the closed ones are looked through. */
     public int pruneConsumersAt = FIRST_PRUNING;
+
+    /** The IDs of the subscriptions whose registration for it is appended and not yet applied. */
+    public final List<Long> unappliedRegistrations = new ArrayList<>(0);
 
     /** Records that end its registration with a subscription, appended and not yet applied. */
     public int unappliedUnregistrations;

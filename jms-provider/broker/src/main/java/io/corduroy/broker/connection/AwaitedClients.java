@@ -15,12 +15,14 @@ import io.corduroy.broker.state.Transaction;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.TransactionNumber;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Carries dispatch from one epoch to the next. A subscription waits until the clients that consumed from it have
@@ -231,8 +233,7 @@ public final class AwaitedClients {
                 || !Feature.HANDOVER_COUNTS.isAt(journal.level())
                 || !mayRecord()
                 || contains(durable)
-                || (client.reattached && client.resuming)
-                || !state.dispatchHistory().isTracked(durable)) {
+                || (client.reattached && client.resuming)) {
             return;
         }
         Set<Long> used = new HashSet<>();
@@ -244,7 +245,11 @@ public final class AwaitedClients {
                 }
             });
         }
-        for (long id : state.dispatchHistory().subscriptionsOf(durable)) {
+        Set<Long> registered = new TreeSet<>(client.unappliedRegistrations);
+        if (state.dispatchHistory().isTracked(durable)) {
+            Arrays.stream(state.dispatchHistory().subscriptionsOf(durable)).forEach(registered::add);
+        }
+        for (long id : registered) {
             if (!used.contains(id)) {
                 client.unappliedUnregistrations++;
                 journal.append(journal.write.consumerUnregistered((int) id, durable.number()));

@@ -385,7 +385,12 @@ public final class Subscriptions {
                     journal.write.consumerRegistered(
                             subscription.id(), client.client().number()),
                     subscription.destination());
-            journal.onceApplied(() -> consumer.setRegistered(true));
+            Long id = (long) subscription.id();
+            client.unappliedRegistrations.add(id);
+            journal.onceApplied(() -> {
+                client.unappliedRegistrations.remove(id);
+                consumer.setRegistered(true);
+            });
             if (!client.link.early) {
                 journal.requestFlush();
             }
