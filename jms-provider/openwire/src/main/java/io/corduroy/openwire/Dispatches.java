@@ -123,6 +123,9 @@ final class Dispatches<H> {
     /** The highest sequence that is known to have reached the client before its present transaction. */
     private long arrived;
 
+    /** The highest sequence that the client has reported as delivered. */
+    private long reported;
+
     Dispatches(boolean settles) {
         this.settles = settles;
     }
@@ -201,12 +204,17 @@ final class Dispatches<H> {
                 refused = meaning.isEmpty() ? ack : null;
                 arrived = Math.max(arrived, Math.max(oldest.sequence, last.sequence));
             }
+            boolean isNew = buffered.containsKey(last.sequence);
             buffered.remove(oldest.sequence);
             buffered.remove(last.sequence);
             // The client may name a message that has expired on arrival, behind others.
             boolean mayBeExpired = isExpired(last, nowMs)
                     || (last.expirationMs > 0 && ack.transactionId() != null && ack.kind() != Kind.STANDARD);
             if (isCurrent(ack, last) && !mayBeExpired) {
+                if (ack.kind() == Kind.DELIVERED && !ack.isLoneDelivery()) {
+                    reorders |= isNew && last.sequence < reported;
+                    reported = Math.max(reported, last.sequence);
+                }
                 returnCredit(ack, single, first != null, last.sequence, last.priority);
             }
         } else if (lastId != null) {

@@ -65,6 +65,22 @@ class DispatchesPropertyTest {
     }
 
     @Test
+    void aDeliveryReportShowsThatARangeFitsOnlyByChance() {
+        Dispatches<Integer> dispatches = new Dispatches<>(true);
+        Id.TransactionId open = new Id.LocalTransactionId(1);
+        for (int i = 1; i <= 4; i++) {
+            dispatches.add(id(i), i % 2 == 0 ? 9 : 4, 0, i);
+        }
+        for (int received : List.of(2, 1, 4)) {
+            dispatches.acknowledge(ack(Kind.DELIVERED, received, received, 1, open), 0);
+        }
+
+        var meaning = dispatches.acknowledge(ack(Kind.STANDARD, 2, 4, 3, open), 0);
+
+        assertThat(meaning.map(Dispatches.Meaning::named).orElse(List.of())).doesNotContain(3);
+    }
+
+    @Test
     void anUnreportedRecoveryIsNotTakenForAnAcknowledgment() {
         Dispatches<Integer> dispatches = new Dispatches<>(true);
         for (int i = 1; i <= 4; i++) {
