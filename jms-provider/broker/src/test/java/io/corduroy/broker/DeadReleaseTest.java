@@ -71,6 +71,34 @@ class DeadReleaseTest {
         assertThat(client.takeTexts()).containsExactly("bad");
     }
 
+    @Test
+    void nonPersistentMessagesCanBeLeftOut() {
+        client.done(client.admin("queue.alter", Map.of("name", "orders", "dead-letter-non-persistent", "false")));
+        for (boolean persistent : List.of(false, true)) {
+            client.tell(new ClientFrame.Send(
+                    1,
+                    producer,
+                    client.nextSequence(producer),
+                    queue,
+                    0,
+                    persistent,
+                    false,
+                    4,
+                    partition.nowMs,
+                    0,
+                    0,
+                    "",
+                    0,
+                    TestClient.text("persistent " + persistent)));
+        }
+        client.consume(1, queue, 5);
+
+        client.done(deadRelease(client.takeDeliveries()));
+
+        client.consume(2, dead, 5);
+        assertThat(client.takeTexts()).containsExactly("persistent true");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aRepetitionAtTheNextLeaderLeavesOneDeadLetter(boolean committed) {

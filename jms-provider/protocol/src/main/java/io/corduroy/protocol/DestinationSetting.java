@@ -302,6 +302,16 @@ public enum DestinationSetting {
             (text, draft) -> {
                 draft.discardWhenFull = text.equals("true");
                 return draft.discardWhenFull || text.equals("false");
+            }),
+    /** {@link DestinationSettings#deadLetterNonPersistent()}. */
+    DEAD_LETTER_NON_PERSISTENT(
+            "dead-letter-non-persistent",
+            "true or false",
+            "If false, non-persistent messages are discarded instead of going to dead-letter-queue or expiry-queue. Requires cluster level 5.",
+            settings -> String.valueOf(settings.deadLetterNonPersistent()),
+            (text, draft) -> {
+                draft.deadLetterNonPersistent = text.equals("true");
+                return draft.deadLetterNonPersistent || text.equals("false");
             });
 
     /** Parses a value into a draft; returns false if it is invalid. */

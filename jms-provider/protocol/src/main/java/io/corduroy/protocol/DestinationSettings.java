@@ -32,6 +32,7 @@ import java.util.Map;
  * @param compaction whether and when a stream keeps only the newest message of each key
  * @param kafkaConfigs the topic configs that Kafka clients have set on a stream
  * @param discardWhenFull whether a full disk may remove the oldest messages of a stream within their retention
+ * @param deadLetterNonPersistent whether non-persistent messages go to the dead-letter and expiry queues too
  */
 public record DestinationSettings(
         int maxDeliveries,
@@ -56,7 +57,60 @@ public record DestinationSettings(
         String subscriptionLimits,
         Compaction compaction,
         KafkaConfigs kafkaConfigs,
-        boolean discardWhenFull) {
+        boolean discardWhenFull,
+        boolean deadLetterNonPersistent) {
+
+    /** Settings with the defaults for those of cluster level 5. */
+    public DestinationSettings(
+            int maxDeliveries,
+            long redeliveryDelayMs,
+            double redeliveryBackoff,
+            long redeliveryMaxDelayMs,
+            String deadLetterQueue,
+            String expiryQueue,
+            boolean exclusive,
+            DurabilityChoice durability,
+            long maxMessages,
+            long maxBytes,
+            long retentionMs,
+            long retentionBytes,
+            int duplicateIds,
+            int partitions,
+            boolean paused,
+            String layout,
+            boolean stream,
+            boolean redeliveryBlocking,
+            OverflowPolicy overflow,
+            String subscriptionLimits,
+            Compaction compaction,
+            KafkaConfigs kafkaConfigs,
+            boolean discardWhenFull) {
+        this(
+                maxDeliveries,
+                redeliveryDelayMs,
+                redeliveryBackoff,
+                redeliveryMaxDelayMs,
+                deadLetterQueue,
+                expiryQueue,
+                exclusive,
+                durability,
+                maxMessages,
+                maxBytes,
+                retentionMs,
+                retentionBytes,
+                duplicateIds,
+                partitions,
+                paused,
+                layout,
+                stream,
+                redeliveryBlocking,
+                overflow,
+                subscriptionLimits,
+                compaction,
+                kafkaConfigs,
+                discardWhenFull,
+                true);
+    }
 
     /** Settings with the defaults for those of cluster level 4. */
     public DestinationSettings(
@@ -311,6 +365,7 @@ public record DestinationSettings(
         long tombstoneRetentionMs;
         KafkaConfigs kafkaConfigs;
         boolean discardWhenFull;
+        boolean deadLetterNonPersistent;
 
         Draft(DestinationSettings from) {
             maxDeliveries = from.maxDeliveries;
@@ -338,6 +393,7 @@ public record DestinationSettings(
             tombstoneRetentionMs = from.compaction.tombstoneRetentionMs();
             kafkaConfigs = from.kafkaConfigs;
             discardWhenFull = from.discardWhenFull;
+            deadLetterNonPersistent = from.deadLetterNonPersistent;
         }
 
         DestinationSettings toSettings() {
@@ -364,7 +420,8 @@ public record DestinationSettings(
                     subscriptionLimits,
                     new Compaction(compact, compactionLagMs, tombstoneRetentionMs),
                     kafkaConfigs,
-                    discardWhenFull);
+                    discardWhenFull,
+                    deadLetterNonPersistent);
         }
     }
 }

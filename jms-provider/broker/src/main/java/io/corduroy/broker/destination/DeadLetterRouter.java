@@ -10,6 +10,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +64,24 @@ public final class DeadLetterRouter {
      * @param named the configured target queue; empty for none
      */
     public void remove(MoveReason reason, String named, Subscription subscription, List<LaneRange> ranges) {
+        if (subscription.destination().settings().deadLetterNonPersistent()) {
+            removeTo(reason, named, subscription, ranges);
+            return;
+        }
+        ranges.stream()
+                .collect(Collectors.partitioningBy(DeadLetterRouter::isNonPersistent))
+                .forEach((discarded, part) -> {
+                    if (!part.isEmpty()) {
+                        removeTo(reason, discarded ? "" : named, subscription, part);
+                    }
+                });
+    }
+
+    private static boolean isNonPersistent(LaneRange range) {
+        return range.lane() >= FIRST_TRANSIENT && range.lane() < LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
+    }
+
+    private void removeTo(MoveReason reason, String named, Subscription subscription, List<LaneRange> ranges) {
         List<LaneRange> durable = new ArrayList<>();
         List<LaneRange> volatiles = new ArrayList<>();
         boolean moves = !named.isEmpty() && !isThereAlready(named, subscription) && !subscription.isEnding();
