@@ -13,6 +13,7 @@ import io.corduroy.server.admin.GroupLagSampler;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.admin.NodeResources;
 import io.corduroy.server.admin.PolicySource;
+import io.corduroy.server.admin.StartupImport;
 import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.PeerPort;
 import io.corduroy.server.cluster.Topology;
@@ -237,6 +238,7 @@ public final class Node implements AutoCloseable {
         Closeables resources = new Closeables();
         try {
             resources.onClose("the data directory " + storage.location(), storage);
+            Optional<StartupImport.Changes> definitions = StartupImport.of(given);
             NodeLogs.warnOfWeakDurability(given);
             Closeables afterLastWrite = resources.own("the power-loss marker", new Closeables());
             DiskThreads disks = resources.own("the disk threads", DiskThreads.start("corduroy", Heap.of(given)));
@@ -254,7 +256,7 @@ public final class Node implements AutoCloseable {
             NodeMode mode = standalone
                     ? new StandalonePartitions(host, afterLastWrite)
                     : new ClusterMember(host, release, resources, afterLastWrite);
-            return new Node(resources, loops, host, mode, authenticator).open();
+            return new Node(resources, loops, host, mode, authenticator).open(definitions);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
             throw e;
@@ -271,7 +273,7 @@ public final class Node implements AutoCloseable {
         return administration;
     }
 
-    private Node open() throws IOException {
+    private Node open(Optional<StartupImport.Changes> definitions) throws IOException {
         resources.onClose("the client connections", acceptor::close);
         administration.limitTo(heap);
         acceptor.serve(administration, host.clockMs);
@@ -284,6 +286,9 @@ public final class Node implements AutoCloseable {
         mode.open(resources);
         FenceMarker.enforce(host, resources);
         resources.own("the health reports", health).start();
+        if (definitions.isPresent()) {
+            definitions.get().apply(administration);
+        }
         inVm.listen(IN_VM_NAME, loops.main(), acceptor::acceptInVm);
         startMetrics();
         if (config.get(Settings.METRICS_JMX_ADMINISTRATION)) {

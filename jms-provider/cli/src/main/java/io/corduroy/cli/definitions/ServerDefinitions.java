@@ -21,18 +21,23 @@ import java.util.stream.Collectors;
 
 /** Reads a server's definitions with the list and stat verbs. It is not a snapshot: concurrent changes may or may not appear. */
 public final class ServerDefinitions {
-    private final AdminConnection connection;
+    /** Runs a verb, as {@link AdminConnection#administer} does. */
+    interface Verbs {
+        List<Map<String, String>> administer(AdminVerb verb, Map<String, String> arguments) throws JMSException;
+    }
+
+    private final Verbs connection;
     private final Predicate<List<String>> wanted;
     private final List<Definition> entries = new ArrayList<>();
 
-    private ServerDefinitions(AdminConnection connection, Predicate<List<String>> wanted) {
+    private ServerDefinitions(Verbs connection, Predicate<List<String>> wanted) {
         this.connection = connection;
         this.wanted = wanted;
     }
 
     /** Everything that an import can create. A wildcard topic is created only by a subscription. */
     public static Definitions export(AdminConnection connection, boolean withAccessRules) throws JMSException {
-        Definitions all = new ServerDefinitions(connection, identity -> true).read(withAccessRules);
+        Definitions all = new ServerDefinitions(connection::administer, identity -> true).read(withAccessRules);
         Set<String> subscribed = all.in(Section.SUBSCRIPTIONS).stream()
                 .map(subscription -> subscription.get("topic"))
                 .collect(Collectors.toSet());
@@ -47,6 +52,10 @@ public final class ServerDefinitions {
 
     /** The server's definitions of the objects that a file defines or refers to. */
     public static Definitions matching(AdminConnection connection, Definitions file) throws JMSException {
+        return matching(connection::administer, file);
+    }
+
+    static Definitions matching(Verbs connection, Definitions file) throws JMSException {
         Set<List<String>> named = file.entries.stream()
                 .flatMap(entry -> List.of(entry.identity(), Definition.topicIdentity(entry.get("topic"))).stream())
                 .collect(Collectors.toSet());

@@ -16,7 +16,9 @@ public interface AdminAuthorizer {
         /** The HTTP API, including the console. */
         HTTP,
         /** JMX, which authenticates by itself and is exempt from the access policy. */
-        JMX
+        JMX,
+        /** The import of {@code node.definitions}, which is exempt from the access policy. */
+        STARTUP
     }
 
     /**

@@ -30,7 +30,7 @@ public record PolicySource(
     private static final int START_TIMEOUT_MS = 15_000;
 
     Subject subjectOf(AdminAuthorizer.Caller caller) {
-        return caller.source() == AdminAuthorizer.Source.JMX
+        return caller.source() == AdminAuthorizer.Source.JMX || caller.source() == AdminAuthorizer.Source.STARTUP
                 ? new Subject(caller.user(), Set.of(), true)
                 : node.subjectOf(caller.identity());
     }

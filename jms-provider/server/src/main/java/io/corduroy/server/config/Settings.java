@@ -40,6 +40,12 @@ public final class Settings {
             Optional.empty(),
             "Where \"corduroy backup NAME\" creates backups, preferably on another disk. Empty: backups under node.data.");
 
+    public static final Setting<Optional<Path>> NODE_DEFINITIONS = Setting.of(
+            "node.definitions",
+            ValueType.path(),
+            Optional.empty(),
+            "Definitions file that a standalone server imports at every start, before it opens a port.");
+
     public static final Setting<Long> NODE_MEMORY = Setting.of(
             "node.memory",
             ValueType.bytes(16 * MIB, 1_024 * GIB),
@@ -406,6 +412,7 @@ public final class Settings {
             NODE_ZONE,
             NODE_DATA,
             NODE_BACKUPS,
+            NODE_DEFINITIONS,
             NODE_MEMORY,
             NODE_KEEP_OPEN,
             NODE_PARTITIONS,
