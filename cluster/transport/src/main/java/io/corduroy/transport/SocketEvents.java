@@ -1,11 +1,14 @@
 package io.corduroy.transport;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.util.Arrays;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Passes a socket's Netty events to its link. A link that tries several addresses has one per socket. */
@@ -17,6 +20,10 @@ final class SocketEvents extends ChannelInboundHandlerAdapter {
     /** What the first byte of an accepted socket may select; null after that byte. */
     private @Nullable GuestProtocol guest;
 
+    /** On a shared port, until it has chosen. */
+    private SharedPort.@Nullable Chooser chooser;
+
+    private byte[] undecided = {};
     private boolean selectsGuest;
 
     /** @param guarded whether a connection alone is not enough: TLS or a secret comes first */
@@ -27,6 +34,11 @@ final class SocketEvents extends ChannelInboundHandlerAdapter {
 
     SocketEvents hosting(@Nullable GuestProtocol protocol) {
         guest = protocol;
+        return this;
+    }
+
+    SocketEvents choosing(SharedPort.@Nullable Chooser protocols) {
+        chooser = protocols;
         return this;
     }
 
@@ -46,16 +58,36 @@ final class SocketEvents extends ChannelInboundHandlerAdapter {
 
     private void onFirstInput(ChannelHandlerContext ctx, ByteBuf in, GuestProtocol protocol) {
         guest = null;
-        if (in.getByte(in.readerIndex()) != GuestProtocol.MARKER || !link.isOpen()) {
-            return;
+        if (in.getByte(in.readerIndex()) == GuestProtocol.MARKER && link.isOpen()) {
+            in.skipBytes(1);
+            replaceLink(ctx, protocol.sockets, protocol.links);
         }
-        if (!protocol.sockets.admit(ctx.channel())) {
+    }
+
+    private void choose(ChannelHandlerContext ctx, ByteBuf in, SharedPort.Chooser protocols) {
+        byte[] earlier = undecided;
+        undecided = Arrays.copyOf(earlier, Math.min(SharedPort.FIRST_BYTES, earlier.length + in.readableBytes()));
+        in.getBytes(in.readerIndex(), undecided, earlier.length, undecided.length - earlier.length);
+        try {
+            protocols.choose(undecided).ifPresent(protocol -> {
+                chooser = null;
+                replaceLink(ctx, protocol.sockets, protocol::newLink);
+                if (earlier.length > 0) {
+                    link.onInput(Unpooled.wrappedBuffer(earlier));
+                }
+            });
+        } catch (MalformedFrameException e) {
+            link.evict(TcpErrors.messageOf(e));
+        }
+    }
+
+    private void replaceLink(ChannelHandlerContext ctx, SocketLimit sockets, Function<NettyLoop, TcpLink<?>> links) {
+        if (!sockets.admit(ctx.channel())) {
             link.evict(SocketLimit.IN_USE);
             return;
         }
-        in.skipBytes(1);
         link.leaveSocket();
-        link = protocol.links.apply(NettyLoop.of(link.loop()));
+        link = links.apply(NettyLoop.of(link.loop()));
         link.onConnected(ctx);
         link.onReady(ctx);
     }
@@ -87,6 +119,8 @@ final class SocketEvents extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext ctx, Object input) {
         if (guest != null && ((ByteBuf) input).isReadable()) {
             onFirstInput(ctx, (ByteBuf) input, guest);
+        } else if (chooser != null && link.isOpen()) {
+            choose(ctx, (ByteBuf) input, chooser);
         }
         InliningBarrier.run(TcpLink::onInput, link, (ByteBuf) input);
     }

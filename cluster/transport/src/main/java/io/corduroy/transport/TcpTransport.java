@@ -27,6 +27,7 @@ public final class TcpTransport<F> {
     private final @Nullable ReloadingTls connectingTls;
     private final @Nullable SocketLimit guestSockets;
     private volatile @Nullable GuestProtocol guest;
+    private volatile SharedPort.@Nullable Chooser chooser;
 
     /**
      * For links of these options in either direction.
@@ -101,7 +102,7 @@ public final class TcpTransport<F> {
                     @Override
                     protected void initChannel(SocketChannel socket) {
                         NettyLoop loop = loops.loopOf(socket.eventLoop());
-                        TcpLink<F> link = TcpLink.accepting(loop, codec, options, budget, acceptor, refusals);
+                        TcpLink<F> link = accepting(loop, budget, acceptor, refusals);
                         prepare(socket, tls == null ? null : tls.current().newHandler(socket.alloc()), link, false);
                     }
                 })
@@ -120,12 +121,24 @@ public final class TcpTransport<F> {
         RefusalLog refusals = new RefusalLog();
         return new GuestProtocol(
                 Objects.requireNonNull(guestSockets, "not a guest's transport"),
-                loop -> TcpLink.accepting(loop, codec, options, budget, acceptor, refusals));
+                loop -> accepting(loop, budget, acceptor, refusals));
     }
 
     /** Lets the sockets that are accepted from now on select another protocol. */
     public void host(GuestProtocol protocol) {
         guest = protocol;
+    }
+
+    void chooseWith(SharedPort.Chooser protocols) {
+        chooser = protocols;
+    }
+
+    TcpLink<F> accepting(
+            NettyLoop loop,
+            @Nullable BufferBudget budget,
+            Function<Link<F>, LinkHandler<F>> acceptor,
+            RefusalLog refusals) {
+        return TcpLink.accepting(loop, codec, options, budget, acceptor, refusals);
     }
 
     /**
@@ -177,6 +190,7 @@ public final class TcpTransport<F> {
         socket.pipeline()
                 .addLast(new SocketEvents(link, tls != null || options.secret().isPresent())
                         .hosting(connects ? null : guest)
+                        .choosing(chooser)
                         .selectingGuest(connects && guestSockets != null));
         if (connects && guestSockets != null && !guestSockets.admit(socket)) {
             link.end(new CloseReason(CloseReason.Kind.CONNECT_FAILED, SocketLimit.IN_USE));

@@ -1,16 +1,15 @@
 package io.corduroy.amqp;
 
 import io.corduroy.gateway.Gateway;
-import io.corduroy.gateway.StreamSocket;
+import io.corduroy.gateway.StreamService;
 import io.corduroy.server.config.GatewaySettings;
-import io.corduroy.server.listener.ListenerContext;
-import io.corduroy.server.listener.ListenerService;
-import io.corduroy.transport.TcpListener;
-import java.io.IOException;
-import java.net.InetSocketAddress;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
+import java.nio.ByteBuffer;
+import java.util.function.Function;
 
 /** Serves {@code amqp.address}. */
-public final class AmqpListener implements ListenerService {
+public final class AmqpListener implements StreamService {
     /** For the service loader. */
     public AmqpListener() {}
 
@@ -20,14 +19,9 @@ public final class AmqpListener implements ListenerService {
     }
 
     @Override
-    public TcpListener start(ListenerContext context, InetSocketAddress address) throws IOException {
-        return start(new Gateway(context, protocol()), context, address);
-    }
-
-    static TcpListener start(Gateway gateway, ListenerContext context, InetSocketAddress address) throws IOException {
-        boolean forceDurable = context.config().get(GatewaySettings.AMQP_FORCE_DURABLE);
-        int idleTimeoutMs = Math.toIntExact(context.config().get(GatewaySettings.AMQP_IDLE_TIMEOUT));
-        return StreamSocket.listen(
-                gateway, context, address, link -> new AmqpSocket(gateway, link, forceDurable, idleTimeoutMs));
+    public Function<Link<ByteBuffer>, LinkHandler<ByteBuffer>> sockets(Gateway gateway) {
+        boolean forceDurable = gateway.config().get(GatewaySettings.AMQP_FORCE_DURABLE);
+        int idleTimeoutMs = Math.toIntExact(gateway.config().get(GatewaySettings.AMQP_IDLE_TIMEOUT));
+        return link -> new AmqpSocket(gateway, link, forceDurable, idleTimeoutMs);
     }
 }

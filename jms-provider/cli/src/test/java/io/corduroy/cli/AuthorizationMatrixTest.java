@@ -8,6 +8,7 @@ import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.TokenIssuer;
+import io.corduroy.harness.WebSocketClient;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -79,6 +80,7 @@ class AuthorizationMatrixTest {
                             "http.address=127.0.0.1:0",
                             "openwire.address=127.0.0.1:0",
                             "amqp.address=127.0.0.1:0",
+                            "websocket.address=127.0.0.1:0",
                             "stomp.address=127.0.0.1:0"),
                     TokenIssuer.settings(issuer.port()).stream())
             .toArray(String[]::new));
@@ -91,6 +93,7 @@ class AuthorizationMatrixTest {
     private final Map<String, VersionOneClient> oldClients = new HashMap<>();
     private final Map<String, String> tokens = new HashMap<>();
     private final List<String> wrongCells = new ArrayList<>();
+    private boolean stompUsesWebSocket;
 
     enum EntryPoint {
         JMS,
@@ -325,6 +328,24 @@ class AuthorizationMatrixTest {
     }
 
     @Test
+    void messagingThroughWebSocket() throws Exception {
+        String url = "amqpws://" + server.node.webSocketAddress().orElseThrow();
+        for (String user : users) {
+            connections.put(GATEWAY + user, server.connectQpid(url, user, SecuredNode.PASSWORD));
+            connections.put(
+                    GATEWAY + BEARER + user,
+                    server.connectQpid(url, BEARER + user, Objects.requireNonNull(tokens.get(BEARER + user))));
+        }
+        messagingThroughGateway("amqpws");
+        stompUsesWebSocket = true;
+        try {
+            messagingThroughStomp();
+        } finally {
+            stompUsesWebSocket = false;
+        }
+    }
+
+    @Test
     void messagingThroughStomp() throws Exception {
         String replies =
                 connection("admin").createSession().createTemporaryQueue().getQueueName();
@@ -334,7 +355,7 @@ class AuthorizationMatrixTest {
         stomp("send", "SEND destination:/remote-temp-queue/" + replies);
         stomp("send", "BEGIN transaction:t", "SEND destination:app.b transaction:t", "COMMIT transaction:t");
         stomp("", "SEND destination:/queue/app.b,/queue/secret");
-        stomp("create+send manage+send", "SEND destination:/queue/app.stomp.USER");
+        stomp("create+send manage+send", "SEND destination:/queue/app.stomp.USER" + (stompUsesWebSocket ? ".ws" : ""));
         stomp("consume", "SUBSCRIBE id:1 destination:/queue/app.spread ack:client");
         stomp("browse", "SUBSCRIBE id:1 destination:/queue/app.spread browser:true");
         stomp("consume", "SUBSCRIBE id:1 destination:/topic/app.a");
@@ -354,8 +375,12 @@ class AuthorizationMatrixTest {
     }
 
     private String stompAs(String user, String password, String... frames) throws IOException {
-        try (StompClient client = new StompClient(
-                SecuredNode.socketOf(server.node.stompAddress().orElseThrow()).getPort())) {
+        int port = SecuredNode.socketOf(
+                        (stompUsesWebSocket ? server.node.webSocketAddress() : server.node.stompAddress())
+                                .orElseThrow())
+                .getPort();
+        try (StompClient client =
+                stompUsesWebSocket ? new StompClient(new WebSocketClient(port)) : new StompClient(port)) {
             client.connect("1.2", "login:" + user, "passcode:" + password, "client-id:" + UUID.randomUUID());
             for (String frame : frames) {
                 String[] words = frame.replace("USER", user).split(" ", 2);

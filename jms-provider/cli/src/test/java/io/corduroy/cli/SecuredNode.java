@@ -115,7 +115,11 @@ final class SecuredNode implements AutoCloseable {
 
     /** The same through Qpid JMS. */
     Connection connectAmqp(String user, String password) throws JMSException {
-        String address = "amqp://" + node.amqpAddress().orElseThrow() + "?jms.clientID=" + UUID.randomUUID();
+        return connectQpid("amqp://" + node.amqpAddress().orElseThrow(), user, password);
+    }
+
+    Connection connectQpid(String server, String user, String password) throws JMSException {
+        String address = server + "?jms.clientID=" + UUID.randomUUID();
         return started(new JmsConnectionFactory(address).createConnection(user, password));
     }
 

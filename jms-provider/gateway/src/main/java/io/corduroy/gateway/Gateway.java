@@ -11,12 +11,14 @@ import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.MemoryPool;
 import io.corduroy.transport.MemoryPool.Account;
 import io.corduroy.transport.RefusalLog;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** What the connections of one listener share. Any thread. */
+/** What the connections of one protocol share. Any thread. */
 public final class Gateway {
     /** The memory that one handle stands for. */
     public static final int HANDLE_BYTES = 512;
@@ -38,6 +40,8 @@ public final class Gateway {
         }
     }
 
+    private record ByProtocol(Map<String, Gateway> gateways) {}
+
     public final AwaitedLogins awaitedLogins;
 
     final GatewayNode context;
@@ -55,8 +59,12 @@ public final class Gateway {
     private final int maxMessageBytes;
     private final Memory memory;
 
-    public Gateway(ListenerContext context, String protocol) {
-        this(new RunningNode(context), protocol);
+    /** The node's only gateway for a protocol. */
+    public static Gateway of(ListenerContext context, String protocol) {
+        RunningNode node = new RunningNode(context);
+        return node.shared(ByProtocol.class, () -> new ByProtocol(new ConcurrentHashMap<>()))
+                .gateways()
+                .computeIfAbsent(protocol, absent -> new Gateway(node, protocol));
     }
 
     public Gateway(GatewayNode context, String protocol) {
@@ -163,7 +171,7 @@ public final class Gateway {
     }
 
     /** The same for unfinished frames of clients that have not logged in. */
-    boolean addUnfinishedLogin(long bytes) {
+    public boolean addUnfinishedLogin(long bytes) {
         memory.logins.add(bytes);
         return !memory.logins.isExceeded();
     }

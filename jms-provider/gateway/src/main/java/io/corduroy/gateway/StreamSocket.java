@@ -9,15 +9,13 @@ import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.BufferBudget;
+import io.corduroy.transport.ByteStream;
 import io.corduroy.transport.CloseReason;
-import io.corduroy.transport.FrameCodec;
-import io.corduroy.transport.FrameOutput;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
-import io.corduroy.transport.TcpListener;
+import io.corduroy.transport.PortProtocol;
 import io.corduroy.transport.TcpTransport;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -40,41 +38,6 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     /** After so long, the loop's other sockets come before the next frame. */
     private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    private record Bytes(int maxFrameBytes) implements FrameCodec<ByteBuffer> {
-        /** What a queued buffer takes beside its bytes. */
-        private static final int OVERHEAD_BYTES = 96;
-
-        @Override
-        public boolean isLengthPrefixed() {
-            return false;
-        }
-
-        @Override
-        public int minSentFrameBytes() {
-            return 0;
-        }
-
-        @Override
-        public int maxSentFrameBytes() {
-            return Integer.MAX_VALUE;
-        }
-
-        @Override
-        public void encode(ByteBuffer bytes, FrameOutput out) {
-            out.writePayload(bytes);
-        }
-
-        @Override
-        public ByteBuffer decode(ByteBuffer bytes) {
-            return bytes;
-        }
-
-        @Override
-        public int sizeOf(ByteBuffer bytes) {
-            return bytes.remaining() + OVERHEAD_BYTES;
-        }
-    }
-
     public final Gateway gateway;
     public final Link<ByteBuffer> link;
 
@@ -96,18 +59,13 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         upload = new Upload(gateway.uploads);
     }
 
-    /** Starts a listener. Its sockets must log in within the handshake timeout, and have no heartbeats until they set them. */
-    public static TcpListener listen(
-            Gateway gateway,
-            ListenerContext context,
-            InetSocketAddress address,
-            Function<Link<ByteBuffer>, LinkHandler<ByteBuffer>> sockets)
+    /** A protocol whose sockets must log in within the handshake timeout, and have no heartbeats until they set them. */
+    public static PortProtocol<ByteBuffer> protocol(
+            Gateway gateway, ListenerContext context, Function<Link<ByteBuffer>, LinkHandler<ByteBuffer>> sockets)
             throws IOException {
-
-        return new TcpTransport<>(
-                        new Bytes(gateway.maxMessageBytes()),
-                        context.linkOptions().withIdle(0, 0))
-                .listen(context.loops(), address, context.buffers(), context.sockets(), sockets);
+        TcpTransport<ByteBuffer> transport = new TcpTransport<>(
+                new ByteStream(gateway.maxMessageBytes()), context.linkOptions().withIdle(0, 0));
+        return new PortProtocol<>(transport, context.buffers(), context.sockets(), sockets);
     }
 
     /** Reads up to the end of one frame, and executes it. The buffer is valid only during the call. */

@@ -12,11 +12,10 @@ import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.ListenerService;
 import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.MemoryPool;
+import io.corduroy.transport.PortProtocol;
 import io.corduroy.transport.RefusalLog;
-import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.TcpTransport;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 
 /** Serves {@code kafka.address}. */
 public final class KafkaListener implements ListenerService {
@@ -33,7 +32,7 @@ public final class KafkaListener implements ListenerService {
     }
 
     @Override
-    public TcpListener start(ListenerContext context, InetSocketAddress address) throws IOException {
+    public PortProtocol<?> open(ListenerContext context) throws IOException {
         Apis apis = KafkaApis.of(context);
         Heap heap = context.heap();
         MemoryPool pool = context.buffers().pool();
@@ -46,12 +45,10 @@ public final class KafkaListener implements ListenerService {
                 new MemoryBudget(pool.open(heap.bytes(Share.KAFKA_ABANDONED))));
         RefusalLog refusals = new RefusalLog();
         KafkaCodec codec = new KafkaCodec(Math.toIntExact(context.config().get(KafkaSettings.MAX_REQUEST_SIZE)));
-        return new TcpTransport<>(codec, context.linkOptions().withIdle(IDLE_MS, 0))
-                .listen(
-                        context.loops(),
-                        address,
-                        buffers,
-                        context.sockets(),
-                        link -> new KafkaConnection(context, apis, records, requests, refusals, link));
+        return new PortProtocol<>(
+                new TcpTransport<>(codec, context.linkOptions().withIdle(IDLE_MS, 0)),
+                buffers,
+                context.sockets(),
+                link -> new KafkaConnection(context, apis, records, requests, refusals, link));
     }
 }

@@ -11,11 +11,10 @@ import io.corduroy.server.listener.ListenerService;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.LinkOptions;
+import io.corduroy.transport.PortProtocol;
 import io.corduroy.transport.RefusalLog;
-import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.TcpTransport;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.function.Function;
 
 /** Serves {@code openwire.address}. */
@@ -36,17 +35,16 @@ public final class OpenWireListener implements ListenerService {
 
     /** The login has no deadline, because Classic's client logs in only when its connection is first used. */
     @Override
-    public TcpListener start(ListenerContext context, InetSocketAddress address) throws IOException {
-        return start(new Gateway(context, protocol()), context, address);
-    }
-
-    static TcpListener start(Gateway gateway, ListenerContext context, InetSocketAddress address) throws IOException {
-
+    public PortProtocol<?> open(ListenerContext context) throws IOException {
+        Gateway gateway = Gateway.of(context, protocol());
         LinkOptions options = context.linkOptions()
                 .withHandshake(0, LOGIN_FRAME_BYTES)
                 .withIdle(context.linkOptions().handshakeTimeoutMs(), idleTimeoutMs(gateway) / 3);
-        return new TcpTransport<>(new OpenWireCodec(maxFrameBytes(gateway)), options)
-                .listen(context.loops(), address, context.buffers(), context.sockets(), acceptor(gateway));
+        return new PortProtocol<>(
+                new TcpTransport<>(new OpenWireCodec(maxFrameBytes(gateway)), options),
+                context.buffers(),
+                context.sockets(),
+                acceptor(gateway));
     }
 
     /** Makes the handlers of a listener's sockets. */

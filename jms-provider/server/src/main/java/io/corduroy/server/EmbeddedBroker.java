@@ -98,6 +98,11 @@ public final class EmbeddedBroker implements AutoCloseable {
         return share.shared().node().stompAddress();
     }
 
+    /** The first {@code host:port} that the WebSocket listener is bound to; empty without {@code websocket.address}. */
+    public Optional<String> webSocketAddress() {
+        return share.shared().node().webSocketAddress();
+    }
+
     /** The broker's metrics, with a binder for Micrometer. */
     public NodeMetrics metrics() {
         return share.shared().node().metrics();

@@ -5,35 +5,44 @@ import io.corduroy.server.config.GatewaySettings;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.server.config.Setting;
 import io.corduroy.server.listener.ListenerService;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
 /** The protocols that a node can serve besides its own. */
 enum ListenerProtocol {
-    KAFKA("kafka", KafkaSettings.ADDRESS),
-    OPENWIRE("gateway", GatewaySettings.OPENWIRE_ADDRESS),
-    AMQP("gateway", GatewaySettings.AMQP_ADDRESS),
-    STOMP("gateway", GatewaySettings.STOMP_ADDRESS);
+    KAFKA("kafka"),
+    OPENWIRE("gateway"),
+    AMQP("gateway"),
+    STOMP("gateway"),
+    WEBSOCKET("gateway");
 
     /** The protocols of a group share their event loops. */
     final String group;
 
-    @SuppressWarnings("ImmutableEnumChecker") // settings never change
-    final Setting<Optional<ListenAddress>> address;
-
-    ListenerProtocol(String group, Setting<Optional<ListenAddress>> address) {
+    ListenerProtocol(String group) {
         this.group = group;
-        this.address = address;
+    }
+
+    List<ListenAddress> addresses(NodeConfig config) {
+        return switch (this) {
+            case KAFKA -> config.get(KafkaSettings.ADDRESS).stream().toList();
+            case OPENWIRE -> config.get(GatewaySettings.OPENWIRE_ADDRESS);
+            case AMQP -> config.get(GatewaySettings.AMQP_ADDRESS);
+            case STOMP -> config.get(GatewaySettings.STOMP_ADDRESS);
+            case WEBSOCKET -> config.get(GatewaySettings.WEBSOCKET_ADDRESS);
+        };
+    }
+
+    String setting() {
+        return key() + ".address";
     }
 
     static List<ListenerProtocol> configured(NodeConfig config) {
         return Stream.of(values())
-                .filter(protocol -> config.get(protocol.address).isPresent())
+                .filter(protocol -> !protocol.addresses(config).isEmpty())
                 .toList();
     }
 
@@ -49,7 +58,8 @@ enum ListenerProtocol {
                 return service;
             }
         }
-        throw new ConfigException(address.key() + " needs io.corduroy:corduroy-" + key()
-                + " on the class path; add it or remove the setting");
+        throw new ConfigException(
+                setting() + " needs io.corduroy:corduroy-" + (this == WEBSOCKET ? "stomp or corduroy-amqp" : key())
+                        + " on the class path; add it or remove the setting");
     }
 }

@@ -47,6 +47,7 @@ import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.Loop;
 import io.corduroy.transport.MemoryPool;
+import io.corduroy.transport.PortProtocol;
 import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.channel.MultiplexedTransport;
 import java.io.IOException;
@@ -387,6 +388,11 @@ public final class Node implements AutoCloseable {
         return listeners.address(ListenerProtocol.STOMP);
     }
 
+    /** The first {@code host:port} that the WebSocket listener is bound to; empty without {@code websocket.address}. */
+    public Optional<String> webSocketAddress() {
+        return listeners.address(ListenerProtocol.WEBSOCKET);
+    }
+
     private void startMetrics() throws IOException {
         NodeCertificates certificates = new NodeCertificates(config);
         health.watch(certificates);
@@ -479,14 +485,10 @@ public final class Node implements AutoCloseable {
         InetSocketAddress socket = listeners.resolve(Settings.LISTEN_ADDRESS.key(), address);
         listeners.warnOfLowFileLimit();
 
-        TcpListener opened = new MultiplexedTransport<Frame>(codec, ClientLinks.options(config))
-                .listen(
-                        loops.main(),
-                        socket,
-                        HeapShares.heldInputBytes(heap),
-                        clientBuffers,
-                        listeners.nativeSockets(),
-                        acceptor::acceptTcp);
+        PortProtocol<?> protocol = new MultiplexedTransport<Frame>(codec, ClientLinks.options(config))
+                .protocol(
+                        HeapShares.heldInputBytes(heap), clientBuffers, listeners.nativeSockets(), acceptor::acceptTcp);
+        TcpListener opened = listeners.listenNatively(protocol, socket, loops.main());
         resources.onClose("the client listener", opened);
         listening = true;
         if (config.isStandalone()) {

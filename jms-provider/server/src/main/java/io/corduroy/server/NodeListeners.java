@@ -15,12 +15,16 @@ import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Authenticators;
 import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.LinkOptions;
+import io.corduroy.transport.Loops;
+import io.corduroy.transport.PortProtocol;
+import io.corduroy.transport.SharedPort;
 import io.corduroy.transport.SocketLimit;
 import io.corduroy.transport.TcpListener;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,8 +46,6 @@ final class NodeListeners {
     /** Without a quorum, connections cannot end in order. */
     private static final long MAX_STOP_MS = 5_000;
 
-    private record Running(TcpListener listener, ListenAddress advertised) {}
-
     private final NodeConfig config;
     private final int node;
     private final Topology topology;
@@ -51,12 +53,19 @@ final class NodeListeners {
     private final SocketLimit sockets;
     private final BufferBudget buffers;
     private final ConcurrentMap<Class<?>, Object> shared = new ConcurrentHashMap<>();
-    private final Map<ListenerProtocol, Running> running = new ConcurrentHashMap<>();
+    private final PortPlan plan;
+    private final Map<String, PortProtocol<?>> protocols = new ConcurrentHashMap<>();
+    private final Map<InetSocketAddress, TcpListener> ports = new ConcurrentHashMap<>();
+
+    /** The first advertised address of each protocol. */
+    private final Map<ListenerProtocol, ListenAddress> running = new ConcurrentHashMap<>();
+
     private volatile boolean drained;
 
     NodeListeners(NodeConfig config, int node, Topology topology, IntSupplier partitions, BufferBudget buffers) {
         this.buffers = buffers;
         this.config = config;
+        this.plan = new PortPlan(config);
         this.node = node;
         this.topology = topology;
         this.partitions = partitions;
@@ -117,36 +126,44 @@ final class NodeListeners {
         }
 
         for (ListenerProtocol protocol : ListenerProtocol.configured(config)) {
-            start(
-                    protocol,
-                    new ListenerContext(
-                            config,
-                            Objects.requireNonNull(loops.listeners().get(protocol.group)),
-                            options,
-                            acceptor,
-                            authenticator,
-                            topology,
-                            () -> advertised(protocol),
-                            clockMs,
-                            foreignSockets(),
-                            userLinks,
-                            buffers,
-                            queries,
-                            shared));
+            ListenerContext context = new ListenerContext(
+                    config,
+                    Objects.requireNonNull(loops.listeners().get(protocol.group)),
+                    options,
+                    acceptor,
+                    authenticator,
+                    topology,
+                    () -> advertised(protocol),
+                    clockMs,
+                    foreignSockets(),
+                    userLinks,
+                    buffers,
+                    queries,
+                    shared);
+            protocols.put(protocol.setting(), protocol.service().open(context));
+        }
+        for (ListenerProtocol protocol : ListenerProtocol.configured(config)) {
+            for (ListenAddress address : protocol.addresses(config)) {
+                start(
+                        protocol,
+                        address,
+                        Objects.requireNonNull(loops.listeners().get(protocol.group)),
+                        options);
+            }
         }
     }
 
-    private void start(ListenerProtocol protocol, ListenerContext context) throws IOException {
-        ListenAddress address = config.get(protocol.address).orElseThrow();
-        InetSocketAddress socket = resolve(protocol.address.key(), address);
+    private void start(ListenerProtocol protocol, ListenAddress address, Loops loops, LinkOptions options)
+            throws IOException {
+        InetSocketAddress socket = resolve(protocol.setting(), address);
         boolean redirects = protocol == ListenerProtocol.KAFKA; // other clients stay with the node that they reach
         Optional<ListenAddress> configured = redirects ? config.get(KafkaSettings.ADVERTISED) : Optional.empty();
         String host = redirects && configured.isEmpty() && socket.getAddress().isAnyLocalAddress()
                 ? ownHost()
                 : address.host();
-        TcpListener listener = protocol.service().start(context, socket);
+        TcpListener listener = portFor(protocol.setting(), socket, loops, options);
         ListenAddress advertised = configured.orElse(new ListenAddress(host, listener.port()));
-        running.put(protocol, new Running(listener, advertised));
+        running.putIfAbsent(protocol, advertised);
         if (redirects) {
             topology.advertise(protocol.key(), advertised.toString());
         }
@@ -155,6 +172,27 @@ final class NodeListeners {
                 protocol.key(),
                 listener.address(),
                 redirects ? " advertised=" + advertised : "");
+    }
+
+    /** On a port that it shares, the native protocol runs on the gateway's loops. */
+    TcpListener listenNatively(PortProtocol<?> protocol, InetSocketAddress socket, Loops loops) throws IOException {
+        protocols.put(Settings.LISTEN_ADDRESS.key(), protocol);
+        TcpListener open = ports.get(socket);
+        return open == null ? protocol.listen(loops, socket) : open;
+    }
+
+    private TcpListener portFor(String setting, InetSocketAddress socket, Loops loops, LinkOptions options)
+            throws IOException {
+        TcpListener port = ports.get(socket);
+        if (port == null) {
+            List<String> settings = plan.settingsAt(socket);
+            SocketLimit limit = settings.contains(Settings.LISTEN_ADDRESS.key()) ? sockets : foreignSockets();
+            port = settings.size() > 1
+                    ? SharedPort.listen(loops, socket, options, limit, new ProtocolChoice(settings, protocols))
+                    : Objects.requireNonNull(protocols.get(setting)).listen(loops, socket);
+            ports.put(new InetSocketAddress(socket.getAddress(), port.port()), port);
+        }
+        return port;
     }
 
     /** The host to advertise for a listener on all interfaces. */
@@ -182,8 +220,7 @@ final class NodeListeners {
     }
 
     Optional<String> address(ListenerProtocol protocol) {
-        return Optional.ofNullable(running.get(protocol))
-                .map(each -> each.advertised().toString());
+        return Optional.ofNullable(running.get(protocol)).map(ListenAddress::toString);
     }
 
     /** Sends the gateway's clients away once the leaders have moved, so that they are interrupted only once. */
@@ -198,7 +235,7 @@ final class NodeListeners {
 
     /** Stops accepting, and ends the gateway's connections in order. Others end with those of the native listener. */
     void close() {
-        running.values().forEach(each -> each.listener().close());
+        ports.values().forEach(TcpListener::close);
         CompletableFuture<?>[] stops =
                 orderlyStops().map(each -> each.stop().toCompletableFuture()).toArray(CompletableFuture<?>[]::new);
         try {

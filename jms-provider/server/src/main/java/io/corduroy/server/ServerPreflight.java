@@ -1,7 +1,6 @@
 package io.corduroy.server;
 
 import io.corduroy.server.config.ConfigException;
-import io.corduroy.server.config.HttpSettings;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
@@ -15,8 +14,9 @@ final class ServerPreflight {
 
     private ServerPreflight() {}
 
-    /** Checks the modules and the TLS files; throws {@link ConfigException} if one is missing or unusable. */
+    /** Checks the addresses, the modules and the TLS files; throws {@link ConfigException} if one is missing or unusable. */
     static void requireUsable(NodeConfig config) {
+        PortPlan unused = new PortPlan(config);
         boolean usesTls =
                 NodeHttp.service(config).isPresent() && NodeHttp.tls(config).isPresent();
         ListenerProtocol.configured(config).forEach(ListenerProtocol::service);
@@ -36,16 +36,10 @@ final class ServerPreflight {
         } catch (ConfigException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
-        return unbindable(Settings.LISTEN_ADDRESS.key(), config.get(Settings.LISTEN_ADDRESS))
-                .or(() -> ListenerProtocol.configured(config).stream()
-                        .flatMap(protocol ->
-                                unbindable(
-                                        protocol.address.key(),
-                                        config.get(protocol.address).orElseThrow())
-                                        .stream())
-                        .findFirst())
-                .or(() -> config.get(HttpSettings.ADDRESS)
-                        .flatMap(address -> unbindable(HttpSettings.ADDRESS.key(), address)));
+        return new PortPlan(config)
+                .uses().stream()
+                        .flatMap(use -> unbindable(use.setting(), use.address()).stream())
+                        .findFirst();
     }
 
     private static Optional<String> unbindable(String setting, ListenAddress address) {

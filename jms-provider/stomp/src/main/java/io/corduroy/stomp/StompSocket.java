@@ -8,6 +8,7 @@ import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.gateway.Login;
 import io.corduroy.gateway.StreamSocket;
+import io.corduroy.gateway.websocket.WebSocketLink;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.Link;
@@ -15,6 +16,7 @@ import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -135,7 +137,14 @@ final class StompSocket extends StreamSocket {
     }
 
     void write(StompFrame frame) {
-        frame.encode(version).forEach(link::send);
+        List<ByteBuffer> parts = frame.encode(version);
+        if (link
+                instanceof WebSocketLink webSocket) { // older clients parse each message alone, and expect the NUL last
+            parts.get(parts.size() - 1).limit(1);
+            webSocket.sendMessage(parts);
+        } else {
+            parts.forEach(link::send);
+        }
     }
 
     void writeError(String text, @Nullable String receipt) {

@@ -3,9 +3,8 @@ package io.corduroy.stomp;
 import io.corduroy.gateway.Gateway;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.ListenerService;
-import io.corduroy.transport.TcpListener;
+import io.corduroy.transport.PortProtocol;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -23,9 +22,8 @@ public final class ObservedListener implements ListenerService {
     }
 
     @Override
-    public TcpListener start(ListenerContext context, InetSocketAddress address) throws IOException {
-        Gateway gateway = new Gateway(context, protocol());
-        NEWEST.set(gateway);
-        return StompListener.start(gateway, context, address);
+    public PortProtocol<?> open(ListenerContext context) throws IOException {
+        NEWEST.set(Gateway.of(context, protocol()));
+        return new StompListener().open(context);
     }
 }

@@ -8,6 +8,7 @@ import io.corduroy.gateway.Gateway;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.StompClient.Frame;
+import io.corduroy.harness.WebSocketClient;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.EmbeddedBroker;
 import jakarta.jms.Connection;
@@ -28,12 +29,12 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * A broker with four log partitions for a test class. With {@code -Dstomp.peer-port}, the clients connect to another
- * broker on loopback instead, to compare it.
+ * broker on loopback instead, to compare it. With {@code -Dstomp.websocket=true}, they use WebSocket.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 abstract class StompFixture {
-    private final List<StompClient> clients = new ArrayList<>();
+    private final List<AutoCloseable> clients = new ArrayList<>();
     private final Gateway gateway;
     final EmbeddedBroker broker;
     String name = "";
@@ -46,7 +47,8 @@ abstract class StompFixture {
 
     StompFixture(Map<String, String> more) {
         Map<String, String> settings = new HashMap<>(more);
-        settings.putAll(Map.of("stomp.address", "127.0.0.1:0", "node.partitions", "4"));
+        settings.putAll(
+                Map.of("stomp.address", "127.0.0.1:0", "websocket.address", "127.0.0.1:0", "node.partitions", "4"));
         try {
             broker = EmbeddedBroker.inMemory(settings);
         } catch (IOException e) {
@@ -63,8 +65,8 @@ abstract class StompFixture {
     }
 
     @AfterEach
-    void closeClients() throws IOException {
-        for (StompClient client : clients) {
+    void closeClients() throws Exception {
+        for (AutoCloseable client : clients) {
             client.close();
         }
         clients.clear();
@@ -85,7 +87,16 @@ abstract class StompFixture {
 
     StompClient raw() throws IOException {
         int port = URI.create("tcp://" + broker.stompAddress().orElseThrow()).getPort();
-        StompClient client = new StompClient(Integer.getInteger("stomp.peer-port", port));
+        StompClient client = Boolean.getBoolean("stomp.websocket")
+                ? new StompClient(webSocket())
+                : new StompClient(Integer.getInteger("stomp.peer-port", port));
+        clients.add(client);
+        return client;
+    }
+
+    WebSocketClient webSocket(String... headers) throws IOException {
+        int port = URI.create("ws://" + broker.webSocketAddress().orElseThrow()).getPort();
+        WebSocketClient client = new WebSocketClient(Integer.getInteger("stomp.peer-port", port), headers);
         clients.add(client);
         return client;
     }

@@ -24,7 +24,8 @@ public enum Target {
     KAFKA_BATCH,
     OPENWIRE,
     AMQP,
-    STOMP;
+    STOMP,
+    WEBSOCKET;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -75,6 +76,7 @@ public enum Target {
             case OPENWIRE -> OpenWireParsers.frame(input);
             case AMQP -> AmqpParsers.input(input);
             case STOMP -> StompParsers.frames(input);
+            case WEBSOCKET -> WebSocketParsers.input(input);
         };
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -47,8 +48,15 @@ public final class Tools {
         return node(script, Files.readString(manifest));
     }
 
-    /** Installs the libraries under {@code target}, and copies the script to where Node finds them. */
+    /** Copies the script to where Node finds the libraries. */
     private static synchronized List<String> node(Path script, String manifest) throws Exception {
+        Path copy =
+                Files.copy(script, npm(manifest).resolve(script.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+        return List.of("node", copy.toString());
+    }
+
+    /** Installs the libraries of a {@code package.json} under {@code target}, and returns the parent of {@code node_modules}. */
+    public static synchronized Path npm(String manifest) throws Exception {
         Path directory = Files.createDirectories(DIRECTORY.resolve(Integer.toHexString(manifest.hashCode())));
         if (!INSTALLED.contains(directory)) {
             Files.writeString(directory.resolve("package.json"), manifest);
@@ -65,8 +73,29 @@ public final class Tools {
                     "--prefer-offline");
             INSTALLED.add(directory);
         }
-        Path copy = Files.copy(script, directory.resolve(script.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-        return List.of("node", copy.toString());
+        return directory;
+    }
+
+    /** A headless browser with an empty profile, which reaches only 127.0.0.1. Its argument is a URL. */
+    public static List<String> chromium() throws Exception {
+        require(DIRECTORY, "install Chromium (apt-get install chromium)", "chromium", "--version");
+        List<String> command = new ArrayList<>(List.of(
+                "chromium",
+                "--headless",
+                "--disable-gpu",
+                "--disable-quic",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--disable-dev-shm-usage",
+                "--no-proxy-server",
+                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+                "--user-data-dir=" + Files.createTempDirectory(DIRECTORY, "profile")));
+        if ("root".equals(System.getProperty("user.name"))) {
+            command.add("--no-sandbox");
+        }
+        return command;
     }
 
     private static void require(Path directory, String remedy, String... command) throws Exception {

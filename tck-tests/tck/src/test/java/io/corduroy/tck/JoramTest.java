@@ -41,4 +41,9 @@ class JoramTest {
     void passesOverAmqp(@TempDir Path folder) throws Exception {
         new TckHarness(new TckClasses(List.of(), CLASSES), folder).judge(Provider.AMQP);
     }
+
+    @Test
+    void passesOverAmqpOnWebSocket(@TempDir Path folder) throws Exception {
+        new TckHarness(new TckClasses(List.of(), CLASSES), folder).judge(Provider.AMQPWS);
+    }
 }

@@ -41,6 +41,8 @@ enum Provider {
 
     /** Qpid JMS on Corduroy. */
     AMQP,
+    /** The same over WebSocket. */
+    AMQPWS,
 
     /** Qpid JMS on Artemis. */
     ARTEMIS;
@@ -70,6 +72,10 @@ enum Provider {
                 new Broker(AdministeredObjects.ofClassic("tcp://" + address), classic(folder, "tcp://" + address));
             case AMQP ->
                 new Broker(AdministeredObjects.ofQpid("amqp://" + address), node(folder, "amqp.address=" + address));
+            case AMQPWS ->
+                new Broker(
+                        AdministeredObjects.ofQpid("amqpws://" + address),
+                        node(folder, "websocket.address=" + address));
             case ARTEMIS -> new Broker(AdministeredObjects.ofQpid("amqp://" + address), artemis(folder, address));
         };
     }

@@ -10,6 +10,7 @@ import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loop;
 import io.corduroy.transport.Loops;
 import io.corduroy.transport.NettyLoop;
+import io.corduroy.transport.PortProtocol;
 import io.corduroy.transport.SocketLimit;
 import io.corduroy.transport.TcpErrors;
 import io.corduroy.transport.TcpListener;
@@ -66,13 +67,18 @@ public final class MultiplexedTransport<F> {
             SocketLimit limit,
             Function<Link<F>, LinkHandler<F>> acceptor)
             throws IOException {
+        return protocol(maxHeldBytes, budget, limit, acceptor).listen(loops, address);
+    }
+
+    /** Like {@link #listen}, for ports that are opened later. */
+    public PortProtocol<?> protocol(
+            long maxHeldBytes,
+            @Nullable BufferBudget budget,
+            SocketLimit limit,
+            Function<Link<F>, LinkHandler<F>> acceptor) {
         AtomicLong freeHeldBytes = new AtomicLong(maxHeldBytes);
-        return sockets.listen(
-                loops,
-                address,
-                budget,
-                limit,
-                socket -> new ServerMultiplexer<>(codec, options, acceptor, freeHeldBytes));
+        return new PortProtocol<>(
+                sockets, budget, limit, socket -> new ServerMultiplexer<>(codec, options, acceptor, freeHeldBytes));
     }
 
     /** Like {@link #listen}, on another transport's port. */

@@ -115,7 +115,7 @@ final class ConfigFile {
 
     private String valueOf(Setting<?> setting, Node node) {
         List<String> parts = new ArrayList<>();
-        boolean isList = setting.equals(Settings.CLUSTER_NODES);
+        boolean isList = setting.equals(Settings.CLUSTER_NODES) || setting.defaultValue() instanceof List;
         for (Node item : isList && node instanceof SequenceNode list ? list.getValue() : List.of(node)) {
             parts.add(scalar(setting.key(), item));
             boolean isPath = setting.type().parse(scalar(setting.key(), item)).orElse(null) instanceof Optional<?> value

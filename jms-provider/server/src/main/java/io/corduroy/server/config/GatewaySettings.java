@@ -1,18 +1,18 @@
 package io.corduroy.server.config;
 
 import io.corduroy.client.engine.routing.NameSyntax;
-import java.util.Optional;
+import java.util.List;
 
 /** The settings of the listeners whose clients the gateway serves. */
 public final class GatewaySettings {
 
     private static final long MIB = 1024 * 1024;
 
-    public static final Setting<Optional<ListenAddress>> OPENWIRE_ADDRESS = Setting.of(
+    public static final Setting<List<ListenAddress>> OPENWIRE_ADDRESS = Setting.of(
             "openwire.address",
-            ValueType.addressOrNone(),
-            Optional.empty(),
-            "Serve ActiveMQ Classic clients at this address, with TLS if tls.enabled is set. Empty: off.");
+            ValueType.addresses(),
+            List.of(),
+            "Serve ActiveMQ Classic clients at these addresses, with TLS if tls.enabled is set. Empty: off.");
 
     public static final Setting<Long> OPENWIRE_IDLE_TIMEOUT = Setting.of(
             "openwire.idle-timeout",
@@ -20,11 +20,11 @@ public final class GatewaySettings {
             30_000L,
             "Disconnect an OpenWire client after this silence plus its initial delay of up to 10s. The client's wireFormat.maxInactivityDuration applies if it is shorter. 0: never.");
 
-    public static final Setting<Optional<ListenAddress>> AMQP_ADDRESS = Setting.of(
+    public static final Setting<List<ListenAddress>> AMQP_ADDRESS = Setting.of(
             "amqp.address",
-            ValueType.addressOrNone(),
-            Optional.empty(),
-            "Serve AMQP 1.0 clients at this address, with TLS if tls.enabled is set. Empty: off.");
+            ValueType.addresses(),
+            List.of(),
+            "Serve AMQP 1.0 clients at these addresses, with TLS if tls.enabled is set. Empty: off.");
 
     public static final Setting<Boolean> AMQP_FORCE_DURABLE = Setting.of(
             "amqp.force-durable",
@@ -38,11 +38,11 @@ public final class GatewaySettings {
             60_000L,
             "Disconnect an AMQP client after this silence. Clients are asked to send a frame within half of it. 0: never.");
 
-    public static final Setting<Optional<ListenAddress>> STOMP_ADDRESS = Setting.of(
+    public static final Setting<List<ListenAddress>> STOMP_ADDRESS = Setting.of(
             "stomp.address",
-            ValueType.addressOrNone(),
-            Optional.empty(),
-            "Serve STOMP clients at this address, with TLS if tls.enabled is set. Empty: off.");
+            ValueType.addresses(),
+            List.of(),
+            "Serve STOMP clients at these addresses, with TLS if tls.enabled is set. Empty: off.");
 
     public static final Setting<Boolean> STOMP_FORCE_PERSISTENT = Setting.of(
             "stomp.force-persistent",
@@ -55,6 +55,18 @@ public final class GatewaySettings {
             ValueType.durationMs("0", "1d"),
             0L,
             "Disconnect a STOMP client after this silence, or after twice its heart-beat interval if that is longer. 0: only heart-beats set a limit.");
+
+    public static final Setting<List<ListenAddress>> WEBSOCKET_ADDRESS = Setting.of(
+            "websocket.address",
+            ValueType.addresses(),
+            List.of(),
+            "Serve STOMP and AMQP 1.0 over WebSocket at these addresses, with TLS if tls.enabled is set. Empty: off.");
+
+    public static final Setting<List<String>> WEBSOCKET_ALLOWED_ORIGINS = Setting.of(
+            "websocket.allowed-origins",
+            ValueType.origins(),
+            List.of(),
+            "The web pages that may connect. With *, any page that a user opens can reach the node through that user's browser. Empty: none.");
 
     public static final Setting<Long> MAX_MESSAGE_SIZE = Setting.of(
             "gateway.max-message-size",

@@ -503,6 +503,8 @@ public final class Settings {
             GatewaySettings.STOMP_ADDRESS,
             GatewaySettings.STOMP_FORCE_PERSISTENT,
             GatewaySettings.STOMP_IDLE_TIMEOUT,
+            GatewaySettings.WEBSOCKET_ADDRESS,
+            GatewaySettings.WEBSOCKET_ALLOWED_ORIGINS,
             GatewaySettings.MAX_MESSAGE_SIZE,
             GatewaySettings.NAME_SYNTAX,
             MirrorSettings.KEEP,

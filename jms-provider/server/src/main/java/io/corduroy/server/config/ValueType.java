@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -207,6 +208,34 @@ public final class ValueType<T> {
                         ? Optional.of(Optional.empty())
                         : ListenAddress.parse(text).flatMap(address -> Optional.of(Optional.of(address))),
                 value -> value.map(ListenAddress::toString).orElse(""));
+    }
+
+    static ValueType<List<ListenAddress>> addresses() {
+        return listOf("host:port, several different ones with commas, or empty", ListenAddress::parse);
+    }
+
+    /** Yields the form that browsers send: lower case, without the scheme's default port (RFC 6454, 6.2). */
+    static ValueType<List<String>> origins() {
+        return listOf(
+                "origins such as https://shop.example, with commas and without paths; or *",
+                text -> Optional.of(text.toLowerCase(Locale.ROOT))
+                        .filter(origin ->
+                                origin.matches("\\*|[a-z][a-z0-9+.-]*://([\\w.-]+|\\[[0-9a-f:]+])(:\\d{1,5})?"))
+                        .map(origin -> origin.replaceFirst("^(http:.*):80$|^(https:.*):443$", "$1$2")));
+    }
+
+    private static <E> ValueType<List<E>> listOf(String allowed, Function<String, Optional<E>> element) {
+        return new ValueType<>(
+                allowed,
+                text -> {
+                    List<String> parts = text.isEmpty() ? List.of() : List.of(text.split(",", -1));
+                    List<E> values = parts.stream()
+                            .flatMap(part -> element.apply(part.strip()).stream())
+                            .distinct()
+                            .toList();
+                    return values.size() == parts.size() ? Optional.of(values) : Optional.empty();
+                },
+                values -> values.stream().map(String::valueOf).collect(Collectors.joining(",")));
     }
 
     /**

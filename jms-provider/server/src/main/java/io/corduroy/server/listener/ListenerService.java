@@ -1,8 +1,7 @@
 package io.corduroy.server.listener;
 
-import io.corduroy.transport.TcpListener;
+import io.corduroy.transport.PortProtocol;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 
 /** A listener for another protocol, in a module of its own that the service loader finds. */
 public interface ListenerService {
@@ -11,9 +10,9 @@ public interface ListenerService {
     String protocol();
 
     /**
-     * Starts listening.
+     * Prepares the protocol, once for all of its ports.
      *
-     * @throws IOException if the address or the certificate cannot be used
+     * @throws IOException if the certificate cannot be used
      */
-    TcpListener start(ListenerContext context, InetSocketAddress address) throws IOException;
+    PortProtocol<?> open(ListenerContext context) throws IOException;
 }

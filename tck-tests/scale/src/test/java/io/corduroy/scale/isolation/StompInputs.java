@@ -83,11 +83,15 @@ final class StompInputs extends StreamSocketInputs {
     @Override
     void requireService(Target target, int bodyBytes) throws IOException {
         try (StompClient client = logIn(target)) {
-            String queue = "served" + UUID.randomUUID();
-            client.send(queue, "x".repeat(bodyBytes), "content-length:" + bodyBytes);
-            client.subscribe(queue);
-            assertThat(client.receive().body().length).isEqualTo(bodyBytes);
+            requireEcho(client, bodyBytes);
         }
+    }
+
+    static void requireEcho(StompClient client, int bodyBytes) throws IOException {
+        String queue = "served" + UUID.randomUUID();
+        client.send(queue, "x".repeat(bodyBytes), "content-length:" + bodyBytes);
+        client.subscribe(queue);
+        assertThat(client.receive().body().length).isEqualTo(bodyBytes);
     }
 
     static StompClient logIn(Target target) throws IOException {

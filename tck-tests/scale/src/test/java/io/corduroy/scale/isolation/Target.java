@@ -39,6 +39,7 @@ final class Target implements AutoCloseable {
     private final int openWirePort = LocalPorts.reserve();
     private final int amqpPort = LocalPorts.reserve();
     private final int stompPort = LocalPorts.reserve();
+    private final int sharedPort = LocalPorts.reserve();
     private final BrokerProcess process;
 
     Target(Path directory, List<String> settings) throws IOException {
@@ -54,7 +55,8 @@ final class Target implements AutoCloseable {
         options.addAll(List.of("--set", "kafka.initial-rebalance-delay=0s"));
         options.addAll(List.of("--set", "openwire.address=" + HOST + ":" + openWirePort));
         options.addAll(List.of("--set", "amqp.address=" + HOST + ":" + amqpPort));
-        options.addAll(List.of("--set", "stomp.address=" + HOST + ":" + stompPort));
+        options.addAll(List.of("--set", "stomp.address=" + HOST + ":" + stompPort + "," + HOST + ":" + sharedPort));
+        options.addAll(List.of("--set", "websocket.address=" + HOST + ":" + sharedPort));
         settings.forEach(setting -> options.addAll(List.of("--set", setting)));
         List<String> jvmOptions = new ArrayList<>(JVM_OPTIONS);
         jvmOptions.addAll(List.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m"));
@@ -94,6 +96,11 @@ final class Target implements AutoCloseable {
 
     InetSocketAddress stompAddress() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), stompPort);
+    }
+
+    /** A port that WebSocket shares with STOMP. */
+    InetSocketAddress webSocketAddress() {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), sharedPort);
     }
 
     InetSocketAddress httpAddress() {

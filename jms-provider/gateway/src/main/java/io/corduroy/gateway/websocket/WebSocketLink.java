@@ -1,0 +1,159 @@
+package io.corduroy.gateway.websocket;
+
+import static io.corduroy.gateway.websocket.WebSocketInput.BINARY;
+import static io.corduroy.gateway.websocket.WebSocketInput.CLOSE;
+import static io.corduroy.gateway.websocket.WebSocketInput.FIN;
+import static io.corduroy.gateway.websocket.WebSocketInput.LENGTH_16;
+import static io.corduroy.gateway.websocket.WebSocketInput.LENGTH_64;
+import static io.corduroy.gateway.websocket.WebSocketInput.MAX_SHORT_BYTES;
+import static io.corduroy.gateway.websocket.WebSocketInput.PONG;
+import static io.corduroy.gateway.websocket.WebSocketInput.TEXT;
+
+import io.corduroy.gateway.Utf8;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.Loop;
+import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What an adapter sees of a WebSocket: each buffer that it sends is one message. Unlike on other links, only the loop may send. */
+public final class WebSocketLink implements Link<ByteBuffer> {
+    static final short PROTOCOL_ERROR = 1002;
+    private static final short NORMAL_CLOSURE = 1000;
+
+    private final Link<ByteBuffer> socket;
+    private final boolean prefersText;
+    private boolean writingPong;
+    private @Nullable ByteBuffer latestPing;
+
+    WebSocketLink(Link<ByteBuffer> socket, boolean prefersText) {
+        this.socket = socket;
+        this.prefersText = prefersText;
+    }
+
+    @Override
+    public void send(ByteBuffer bytes) {
+        if (bytes.hasRemaining()) {
+            sendMessage(List.of(bytes));
+        }
+    }
+
+    /** Sends the parts as one message. Older STOMP clients read only text, and browsers disconnect on text that is not UTF-8. */
+    public void sendMessage(List<ByteBuffer> parts) {
+        write(prefersText && parts.stream().allMatch(Utf8::isValid) ? TEXT : BINARY, parts);
+    }
+
+    private void write(int opcode, List<ByteBuffer> parts) {
+        long length = parts.stream().mapToLong(ByteBuffer::remaining).sum();
+        ByteBuffer header = ByteBuffer.allocate(2 + Long.BYTES).put((byte) (FIN | opcode));
+        if (length <= MAX_SHORT_BYTES) {
+            header.put((byte) length);
+        } else if (length <= Character.MAX_VALUE) {
+            header.put((byte) LENGTH_16).putChar((char) length);
+        } else {
+            header.put((byte) LENGTH_64).putLong(length);
+        }
+        socket.send(header.flip());
+        parts.forEach(socket::send);
+    }
+
+    /** Of the pings that arrive while a pong is unwritten, only the last gets a response (RFC 6455, 5.5.3). */
+    void pong(ByteBuffer ping) {
+        if (writingPong) {
+            latestPing = ping;
+            return;
+        }
+        latestPing = null;
+        writingPong = true;
+        write(PONG, List.of(ping));
+        socket.whenWritten(() -> {
+            writingPong = false;
+            if (latestPing != null) {
+                pong(latestPing);
+            }
+        });
+    }
+
+    @Override
+    public void closeAfter(ByteBuffer lastFrame, String reason) {
+        send(lastFrame);
+        closeAfterQueued(reason);
+    }
+
+    @Override
+    public void closeAfterQueued(String reason) {
+        closeWith(NORMAL_CLOSURE, reason);
+    }
+
+    void closeWith(short status, String reason) {
+        write(CLOSE, List.of(ByteBuffer.allocate(Short.BYTES).putShort(0, status)));
+        socket.closeAfterQueued(reason);
+    }
+
+    @Override
+    public Loop loop() {
+        return socket.loop();
+    }
+
+    @Override
+    public String peer() {
+        return socket.peer();
+    }
+
+    @Override
+    public Optional<X509Certificate> peerCertificate() {
+        return socket.peerCertificate();
+    }
+
+    @Override
+    public boolean isOpen() {
+        return socket.isOpen();
+    }
+
+    @Override
+    public boolean isWritable() {
+        return socket.isWritable();
+    }
+
+    @Override
+    public void whenWritten(Runnable action) {
+        socket.whenWritten(action);
+    }
+
+    @Override
+    public void pauseReading() {
+        socket.pauseReading();
+    }
+
+    @Override
+    public void resumeReading() {
+        socket.resumeReading();
+    }
+
+    @Override
+    public void raiseFrameLimit() {
+        socket.raiseFrameLimit();
+    }
+
+    @Override
+    public void setReadIdle(int silenceMs) {
+        socket.setReadIdle(silenceMs);
+    }
+
+    @Override
+    public void raiseReadIdle(int silenceMs) {
+        socket.raiseReadIdle(silenceMs);
+    }
+
+    @Override
+    public void lowerWriteIdle(int idleMs) {
+        socket.lowerWriteIdle(idleMs);
+    }
+
+    @Override
+    public void close(String reason) {
+        socket.close(reason);
+    }
+}
