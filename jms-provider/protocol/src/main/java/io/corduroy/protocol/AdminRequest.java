@@ -60,6 +60,9 @@ public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
     public Map<String, String> settings() {
         Map<String, String> settings = new LinkedHashMap<>(arguments);
         settings.keySet().retainAll(verb.takesSettings() ? DestinationSetting.keys() : List.of());
+        if (!settings.isEmpty() && text(AdminArgument.NAME).isPresent()) {
+            QueueTemplates.expand(destination(), settings, List.of());
+        }
         return settings;
     }
 

@@ -63,7 +63,7 @@ public enum DestinationSetting {
     /** {@link DestinationSettings#deadLetterQueue()}. */
     DEAD_LETTER_QUEUE(
             "dead-letter-queue",
-            "the name of a queue, or empty",
+            "the name of a queue, a template such as DLQ.{name}, or empty",
             "Queue for messages that reach max-deliveries. Empty: they are discarded.",
             DestinationSettings::deadLetterQueue,
             (text, draft) -> {
@@ -74,7 +74,7 @@ public enum DestinationSetting {
     /** {@link DestinationSettings#expiryQueue()}. */
     EXPIRY_QUEUE(
             "expiry-queue",
-            "the name of a queue, or empty",
+            "the name of a queue, a template such as DLQ.{name}, or empty",
             "Queue for expired messages. Empty: they are discarded.",
             DestinationSettings::expiryQueue,
             (text, draft) -> {

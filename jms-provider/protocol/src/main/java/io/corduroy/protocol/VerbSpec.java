@@ -161,5 +161,6 @@ public final class VerbSpec {
                     verb + " has no argument \"" + name + "\"" + NearestName.hint(name, known));
         }
         DestinationSettings.DEFAULTS.with(Map.of(name, value));
+        QueueTemplates.check(name, value);
     }
 }

@@ -4,10 +4,12 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.QueueTemplates;
 import io.corduroy.server.text.TextLines;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +93,7 @@ public final class NodeConfig {
      */
     public DestinationSettings settingsOf(DestinationName destination) {
         Map<String, String> texts = new LinkedHashMap<>();
+        List<String> targets = new ArrayList<>();
         for (Setting<String> setting : Settings.OF_DESTINATIONS) {
             String text = rules.stream()
                     .filter(rule -> rule.matches(destination))
@@ -98,7 +101,12 @@ public final class NodeConfig {
                     .findFirst()
                     .orElseGet(() -> get(setting));
             texts.put(setting.name(), text);
+            if (QueueTemplates.KEYS.contains(setting.name())) {
+                targets.add(get(setting));
+                rules.forEach(rule -> rule.get(setting).ifPresent(targets::add));
+            }
         }
+        QueueTemplates.expand(destination, texts, targets);
         try {
             return DestinationSettings.DEFAULTS.with(texts);
         } catch (InvalidArgumentException e) {

@@ -5,6 +5,7 @@ import io.corduroy.protocol.BooleanText;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.QueueTemplates;
 import io.corduroy.protocol.SettingText;
 import io.corduroy.protocol.ZoneName;
 import io.corduroy.transport.web.WebClient;
@@ -163,6 +164,7 @@ public final class ValueType<T> {
                 text -> {
                     String value = canonical(setting, text);
                     try {
+                        QueueTemplates.check(setting.key(), value);
                         return Optional.of(
                                 setting.textIn(DestinationSettings.DEFAULTS.with(Map.of(setting.key(), value))));
                     } catch (InvalidArgumentException e) {
