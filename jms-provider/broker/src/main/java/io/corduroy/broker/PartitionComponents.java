@@ -3,6 +3,7 @@ package io.corduroy.broker;
 import io.corduroy.broker.admin.AdminTables;
 import io.corduroy.broker.admin.Administration;
 import io.corduroy.broker.admin.DestinationParts;
+import io.corduroy.broker.admin.IdleSweep;
 import io.corduroy.broker.admin.IncrementalTasks;
 import io.corduroy.broker.admin.OldestMessages;
 import io.corduroy.broker.admin.PolicyReplication;
@@ -98,6 +99,7 @@ final class PartitionComponents {
     final VirtualTopics virtualTopics;
     final WildcardTopics wildcards;
     final TopicMoves moves;
+    final IdleSweep idle;
     final Relay relay;
     final WildcardReplication wildcardCopies;
     final LayoutFence fence;
@@ -133,7 +135,7 @@ final class PartitionComponents {
         Deletions deletions = new Deletions(placement, state, journal, dispatcher, fence);
         outboxes = new Outboxes(context, placement, deletions);
         BoundQueueDepths depths = new BoundQueueDepths(state, journal, outboxes, effects);
-        virtualTopics = new VirtualTopics(state, journal, outboxes, depths);
+
         wildcards = new WildcardTopics(partition, config, state, journal);
         wildcardCopies = new WildcardReplication(
                 partition,
@@ -150,12 +152,14 @@ final class PartitionComponents {
         clients = new AttachedClients(context, awaited, slices);
         relay = new Relay(partition, state, journal, deletions, effects);
         moves = new TopicMoves(context, clients);
+        idle = new IdleSweep(context, clients, deletions, moves);
         XABranches branches = new XABranches(context, clients, transactions, inDoubt, coordinator);
         outcomes = new OutcomeResolver(context, clients, transactions, inDoubt, coordinator);
         limits = new RequestLimits(partition, config, state, journal, clients);
         Quotas quotas = new Quotas(placement, state, journal, depths);
         sends = new Sends(context, deletions, placement, quotas, transactions, clients, limits.memory);
         SelectorSweep selectors = new SelectorSweep(state, journal, port, dispatcher);
+        virtualTopics = new VirtualTopics(state, journal, outboxes, depths, selectors::sweptBelow);
         Expiry expiry = new Expiry(state, journal, dispatcher, removals, selectors);
         port.use(expiry);
         deliveries = new Deliveries(state, journal, dispatcher, transactions, redelivery, clients);
@@ -209,6 +213,7 @@ final class PartitionComponents {
                 deliveries,
                 administration,
                 new DestinationOpener(context, placement, fence, wildcards, moves, relay),
+                idle.destinations(),
                 rules);
         clients.use(new SessionCleanup(sends, transactions, inDoubt, deliveries));
         flushes = new FlushScheduler(

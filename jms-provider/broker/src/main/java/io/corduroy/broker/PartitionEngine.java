@@ -164,7 +164,7 @@ public final class PartitionEngine {
     }
 
     private void begin(long newLogId) {
-        state.uses().onEpochStarted(journal.nowMs());
+        state.uses().onEpochStarted();
         state.listen(new LeaderListener(parts.sends, parts.transactions, parts.redelivery, parts.dispatcher));
         parts.redelivery.onRecovered();
         parts.transactions.onEpochStarted();

@@ -48,6 +48,11 @@ public interface PartitionShell {
         return Long.MIN_VALUE;
     }
 
+    /** The present time on a clock that is never set, with any origin. The default suits a wall clock that is simulated. */
+    default long monotonicMs(long wallClockMs) {
+        return wallClockMs;
+    }
+
     /** Whether any log on this node's disk is out of space. Every partition then frees what it can. */
     default boolean isOutOfSpace() {
         return false;

@@ -50,6 +50,11 @@ record ShellEffects(int partition, PartitionShell shell) implements Effects {
     }
 
     @Override
+    public long monotonicMs(long wallClockMs) {
+        return shell.monotonicMs(wallClockMs);
+    }
+
+    @Override
     public long servingSinceMs() {
         return shell.servingSinceMs();
     }

@@ -96,6 +96,7 @@ final class TurnRunner {
             parts.kafka.run(parts.maintenance.isPagingBehind());
             parts.wildcards.sweep();
             parts.moves.run();
+            parts.idle.run();
             parts.relay.run();
             boolean more = parts.timers.run();
             more |= parts.virtualTopics.run();
@@ -142,6 +143,7 @@ final class TurnRunner {
             dueMs = Math.min(Math.min(dueMs, parts.timers.nextDueMs()), parts.dispatcher.nextDueMs());
             dueMs = Math.min(dueMs, Math.min(parts.groups.nextDueMs(), parts.sends.nextDueMs()));
             dueMs = Math.min(dueMs, parts.compactor.nextDueMs());
+            dueMs = Math.min(dueMs, parts.idle.nextDueMs());
             dueMs = Math.min(dueMs, parts.kafka.nextDueMs());
             dueMs = Math.min(dueMs, parts.deliveries.receipts.nextDueMs());
         }

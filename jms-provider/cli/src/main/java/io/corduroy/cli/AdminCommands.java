@@ -63,6 +63,9 @@ final class AdminCommands {
             corduroy cluster upgrade  # when all servers run the new release
             corduroy connection close-all --of-user billing --dry-run
             corduroy producer list --pattern orders
+            corduroy topic bind orders billing --selector "region = 'EU'"
+            corduroy topic unbind orders billing
+            corduroy topic bindings --queue billing
             corduroy queue delete-idle 'test.*' 30d --dry-run
             corduroy topic delete-idle 'test.*' 30d --dry-run
             corduroy subscription delete-idle '*' 7d --with-messages --dry-run

@@ -57,6 +57,9 @@ class DefinitionsCommandTest {
                     "subscription create corduroy.wildcard:prices.> all --shared",
                     "topic alter corduroy.wildcard:prices.> --max-deliveries 3",
                     "topic create prices.new",
+                    "topic bind events orders --selector b>2",
+                    "topic bind corduroy.wildcard:bound.> 007",
+                    "queue create brief --delete-after-idle 1d",
                     "topic create VirtualTopic.Sales",
                     "queue create Consumer.A.VirtualTopic.Sales",
                     "subscription create VirtualTopic.Sales Consumer.A.VirtualTopic.Sales --shared --client-id corduroy.virtual-topic",
@@ -84,12 +87,13 @@ class DefinitionsCommandTest {
             assertThat(export(target)).isEqualTo(Files.readString(file));
             assertThat(Files.readString(file))
                     .contains(DestinationSetting.keys().stream()
-                            .filter(key -> !key.equals("stream"))
+                            .filter(key -> !key.equals("stream") && !key.equals("bound"))
                             .map(key -> '"' + key + '"')
                             .toList())
                     .contains("\"no-local\": true", "\"selector\": \"a>1\"", "\"name\": \"007\"", "\"rate\": 1000")
                     .contains("\"dead-letter-queue\": \"42\"", "\"enforce-access-rules\": true", "prices.>")
-                    .doesNotContain("passing", "temporary");
+                    .contains("\"queue\": \"007\"", "\"selector\": \"b>2\"", "\"delete-after-idle\": \"1d\"")
+                    .doesNotContain("passing", "temporary", "corduroy.binding");
             assertThat(target.run("admin", "definitions import " + file))
                     .isEqualTo(
                             new CommandRun(0, "", "no changes: the server matches the file" + System.lineSeparator()));

@@ -9,14 +9,17 @@ import io.corduroy.harness.OpenWireClient;
 import io.corduroy.server.Node;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSSecurityException;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.activemq.ActiveMQConnection;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.ActiveMQSslConnectionFactory;
 import org.apache.activemq.command.ActiveMQMessage;
+import org.apache.activemq.command.ActiveMQQueue;
 import org.apache.activemq.command.ActiveMQTempQueue;
 import org.apache.activemq.command.ActiveMQTopic;
 import org.apache.activemq.command.Command;
@@ -67,6 +70,37 @@ class OpenWireSecurityTest {
                 assertThat(sender(factory.createConnection("ann", SecuredNode.PASSWORD)))
                         .isEqualTo(populated ? "ann" : "null");
             }
+        }
+    }
+
+    @Test
+    void destroyingADestinationNeedsTheManageRightAndLosesNoMessage() throws Exception {
+        try (SecuredNode server = new SecuredNode(LISTENER)) {
+            server.administer(
+                    "acl grant user:admin admin",
+                    "acl grant user:ann send,consume,create --on *",
+                    "acl grant user:ann manage --on own",
+                    "acl enable");
+            ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(
+                    "tcp://" + server.node.openWireAddress().orElseThrow());
+            try (ActiveMQConnection ann = (ActiveMQConnection) factory.createConnection("ann", SecuredNode.PASSWORD)) {
+                ann.start();
+                Session session = ann.createSession();
+                ActiveMQQueue own = new ActiveMQQueue("own");
+                session.createProducer(own).send(session.createMessage());
+                session.createConsumer(new ActiveMQTopic("own")).close();
+
+                assertThatThrownBy(() -> ann.destroyDestination(new ActiveMQQueue("other")))
+                        .isInstanceOf(JMSSecurityException.class);
+                assertThatThrownBy(() -> ann.destroyDestination(own)).hasMessageContaining("1 messages");
+                try (MessageConsumer consumer = session.createConsumer(own)) {
+                    assertThat(consumer.receive(60_000)).isNotNull();
+                }
+                ann.destroyDestination(own);
+                ann.destroyDestination(own);
+                ann.destroyDestination(new ActiveMQTopic("own"));
+            }
+            server.administer("queue create own", "topic create own"); // fails for those that exist
         }
     }
 

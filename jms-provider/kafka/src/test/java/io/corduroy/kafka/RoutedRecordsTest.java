@@ -10,9 +10,11 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,46 @@ class RoutedRecordsTest {
             assertThat(drain(session.createSharedDurableConsumer(session.createTopic(TOPIC), "s")))
                     .isEqualTo(ids);
         }
+    }
+
+    @Test
+    void aBindingFeedsAQueueWithTheCommittedRecordsThatItsSelectorAccepts() throws Exception {
+        try (TestBroker broker = TestBroker.start(Map.of("node.partitions", "2"));
+                Connection connection = new CorduroyConnectionFactory(broker.jmsUrl()).createConnection();
+                KafkaProducer<byte[], byte[]> producer =
+                        broker.producer("transactional.id=shop", "compression.type=gzip")) {
+            AdminConnection admin = (AdminConnection) connection;
+            admin.administer(AdminVerb.TOPIC_CREATE, Map.of("name", "orders", "stream", "true", "layout", "1,2"));
+            admin.administer(AdminVerb.QUEUE_CREATE, Map.of("name", "billing"));
+            admin.administer(
+                    AdminVerb.TOPIC_BIND, Map.of("topic", "orders", "queue", "billing", "selector", "region = 'EU'"));
+            connection.start();
+            Session session = connection.createSession();
+            producer.initTransactions();
+
+            for (int partition = 0; partition < 2; partition++) {
+                sendToRegions(producer, partition, 0);
+                producer.abortTransaction();
+                sendToRegions(producer, partition, 7);
+                producer.commitTransaction();
+
+                assertThat(drain(session.createConsumer(session.createQueue("billing"))))
+                        .doesNotHaveDuplicates();
+            }
+        }
+    }
+
+    private static void sendToRegions(KafkaProducer<byte[], byte[]> producer, int partition, int body) {
+        producer.beginTransaction();
+        for (long timestamp : TIMESTAMPS) {
+            for (String region : List.of("US", "EU")) {
+                ProducerRecord<byte[], byte[]> record =
+                        new ProducerRecord<>("orders", partition, timestamp, null, new byte[] {(byte) body});
+                record.headers().add("region", region.getBytes(StandardCharsets.UTF_8));
+                Future<?> unused = producer.send(record); // a failure fails the commit
+            }
+        }
+        producer.flush();
     }
 
     private static List<String> drain(MessageConsumer consumer) throws JMSException {

@@ -139,8 +139,7 @@ final class Commands {
         } else if (info.destination().isTemporary()) {
             deleteTemporary(info, name);
         } else {
-            throw Replies.unsupported(
-                    "destroyDestination", "use \"corduroy queue delete\" or \"corduroy topic delete\"");
+            connection.delete(name, replies.to(info));
         }
     }
 

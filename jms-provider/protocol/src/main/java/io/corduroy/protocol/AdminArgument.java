@@ -90,7 +90,8 @@ public enum AdminArgument {
     LOG_LEVEL("level", Type.LOG_LEVEL, "error, warn, info, debug or trace; reset restores the configured level."),
     LOGGER("logger", Type.RESTRICTION, "Only this package or class, such as io.corduroy.replication."),
     FOR("for", Type.DURATION, "How long the level lasts, up to 1d. Default: 15m. A restart also ends it."),
-    ONLY_NODE("node", Type.COUNT, "Only this node. Default: all that are online.");
+    ONLY_NODE("node", Type.COUNT, "Only this node. Default: all that are online."),
+    QUEUE("queue", Type.DESTINATION, "Name of the queue.");
 
     private enum Type {
         POINT,

@@ -153,7 +153,8 @@ public enum AdminColumn {
     OUTCOME("outcome", "deleted, would-delete, kept, or gone if another request has deleted it."),
     LOGGER("logger", "Package or class; ROOT stands for all that have no level of their own."),
     LOG_LEVEL("log-level", "error, warn, info, debug or trace; empty if the node has not responded with one."),
-    UNTIL("until", "When the configured level returns, in UTC; empty if it is in effect.");
+    UNTIL("until", "When the configured level returns, in UTC; empty if it is in effect."),
+    QUEUE("queue", "Name of the queue.");
 
     private final String key;
     private final String description;
@@ -244,6 +245,7 @@ public enum AdminColumn {
                 NO_LOCAL,
                 IDLE_MS,
                 LAST_USED);
+        static final List<String> BINDINGS = keys(TOPIC, QUEUE, SELECTOR, MESSAGES);
         static final List<String> AFFECTED_COUNT = keys(AFFECTED);
         static final List<String> MIRROR_LIST = keys(MIRROR, CUT_AGE_MS, LAST_CONTACT_MS, COPYING);
         static final List<String> TRANSACTION_LIST = keys(

@@ -607,7 +607,29 @@ public enum AdminVerb {
             changes(ALL_PARTITIONS, ADMIN, SERVICE, FREE)
                     .requires(LOG_LEVEL)
                     .accepts(LOGGER, FOR, ONLY_NODE)
-                    .returns(Columns.LOG_LEVELS));
+                    .returns(Columns.LOG_LEVELS)),
+
+    /** Both must exist; an error if they are bound already. Returns nothing. */
+    TOPIC_BIND(
+            "topic.bind",
+            "Copy the new messages of a topic or stream to a queue.",
+            changes(ONE_TOPIC, MANAGE_AND_FILL, STEPS, FREE)
+                    .requires(TOPIC, AdminArgument.QUEUE)
+                    .accepts(SELECTOR)),
+
+    /** Earlier messages still reach the queue. Returns nothing. */
+    TOPIC_UNBIND(
+            "topic.unbind",
+            "Stop copying a topic's messages to a queue.",
+            changes(ONE_TOPIC, MANAGE, STEPS, FREE).requires(TOPIC, AdminArgument.QUEUE)),
+
+    /** A row per binding. */
+    TOPIC_BINDINGS(
+            "topic.bindings",
+            "List the queues that are bound to topics.",
+            lists(ALL_PARTITIONS, VISIBLE_ROWS, MERGED_LIST, CHARGED)
+                    .accepts(TOPIC, AdminArgument.QUEUE, LIMIT)
+                    .returns(Columns.BINDINGS));
 
     private final String key;
     private final String description;

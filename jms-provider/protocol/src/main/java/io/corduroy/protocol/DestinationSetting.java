@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /** The settings of a destination, each with its key, allowed values and help text. */
 @SuppressWarnings("ImmutableEnumChecker") // the fields are stateless functions
@@ -310,8 +311,33 @@ public enum DestinationSetting {
             "If false, non-persistent messages are discarded instead of going to dead-letter-queue or expiry-queue. Requires cluster level 5.",
             settings -> String.valueOf(settings.deadLetterNonPersistent()),
             (text, draft) -> {
-                draft.deadLetterNonPersistent = text.equals("true");
-                return draft.deadLetterNonPersistent || text.equals("false");
+                draft.extras = draft.extras.with("dead-letter-non-persistent", text.equals("true") ? 0 : 1);
+                return text.equals("true") || text.equals("false");
+            }),
+
+    /** {@link DestinationSettings.Extras#deleteAfterIdleMs()}. */
+    DELETE_AFTER_IDLE(
+            "delete-after-idle",
+            "Deletes a queue or topic that has been empty and unused for this long. A configured value applies only to automatically"
+                    + " created ones. Requires cluster level 5.",
+            settings -> settings.extras().deleteAfterIdleMs()),
+
+    /** {@link DestinationSettings.Extras#subscriptionIdleMs()}. */
+    SUBSCRIPTION_IDLE_TIME(
+            "subscription-idle-time",
+            "Deletes a topic's durable subscription, with its messages, when it has had no consumer for this long. Requires cluster level 5.",
+            settings -> settings.extras().subscriptionIdleMs()),
+
+    /** {@link DestinationSettings.Extras#bound()}. */
+    BOUND(
+            "bound",
+            "true or false",
+            "Set on a queue by topic bind: it is the origin of its dead letters, is never deleted as idle, and its deletion removes"
+                    + " its bindings. Requires cluster level 5.",
+            settings -> String.valueOf(settings.extras().bound()),
+            (text, draft) -> {
+                draft.extras = draft.extras.with("bound", text.equals("true") ? 1 : 0);
+                return text.equals("true") || text.equals("false");
             });
 
     /** Parses a value into a draft; returns false if it is invalid. */
@@ -342,6 +368,22 @@ public enum DestinationSetting {
         this.description = description;
         this.reader = reader;
         this.writer = writer;
+    }
+
+    /** An idle time. */
+    DestinationSetting(String key, String description, ToLongFunction<DestinationSettings> idleMs) {
+        this(
+                key,
+                "never, or 1ms to 3650d (units: ms, s, m, h, d)",
+                description,
+                settings -> idleMs.applyAsLong(settings) == 0
+                        ? "never"
+                        : SettingText.formatDurationMs(idleMs.applyAsLong(settings)),
+                (text, draft) -> {
+                    OptionalLong ms = zeroOr("never", text, SettingText.parseDurationMs(text));
+                    ms.ifPresent(value -> draft.extras = draft.extras.with(key, value));
+                    return within(ms, 0, 3_650 * Numbers.DAY_MS);
+                });
     }
 
     /**

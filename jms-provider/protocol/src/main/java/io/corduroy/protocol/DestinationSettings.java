@@ -32,7 +32,7 @@ import java.util.Map;
  * @param compaction whether and when a stream keeps only the newest message of each key
  * @param kafkaConfigs the topic configs that Kafka clients have set on a stream
  * @param discardWhenFull whether a full disk may remove the oldest messages of a stream within their retention
- * @param deadLetterNonPersistent whether non-persistent messages go to the dead-letter and expiry queues too
+ * @param extras all later settings
  */
 public record DestinationSettings(
         int maxDeliveries,
@@ -58,9 +58,51 @@ public record DestinationSettings(
         Compaction compaction,
         KafkaConfigs kafkaConfigs,
         boolean discardWhenFull,
-        boolean deadLetterNonPersistent) {
+        Extras extras) {
 
-    /** Settings with the defaults for those of cluster level 5. */
+    /**
+     * The settings from cluster level 5 on. Another one needs no further constructor.
+     *
+     * @param values by key, those that differ from their default: a number, which is 1 for a flag
+     */
+    public record Extras(Map<String, String> values) {
+
+        /** All at their defaults. */
+        public static final Extras NONE = new Extras(Map.of());
+
+        /** Copies the map. */
+        public Extras {
+            values = Map.copyOf(values);
+        }
+
+        /** For how long an empty queue or topic may be unused; 0: it is never deleted. */
+        public long deleteAfterIdleMs() {
+            return number(DestinationSetting.DELETE_AFTER_IDLE);
+        }
+
+        /** For how long a durable subscription may lack a consumer; 0: it is never deleted. */
+        public long subscriptionIdleMs() {
+            return number(DestinationSetting.SUBSCRIPTION_IDLE_TIME);
+        }
+
+        /** Whether a queue has been bound to a topic. */
+        public boolean bound() {
+            return number(DestinationSetting.BOUND) != 0;
+        }
+
+        private long number(DestinationSetting setting) {
+            return Long.parseLong(values.getOrDefault(setting.key(), "0"));
+        }
+
+        Extras with(String key, long number) {
+            Map<String, String> changed = new LinkedHashMap<>(values);
+            changed.put(key, Long.toString(number));
+            changed.remove(key, "0");
+            return changed.isEmpty() ? NONE : new Extras(changed);
+        }
+    }
+
+    /** Settings without {@link Extras}. */
     public DestinationSettings(
             int maxDeliveries,
             long redeliveryDelayMs,
@@ -109,7 +151,7 @@ public record DestinationSettings(
                 compaction,
                 kafkaConfigs,
                 discardWhenFull,
-                true);
+                Extras.NONE);
     }
 
     /** Settings with the defaults for those of cluster level 4. */
@@ -313,6 +355,11 @@ public record DestinationSettings(
         return (long) Math.min(delayMs, maxMs);
     }
 
+    /** Whether non-persistent messages go to the dead-letter and expiry queues too. */
+    public boolean deadLetterNonPersistent() {
+        return extras.number(DestinationSetting.DEAD_LETTER_NON_PERSISTENT) == 0;
+    }
+
     /** Whether acknowledged messages are kept for replay. */
     public boolean retains() {
         return stream || retentionMs > 0 || retentionBytes > 0;
@@ -365,7 +412,7 @@ public record DestinationSettings(
         long tombstoneRetentionMs;
         KafkaConfigs kafkaConfigs;
         boolean discardWhenFull;
-        boolean deadLetterNonPersistent;
+        Extras extras;
 
         Draft(DestinationSettings from) {
             maxDeliveries = from.maxDeliveries;
@@ -393,7 +440,7 @@ public record DestinationSettings(
             tombstoneRetentionMs = from.compaction.tombstoneRetentionMs();
             kafkaConfigs = from.kafkaConfigs;
             discardWhenFull = from.discardWhenFull;
-            deadLetterNonPersistent = from.deadLetterNonPersistent;
+            extras = from.extras;
         }
 
         DestinationSettings toSettings() {
@@ -421,7 +468,7 @@ public record DestinationSettings(
                     new Compaction(compact, compactionLagMs, tombstoneRetentionMs),
                     kafkaConfigs,
                     discardWhenFull,
-                    deadLetterNonPersistent);
+                    extras);
         }
     }
 }

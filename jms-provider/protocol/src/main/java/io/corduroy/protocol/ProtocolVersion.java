@@ -55,7 +55,8 @@ public final class ProtocolVersion {
             "tombstone-retention",
             "kafka-configs");
     private static final Set<String> V4_SETTINGS = Set.of("discard-when-full");
-    private static final Set<String> V5_SETTINGS = Set.of("dead-letter-non-persistent");
+    private static final Set<String> V5_SETTINGS =
+            Set.of("dead-letter-non-persistent", "delete-after-idle", "subscription-idle-time", "bound");
 
     /** The keys of the destination settings that each version added, oldest version first. */
     static final List<Set<String>> ADDED_SETTINGS =

@@ -45,6 +45,8 @@ public enum WireFeature {
     PRESUMED_DELIVERIES(5),
     /** The client says when it binds a consumer queue for a reader, and not for a send. */
     BINDING_PURPOSE(5),
+    /** The client gives up the IDs of idle destinations on request. */
+    IDLE_DELETION(5),
     /** The client reconnects with the proof of its login, and asks again while its password waits for the check. */
     LOGIN_PROOFS(5);
 

@@ -41,6 +41,7 @@ import io.corduroy.server.mirror.StoredSource;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.MirrorGateway;
 import io.corduroy.server.partition.PartitionRunner;
+import io.corduroy.server.partition.SystemClock;
 import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.InVmTransport;
 import io.corduroy.transport.Link;
@@ -166,7 +167,7 @@ public final class Node implements AutoCloseable {
      * @throws IOException if the directory or the users file cannot be used
      */
     public static Node start(NodeConfig config) throws IOException {
-        return startWithClock(config, System::currentTimeMillis);
+        return startWithClock(config, SystemClock.REAL);
     }
 
     /** Starts a node that reads the given wall clock if it is standalone; see {@link #onClockAdvanced}. */
@@ -186,7 +187,7 @@ public final class Node implements AutoCloseable {
      * @throws io.corduroy.server.config.ConfigException if the configuration does not fit the directory
      */
     public static Node start(NodeConfig config, Authenticator authenticator) throws IOException {
-        return startWithClock(config, System::currentTimeMillis, authenticator);
+        return startWithClock(config, SystemClock.REAL, authenticator);
     }
 
     private static Node startWithClock(NodeConfig config, LongSupplier clockMs, Authenticator authenticator)
@@ -199,7 +200,7 @@ public final class Node implements AutoCloseable {
                 authenticator,
                 NodeLogs.open(config, memoryName(config)),
                 thisRelease(),
-                config.isStandalone() ? clockMs : System::currentTimeMillis);
+                config.isStandalone() ? clockMs : SystemClock.REAL);
     }
 
     /** A unique name for logs and MBeans; a test suite may run several in-memory nodes in one process. */
@@ -230,7 +231,7 @@ public final class Node implements AutoCloseable {
      */
     public static Node start(NodeConfig config, Authenticator authenticator, Storage storage, Release release)
             throws IOException {
-        return start(config, authenticator, storage, release, System::currentTimeMillis);
+        return start(config, authenticator, storage, release, SystemClock.REAL);
     }
 
     static Node start(

@@ -3,6 +3,7 @@ package io.corduroy.server;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.partition.SystemClock;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -41,7 +42,7 @@ final class SharedNode {
         starter.setContextClassLoader(SharedNode.class.getClassLoader());
         boolean interrupted = Thread.interrupted(); // a pending interrupt would close the first file channel
         try {
-            return Node.startWithClock(config, this::wallClockMs);
+            return Node.startWithClock(config, new SystemClock(this::clockOffsetMs));
         } catch (ConfigException e) {
             throw new IOException(e.getMessage(), e); // it does not fit the directory
         } finally {

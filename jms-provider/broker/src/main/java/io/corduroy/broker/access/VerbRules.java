@@ -7,6 +7,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.group.GroupView;
+import io.corduroy.protocol.routing.Binding;
 import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -56,7 +57,10 @@ public final class VerbRules {
                 request.text(AdminArgument.ONLY_TO)
                         .map(name -> user.denial(Right.SEND, queue(name)))
                         .orElseGet(() -> user.denial(Right.ADMIN));
-            case SUBSCRIPTION_CREATE -> denialToBind(user, request);
+            case TOPIC_BIND -> user.denial(Right.SEND, queue(request.required(AdminArgument.QUEUE)));
+            case SUBSCRIPTION_CREATE ->
+                denialToBind(user, request)
+                        .or(() -> Binding.of(request).flatMap(binding -> user.denial(Right.SEND, binding.target())));
             default -> throw new IllegalStateException(request.verb() + " names no queue that it fills");
         };
     }
@@ -101,7 +105,7 @@ public final class VerbRules {
         return switch (verb) {
             case QUEUE_LIST -> Optional.of(row -> named(Kind.QUEUE, row, AdminColumn.NAME));
             case TOPIC_LIST, TOPIC_LAYOUT -> Optional.of(row -> named(Kind.TOPIC, row, AdminColumn.NAME));
-            case SUBSCRIPTION_LIST -> Optional.of(row -> named(Kind.TOPIC, row, AdminColumn.TOPIC));
+            case SUBSCRIPTION_LIST, TOPIC_BINDINGS -> Optional.of(row -> named(Kind.TOPIC, row, AdminColumn.TOPIC));
             default -> Optional.empty();
         };
     }

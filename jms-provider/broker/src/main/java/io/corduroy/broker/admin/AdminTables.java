@@ -105,7 +105,10 @@ public final class AdminTables {
     private void putUse(AdminVerb verb, Map<AdminColumn, String> cells, long usedMs, boolean hasConsumers, long nowMs) {
         cells.put(AdminColumn.IDLE_MS, text(hasConsumers ? 0 : state.uses().idleMs(usedMs)));
         if (!verb.isList() && (hasConsumers || state.uses().isKnown(usedMs))) {
-            cells.put(AdminColumn.LAST_USED, ReplayPoint.textOf(hasConsumers ? nowMs : usedMs));
+            cells.put(
+                    AdminColumn.LAST_USED,
+                    ReplayPoint.textOf(
+                            hasConsumers ? nowMs : nowMs - state.uses().idleMs(usedMs)));
         }
     }
 

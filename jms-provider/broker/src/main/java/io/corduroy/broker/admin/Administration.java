@@ -217,6 +217,7 @@ public final class Administration {
             case STREAM_OFFSETS -> streams.respond(call, destinations.destination(call, AdminArgument.NAME));
             case STREAM_TRIM -> trims.trim(call, destinations.destination(call, AdminArgument.NAME));
             case SUBSCRIPTION_LIST -> listings.add(user, call, subscriptions.list(call));
+            case TOPIC_BINDINGS -> listings.add(user, call, subscriptions.bindings(call.request()));
             case SUBSCRIPTION_CREATE -> subscriptions.createSubscription(call);
             case SUBSCRIPTION_DELETE -> subscriptions.deleteSubscription(call);
             case SUBSCRIPTION_STAT -> subscriptions.statSubscription(call);
@@ -254,6 +255,8 @@ public final class Administration {
                     ACL_ENABLE,
                     ACL_DISABLE -> policies.onRequest(call.request(), call.link(), call.requestId());
             case CONNECTION_CLOSE_ALL,
+                    TOPIC_BIND,
+                    TOPIC_UNBIND,
                     NODE_LOG_LEVELS,
                     NODE_SET_LOG_LEVEL,
                     USER_LIST,

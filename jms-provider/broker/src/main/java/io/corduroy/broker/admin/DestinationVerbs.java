@@ -14,6 +14,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.Feature;
+import io.corduroy.broker.record.IdleSettings;
 import io.corduroy.broker.record.StreamSettings;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.OperationState;
@@ -81,8 +82,11 @@ final class DestinationVerbs {
         if (TopicPattern.isWildcardTopic(name)) {
             throw Refused.invalid(WildcardTopics.RESERVED);
         }
-        Map<String, String> settings =
-                layouts.forCreation(name, call.request().settings(), call.link().protocolVersion());
+        Map<String, String> settings = new LinkedHashMap<>(
+                layouts.forCreation(name, call.request().settings(), call.link().protocolVersion()));
+        if (journal.configured(name).extras().deleteAfterIdleMs() > 0) { // that is for automatic creation
+            settings.putIfAbsent(DestinationSetting.DELETE_AFTER_IDLE.key(), "never");
+        }
         requireValid(name, settings);
         return TopicGathering.settingsFor(name, forLevel(settings), call.link().protocolVersion(), state, journal);
     }
@@ -91,7 +95,8 @@ final class DestinationVerbs {
         if (name.isOutbox() || namesOutbox(settings)) {
             throw Refused.invalid(Outboxes.RESERVED);
         }
-        Optional<String> problem = StreamSettings.problemOf(name, settings);
+        Optional<String> problem = StreamSettings.problemOf(name, settings)
+                .or(() -> IdleSettings.problemOf(name, settings, journal.configured(name)));
         if (problem.isPresent()) {
             throw Refused.invalid(problem.get());
         }
@@ -334,6 +339,9 @@ final class DestinationVerbs {
         Optional<String> tooOld = Placement.versionProblem(found, call.link().protocolVersion());
         if (tooOld.isPresent()) {
             throw Refused.invalid(tooOld.get());
+        }
+        if (!call.verb().isReadOnly()) {
+            found.setIdleCandidate(false);
         }
         return found;
     }

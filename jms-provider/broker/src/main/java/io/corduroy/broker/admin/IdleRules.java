@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 
 /**
  * Decides whether a destination or subscription may be deleted for being idle. The list of candidates and the check of each
- * deletion use the same rules. The check runs in a prepared step, which keeps out sends and consumers until the outcome.
+ * deletion use the same rules. A command's check runs in a prepared step, which keeps out sends and consumers until the outcome.
  */
 record IdleRules(PartitionState state, AttachedClients clients, Deletions deletions) {
     void check(AdminRequest request, Destination destination) throws Refused {
@@ -46,19 +46,24 @@ record IdleRules(PartitionState state, AttachedClients clients, Deletions deleti
         }
     }
 
-    private long idleMs(Destination destination) {
+    long idleMs(Destination destination) {
         boolean hasConsumers =
                 destination.subscriptions().stream().anyMatch(each -> SubscriptionTotals.consumersOf(each) > 0);
         return hasConsumers ? 0 : state.uses().idleMs(destination.usedMs());
     }
 
-    private long idleMs(Subscription subscription) {
+    long idleMs(Subscription subscription) {
         return SubscriptionTotals.consumersOf(subscription) > 0
                 ? 0
                 : state.uses().idleMs(subscription.usedMs());
     }
 
     private Optional<String> obstacle(AdminRequest request, Destination destination) {
+        return obstacle(destination).or(() -> losing(request, messagesOf(destination)));
+    }
+
+    /** What keeps a destination even if its messages may be deleted. */
+    Optional<String> obstacle(Destination destination) {
         if (destination.name().kind().isTemporary()
                 || destination.name().isOutbox()
                 || TopicPattern.isWildcardTopic(destination.name())) {
@@ -67,8 +72,10 @@ record IdleRules(PartitionState state, AttachedClients clients, Deletions deleti
         if (destination.settings().stream()) { // a paused member of a group leaves no trace here
             return Optional.of("is a stream; delete it by name");
         }
-        if (destination.isQueue() && VirtualQueue.of(destination.name().name()).isPresent()) {
-            return Optional.of("belongs to a virtual topic; delete it by name");
+        if (destination.isBound()) {
+            return Optional.of(
+                    (destination.settings().extras().bound() ? "is bound to a topic" : "belongs to a virtual topic")
+                            + "; delete it by name");
         }
         if (destination.scheduledCount() > 0 || state.replays().awaitsDelayed(destination)) {
             return Optional.of("has messages that are not due yet");
@@ -82,13 +89,15 @@ record IdleRules(PartitionState state, AttachedClients clients, Deletions deleti
                 .map(use -> "has " + use)
                 .or(() -> destination.isQueue()
                         ? unsettled(destination.subscriptions().get(0))
-                        : reconnecting())
-                .or(() -> losing(request, messagesOf(destination)));
+                        : reconnecting());
     }
 
     private Optional<String> obstacle(AdminRequest request, Subscription subscription) {
         if (VirtualQueue.boundBy(subscription.spec()).isPresent()) {
             return Optional.of("binds a queue to a virtual topic; delete it by name");
+        }
+        if (subscription.binding().isPresent()) {
+            return Optional.of("binds a queue; use \"corduroy topic unbind\"");
         }
         return unsettled(subscription).or(() -> losing(request, subscription.depth()));
     }
@@ -116,7 +125,7 @@ record IdleRules(PartitionState state, AttachedClients clients, Deletions deleti
                 : Optional.empty();
     }
 
-    private static long messagesOf(Destination destination) {
+    static long messagesOf(Destination destination) {
         return destination.waitingCount() + destination.retainedCount();
     }
 

@@ -2,6 +2,7 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.broker.attachment.Refused;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -12,11 +13,13 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.LaneRange;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Checks and idempotently executes each verb as a step of an operation. */
@@ -163,11 +166,33 @@ record StepVerbs(
             journal.append(journal.write.subscriptionDeleted(subscription.id()));
             journal.doneWhenApplied(call.link(), call.requestId());
         };
-        if (isDeep(subscription)) {
+        if (subscription.binding().isPresent() && !call.request().flag(AdminArgument.FORCE)) {
+            whenMoved(subscription, delete);
+        } else if (isDeep(subscription)) {
             chores.add(messages.purge(call, subscription, count -> delete.run()).includingWithheld());
         } else {
             delete.run();
         }
+    }
+
+    /** Waits until a binding has passed on the messages that it holds now. */
+    private void whenMoved(Subscription binding, Runnable then) {
+        journal.applyTransient();
+        List<BooleanSupplier> waiting = new ArrayList<>();
+        for (int lane = 0; lane < LaneRange.LANES; lane++) {
+            LaneProgress progress = binding.lane(lane);
+            if (progress != null) {
+                long end = progress.lane().nextSequence();
+                waiting.add(() -> progress.nextAvailable(0) >= 0 && progress.nextAvailable(0) < end);
+            }
+        }
+        chores.add(() -> {
+            boolean waits = !binding.isDeleted() && waiting.stream().anyMatch(BooleanSupplier::getAsBoolean);
+            if (!waits) {
+                journal.whenApplied(then);
+            }
+            return waits;
+        });
     }
 
     /** Whether a backlog is too deep to be released in one turn. */

@@ -6,6 +6,7 @@ import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.destination.DurableSelectors;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -15,6 +16,7 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.routing.Binding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,6 +80,49 @@ final class SubscriptionVerbs {
         };
     }
 
+    Listing.Source<Subscription> bindings(AdminRequest request) {
+        Optional<String> topic = request.text(AdminArgument.TOPIC);
+        Optional<String> queue = request.text(AdminArgument.QUEUE);
+        return new Listing.Source<>() {
+            @Override
+            public void forEach(Consumer<Subscription> action) {
+                state.subscriptions()
+                        .forEach(each -> each.binding()
+                                .filter(binding -> topic.map(binding.topic()::equals)
+                                                .orElse(true)
+                                        && queue.map(binding.queue()::equals).orElse(true))
+                                .ifPresent(binding -> action.accept(each)));
+            }
+
+            @Override
+            public String name(Subscription item) {
+                return item.spec().name();
+            }
+
+            @Override
+            public Object identity(Subscription item) {
+                return item.spec();
+            }
+
+            @Override
+            public Optional<Map<String, String>> row(Subscription item) {
+                return item.binding()
+                        .filter(any -> !item.isDeleted())
+                        .map(binding -> AdminTables.row(
+                                request.verb(),
+                                Map.of(
+                                        AdminColumn.TOPIC,
+                                        binding.topic(),
+                                        AdminColumn.QUEUE,
+                                        binding.queue(),
+                                        AdminColumn.SELECTOR,
+                                        item.selectorText(),
+                                        AdminColumn.MESSAGES,
+                                        AdminTables.text(item.depth()))));
+            }
+        };
+    }
+
     private static boolean isListed(Subscription subscription, String topic, ShareAddress address) {
         Destination destination = subscription.destination();
         if (destination.isQueue()
@@ -108,6 +153,9 @@ final class SubscriptionVerbs {
         SubscriptionSpec spec = spec(call);
         if (spec.name().isEmpty()) {
             throw Refused.invalid("a durable subscription requires a name");
+        }
+        if (Binding.of(call.request()).isPresent()) {
+            Feature.BINDINGS.require(journal.level(), Refused::invalid);
         }
         String text = call.request().text(AdminArgument.SELECTOR).orElse("");
         for (Subscription each : state.subscriptionsNamed(spec)) {

@@ -129,7 +129,7 @@ final class Unsubscriptions {
         });
     }
 
-    private static AdminRequest deletionOf(Subscription subscription) {
+    static AdminRequest deletionOf(Subscription subscription) {
         SubscriptionSpec spec = subscription.spec();
         return new AdminRequest(
                 AdminVerb.SUBSCRIPTION_DELETE,

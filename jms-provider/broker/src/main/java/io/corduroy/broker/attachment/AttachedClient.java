@@ -101,6 +101,8 @@ public final class AttachedClient {
     /** The latest request to forget routes since it attached; null if there was none. */
     public @Nullable RouteRequest routeRequest;
 
+    /** One bit per destination ID that it may have cached, modulo 64. What it opened under an earlier leader is unknown. */
+    public long knownIds = -1;
     /** One bit per opened home of a partitioned queue or movable topic, by ID modulo 64. */
     private long openedLayouts;
 

@@ -1,6 +1,7 @@
 package io.corduroy.broker.command;
 
 import io.corduroy.broker.admin.Administration;
+import io.corduroy.broker.admin.IdleDestinations;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.consume.Deliveries;
@@ -50,6 +51,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     private final DestinationOpener opener;
     private final FrameRules rules;
     private final TopicMoves moves;
+    private final IdleDestinations idle;
     private final Relay relay;
     private final StepWaits waits;
     private @Nullable AttachedClient current;
@@ -67,7 +69,9 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             Deliveries deliveries,
             Administration administration,
             DestinationOpener opener,
+            IdleDestinations idle,
             FrameRules rules) {
+        this.idle = idle;
         this.partition = context.partition();
         this.journal = context.journal();
         this.clients = clients;
@@ -85,7 +89,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         this.moves = opener.moves();
         this.relay = opener.relay();
         this.rules = rules;
-        this.waits = new StepWaits(context.state(), journal, administration.operations(), moves, relay);
+        this.waits = new StepWaits(context.state(), journal, administration.operations(), moves, relay, idle);
     }
 
     public void route(AttachedClient client, ClientFrame.Command command) {
@@ -138,6 +142,15 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             return;
         }
         if (relay.handle(client.link, command)) {
+            return;
+        }
+        if (idle.delays(command)) { // too much is waiting for its client's later commands to wait as well
+            AttachedClient.LinkSide link = client.link;
+            journal.whenApplied(() -> {
+                if (link.isOpen()) {
+                    execute(client, command);
+                }
+            });
             return;
         }
         String refusal = moves.delays(command) ? "topics are being gathered; try again" : limits.admit(client, command);
@@ -200,6 +213,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     @Override
     public void onRoutesForgotten(ClientFrame.RoutesForgotten command) {
         moves.onRoutesForgotten(client(), command.round());
+        idle.onForgotten(client(), command.round());
     }
 
     @Override

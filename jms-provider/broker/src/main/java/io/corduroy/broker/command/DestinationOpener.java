@@ -9,6 +9,7 @@ import io.corduroy.broker.destination.TopicGathering;
 import io.corduroy.broker.destination.TopicMoves;
 import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.record.IdleSettings;
 import io.corduroy.broker.relay.Relay;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.protocol.DestinationName;
@@ -41,6 +42,10 @@ public record DestinationOpener(
         if (TopicPattern.isWildcardTopic(name)) {
             wildcards.onOpen(client, command);
             return;
+        }
+        Destination present = context.state().destination(name);
+        if (present != null) {
+            present.setIdleCandidate(false);
         }
         boolean mayCreate = command.create()
                 && context.config().autoCreate()
@@ -92,7 +97,11 @@ public record DestinationOpener(
             return;
         }
         if (!link.isInternal()) {
-            destination.onUsed(context.journal().nowMs());
+            destination.onUsed(context.state().uses());
+        }
+        destination.setIdleCandidate(false);
+        if (IdleSettings.isDeletable(name, destination.settings())) {
+            client.knownIds |= 1L << destination.id();
         }
         if (destination.settings().partitions() > 1
                 || context.state().movableTopics().contains(destination)) {

@@ -236,6 +236,9 @@ public final class FrameRules {
                 || user(client).has(Right.MANAGE, existing.destination().name())) {
             return Optional.empty();
         }
+        if (existing.binding().isPresent()) {
+            return user(client).denial(Right.MANAGE, existing.destination().name());
+        }
         return client.access.isOwner(existing.user())
                 ? read(client, Right.CONSUME, existing.destination()).or(() -> binding(client, existing.spec()))
                 : user(client).deny("subscription \"" + existing.spec().name() + "\" belongs to another user");

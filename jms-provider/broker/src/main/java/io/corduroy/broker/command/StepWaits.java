@@ -1,5 +1,6 @@
 package io.corduroy.broker.command;
 
+import io.corduroy.broker.admin.IdleDestinations;
 import io.corduroy.broker.admin.Operations;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.destination.TopicMoves;
@@ -23,7 +24,7 @@ import java.util.function.Predicate;
 /**
  * Holds the commands that a prepared step of an operation would reject, and their client's later commands, until the
  * step's outcome, usually for milliseconds. At the time or memory limit they are executed and rejected. Commands
- * that {@link TopicMoves#delays} or {@link Relay#delays} wait in the same way.
+ * that {@link TopicMoves#delays}, {@link IdleDestinations#delays} or {@link Relay#delays} wait in the same way.
  */
 final class StepWaits {
     private static final int MAX_WAIT_MS = 15_000;
@@ -35,13 +36,21 @@ final class StepWaits {
     private final Operations operations;
     private final TopicMoves moves;
     private final Relay relay;
+    private final IdleDestinations idle;
     private final Map<AttachedClient.LinkSide, Waiting> waiting = new LinkedHashMap<>();
     private long bytes;
     private long nextDueMs = Long.MAX_VALUE;
 
     private record Waiting(AttachedClient client, ArrayDeque<Command> commands) {}
 
-    StepWaits(PartitionState state, Journal journal, Operations operations, TopicMoves moves, Relay relay) {
+    StepWaits(
+            PartitionState state,
+            Journal journal,
+            Operations operations,
+            TopicMoves moves,
+            Relay relay,
+            IdleDestinations idle) {
+        this.idle = idle;
         this.relay = relay;
         this.moves = moves;
         this.state = state;
@@ -54,6 +63,7 @@ final class StepWaits {
         if (waiting.isEmpty()
                 && state.operations().prepared().isEmpty()
                 && !moves.delays(command)
+                && !idle.delays(command)
                 && !relay.delays(client, command)) {
             return false;
         }
@@ -102,8 +112,8 @@ final class StepWaits {
     }
 
     private long waitEndMs(AttachedClient client, Command command) {
-        if (moves.delays(command) || relay.delays(client, command)) {
-            return Long.MAX_VALUE; // both limit their waits
+        if (moves.delays(command) || idle.delays(command) || relay.delays(client, command)) {
+            return Long.MAX_VALUE; // they limit their waits
         }
         return client.instance.isInternal() ? 0 : waitEndMs(command);
     }

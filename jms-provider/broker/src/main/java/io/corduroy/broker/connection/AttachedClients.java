@@ -279,6 +279,7 @@ public final class AttachedClients {
         client.resuming = true;
         client.reattached = command.client() != 0;
         client.routeRequest = null;
+        client.knownIds = client.reattached ? client.knownIds : 0;
         client.attaching = true;
         client.wasDropped = !known && command.client() != 0;
         client.hasStaleSequences |=

@@ -15,6 +15,7 @@ import io.corduroy.broker.state.LargeMessages;
 import io.corduroy.broker.state.Origins;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.UseClock;
 import io.corduroy.broker.timer.Expiry;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
@@ -58,6 +59,11 @@ public final class PartitionDeliveryPort implements DeliveryPort {
     @Override
     public long logId() {
         return state.logId();
+    }
+
+    @Override
+    public UseClock uses() {
+        return state.uses();
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.corduroy.broker.delivery.SessionName;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.destination.DurableSelectors;
 import io.corduroy.broker.destination.Placement;
-import io.corduroy.broker.destination.VirtualTopics;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.ReplayRecords;
@@ -28,6 +27,7 @@ import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame.CloseConsumer;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ClientFrame.Unsubscribe;
+import io.corduroy.protocol.routing.Binding;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
 import io.corduroy.protocol.stream.Streams;
@@ -79,6 +79,7 @@ public final class Subscriptions {
     private void open(AttachedClient client, OpenConsumer command, Replacement replacement)
             throws Refused, InvalidArgumentException {
         Destination destination = destinationOf(client, command);
+        destination.setIdleCandidate(false);
         SubscriptionSpec spec = command.subscription();
         boolean ofQueue = destination.isQueue();
         boolean browses = command.mode() == OpenConsumer.Mode.BROWSE_RETAINED
@@ -177,6 +178,9 @@ public final class Subscriptions {
     }
 
     private void requireStorable(SubscriptionSpec spec, @Nullable Selector selector) throws Refused {
+        if (spec.clientId().equals(Binding.CLIENT_ID)) {
+            throw Refused.invalid("the client ID " + Binding.CLIENT_ID + " is reserved for \"corduroy topic bind\"");
+        }
         Optional<String> unstorable = DurableSelectors.problemAt(journal.level(), selector);
         if (spec.kind().isDurable() && unstorable.isPresent()) {
             throw new Refused(ErrorCode.INVALID_SELECTOR, unstorable.get());
@@ -191,9 +195,7 @@ public final class Subscriptions {
     private void requireSafeBinding(AttachedClient client, SubscriptionSpec spec) throws Refused {
         Optional<String> refusal = VirtualQueue.boundBy(spec)
                 .filter(binding -> !client.instance.isInternal()
-                        && state.subscriptionsNamed(spec).stream()
-                                .noneMatch(
-                                        each -> VirtualTopics.boundQueue(each).isPresent()))
+                        && state.subscriptionsNamed(spec).stream().noneMatch(each -> each.boundQueue() != null))
                 .flatMap(binding -> BindingRules.refusalOfSend(
                         state.access().policy(),
                         client.access.permissions(state),

@@ -72,7 +72,7 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
     public void run(int budget) {
         queued = false;
         if (!consumer.link().isInternal()) {
-            destination.onUsed(dispatcher.port.nowMs());
+            destination.onUsed(dispatcher.port.uses());
         }
         if (consumer.isClosed()) {
             return;

@@ -5,6 +5,7 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.LargeMessages;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.UseClock;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.Origin;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,8 @@ public interface DeliveryPort {
 
     /** The time, milliseconds since 1970. */
     long nowMs();
+
+    UseClock uses();
 
     /** Takes an expired message and schedules its removal. */
     void expire(Subscription subscription, int lane, long sequence);

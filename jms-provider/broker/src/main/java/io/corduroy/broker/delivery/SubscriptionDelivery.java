@@ -83,7 +83,7 @@ public final class SubscriptionDelivery
     /** Closes a consumer. It is removed once it holds no messages. */
     public void close(Consumer consumer) {
         consumer.markClosed(dispatcher.port.partition());
-        subscription.onUsed(nowMs());
+        subscription.onUsed(dispatcher.port.uses());
         holdings.onConsumerClosed();
         forgetIfIdle(consumer);
         timers.reviewReserved();

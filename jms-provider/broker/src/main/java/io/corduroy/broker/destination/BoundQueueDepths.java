@@ -10,7 +10,6 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +48,7 @@ public final class BoundQueueDepths {
     /** Null if the subscription is not a binding, or nothing is known about its queue. */
     @Nullable
     Backlog ofQueueBoundBy(Subscription subscription) {
-        DestinationName queue =
-                VirtualTopics.boundQueue(subscription).map(VirtualQueue::queue).orElse(null);
+        DestinationName queue = subscription.boundQueue();
         if (queue == null) {
             return null;
         }

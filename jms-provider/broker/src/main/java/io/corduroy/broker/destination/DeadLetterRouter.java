@@ -7,7 +7,6 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -50,7 +49,7 @@ public final class DeadLetterRouter {
 
     /** Below cluster level 2 a message cannot leave its partition, so NAME.n stands in for a queue elsewhere. */
     private DestinationName localQueue(Subscription from, String named) {
-        if (outboxes.canForward() && holdsCopies(from.destination())) {
+        if (outboxes.canForward() && needsOwnOrigin(from.destination())) {
             return outboxes.openFrom(from.destination().name(), queue(named));
         }
         return outboxes.canForward()
@@ -124,11 +123,12 @@ public final class DeadLetterRouter {
     }
 
     /**
-     * The records of such a queue name a destination that already has the message, so a retry must not return them
-     * there.
+     * The records of a fork or bound queue name a destination that already has the message, so a retry must not return
+     * them there. Those of a queue that is deleted when idle would soon name none.
      */
-    private boolean holdsCopies(Destination source) {
+    private boolean needsOwnOrigin(Destination source) {
         return state.replays().isFork(source)
-                || (source.isQueue() && VirtualQueue.of(source.name().name()).isPresent());
+                || source.isBound()
+                || (source.isQueue() && source.deleteAfterIdleMs() > 0);
     }
 }

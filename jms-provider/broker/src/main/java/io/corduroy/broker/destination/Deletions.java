@@ -68,7 +68,7 @@ public final class Deletions {
 
     /** A message is about to be appended for a destination; false if the destination may be gone before it is consumed. */
     public boolean admit(Destination destination) {
-        destination.onUsed(journal.nowMs());
+        destination.onUsed(state.uses());
         Phase phase = phases.get(destination.id());
         if (phase == Phase.CHECKING) {
             phases.put(destination.id(), Phase.MESSAGE_ARRIVED);

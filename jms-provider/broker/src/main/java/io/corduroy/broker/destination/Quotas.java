@@ -6,7 +6,6 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
-import io.corduroy.broker.state.TopicRoutes;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.OverflowPolicy;
 import io.corduroy.protocol.SubscriptionLimits.Limit;
@@ -48,13 +47,13 @@ public final class Quotas {
         this.journal = journal;
     }
 
-    /** A virtual topic is also subject to the limits of its queues. */
+    /** A topic is also subject to the limits of its bound queues. */
     private static boolean isCounted(Destination destination) {
         DestinationSettings settings = destination.settings();
         return settings.maxMessages() > 0
                 || settings.maxBytes() > 0
                 || !destination.subscriptionLimits().isEmpty()
-                || TopicRoutes.isVirtual(destination);
+                || destination.hasBindings();
     }
 
     /**
@@ -91,7 +90,7 @@ public final class Quotas {
             return new Overflow(
                     full.text() + destination.describeSlowestSubscription(Subscription::depth), full.blocks());
         }
-        if (!destination.subscriptionLimits().isEmpty() || TopicRoutes.isVirtual(destination)) {
+        if (!destination.subscriptionLimits().isEmpty() || destination.hasBindings()) {
             for (int i = 0; full == null && i < destination.subscriptions().size(); i++) {
                 Subscription each = destination.subscriptions().get(i);
                 Backlog queue = depths.ofQueueBoundBy(each);
@@ -122,15 +121,14 @@ public final class Quotas {
                 limit.policy() == OverflowPolicy.BLOCK);
     }
 
-    /** The binding of a virtual topic only passes messages on to its queue, which has separate limits. */
+    /** A binding only passes messages on to its queue, which has separate limits. */
     private static Optional<Limit> limitOf(Subscription subscription) {
         return subscription
                 .destination()
                 .subscriptionLimits()
                 .of(subscription.spec())
-                .filter(any -> !subscription.isEnding()
-                        && !subscription.isRelay()
-                        && VirtualTopics.boundQueue(subscription).isEmpty());
+                .filter(any ->
+                        !subscription.isEnding() && !subscription.isRelay() && subscription.boundQueue() == null);
     }
 
     /** How many messages may wait for dispatch in a subscription before the oldest is dropped; unlimited if none ever is. */
@@ -142,7 +140,7 @@ public final class Quotas {
         DestinationSettings settings = subscription.destination().settings();
         if (settings.overflow() != OverflowPolicy.DROP_OLDEST
                 || subscription.isRelay()
-                || VirtualTopics.boundQueue(subscription).isPresent()) {
+                || subscription.boundQueue() != null) {
             return most;
         }
         Use use = uses.get(subscription.destination().id());

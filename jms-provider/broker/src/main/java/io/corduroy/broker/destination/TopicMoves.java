@@ -175,6 +175,11 @@ public final class TopicMoves {
         return command instanceof ClientFrame.Admin;
     }
 
+    /** Whether topics are being gathered, so that responses to opening them may be held. */
+    public boolean isBusy() {
+        return !wanted.isEmpty() || !leaving.isEmpty() || !heldOpens.isEmpty();
+    }
+
     /** Called on every turn of the leader. */
     public void run() {
         if (!searching.isEmpty()) {

@@ -10,14 +10,13 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.TopicRoutes;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.LinkedHashSet;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the messages of each {@linkplain VirtualQueue binding} to its queue: by reference within the partition, otherwise
+ * Moves the messages of each {@linkplain Subscription#boundQueue binding} to its queue: by reference within the partition, otherwise
  * through an outbox. Messages wait in the binding until the move is committed, so a new leader simply continues. A topic's
  * {@linkplain Destination#relay relay} is emptied into its outbox in the same way.
  */
@@ -31,9 +30,20 @@ public final class VirtualTopics {
     private final Outboxes outboxes;
     private final BoundQueueDepths depths;
     private final Set<Destination> due = new LinkedHashSet<>();
+    private final ToLongBiFunction<Subscription, Integer> filteredBelow;
+    /** Topics with messages that a binding's selector has yet to see. */
+    private final Set<Destination> filtering = new LinkedHashSet<>();
+
     private long nextScanMs;
 
-    public VirtualTopics(PartitionState state, Journal journal, Outboxes outboxes, BoundQueueDepths depths) {
+    /** {@code filteredBelow} gives the sequence of a lane up to which a subscription holds only what its selector accepts. */
+    public VirtualTopics(
+            PartitionState state,
+            Journal journal,
+            Outboxes outboxes,
+            BoundQueueDepths depths,
+            ToLongBiFunction<Subscription, Integer> filteredBelow) {
+        this.filteredBelow = filteredBelow;
         this.depths = depths;
         this.state = state;
         this.journal = journal;
@@ -44,6 +54,10 @@ public final class VirtualTopics {
     public boolean run() {
         depths.run();
         state.routes().drainVirtualArrivals(due);
+        if (!filtering.isEmpty()) {
+            due.addAll(filtering);
+            filtering.clear();
+        }
         if (journal.nowMs() >= nextScanMs) { // for messages from a checkpoint, or whose queue vanished during the move
             nextScanMs = journal.nowMs() + SCAN_MS;
             state.destinations().forEach(each -> {
@@ -61,23 +75,14 @@ public final class VirtualTopics {
             Destination topic = due.iterator().next();
             due.remove(topic);
             for (Subscription subscription : topic.subscriptions()) {
-                Optional<VirtualQueue> bound = boundQueue(subscription);
-                if ((bound.isPresent() || subscription.isRelay())
-                        && moveSome(subscription, bound.map(VirtualQueue::queue).orElse(null))) {
+                DestinationName queue = subscription.boundQueue();
+                if ((queue != null || subscription.isRelay()) && moveSome(subscription, queue)) {
                     moves++;
                     due.add(topic);
                 }
             }
         }
         return moves > 0;
-    }
-
-    public static Optional<VirtualQueue> boundQueue(Subscription subscription) {
-        return VirtualQueue.boundBy(subscription.spec())
-                .filter(bound ->
-                        bound.topic().equals(subscription.destination().name().withShare(0))
-                                && subscription.isDurable()
-                                && subscription.selector() == null);
     }
 
     /** The queue is null for a relay. */
@@ -91,8 +96,12 @@ public final class VirtualTopics {
             if (progress == null) {
                 continue;
             }
+            long end = filteredBelow.applyAsLong(binding, lane);
+            if (end != Long.MAX_VALUE) {
+                filtering.add(binding.destination());
+            }
             for (long s = progress.nextAvailable(0);
-                    s >= 0 && !progress.awaitsReplay(s) && count < MESSAGES_PER_MOVE;
+                    s >= 0 && s < end && !progress.awaitsReplay(s) && count < MESSAGES_PER_MOVE;
                     s = progress.nextAvailable(s + 1)) {
                 progress.take(s);
                 (binding.isDurable(lane) ? durable : volatiles).add(lane, s);

@@ -51,6 +51,7 @@ public final class WildcardTopics {
                     DestinationSetting.MAX_MESSAGES,
                     DestinationSetting.MAX_BYTES,
                     DestinationSetting.OVERFLOW,
+                    DestinationSetting.SUBSCRIPTION_IDLE_TIME,
                     DestinationSetting.SUBSCRIPTION_LIMITS)
             .map(DestinationSetting::key)
             .collect(Collectors.toUnmodifiableSet());

@@ -100,8 +100,10 @@ public final class Journal {
         if ((newNowMs - 1) / MS_PER_S != (nowMs - 1) / MS_PER_S && !log.isFailed()) {
             log.sealForRead();
         }
+        if (newNowMs != nowMs) {
+            state.uses().setNow(shell.monotonicMs(newNowMs));
+        }
         nowMs = newNowMs;
-        state.uses().setNow(newNowMs);
     }
 
     public long nowMs() {

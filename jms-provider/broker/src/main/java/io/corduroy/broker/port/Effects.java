@@ -29,6 +29,8 @@ public interface Effects {
 
     long servingSinceMs();
 
+    long monotonicMs(long wallClockMs);
+
     long mirrorKeepBytes();
 
     boolean isOutOfSpace();

@@ -113,6 +113,9 @@ final class ReplayRequest {
         if (subscription.spec().clientId().equals(VirtualQueue.CLIENT_ID)) {
             return Optional.of("this subscription feeds a virtual-topic queue; rewind that queue instead");
         }
+        if (subscription.binding().isPresent()) {
+            return Optional.of("this subscription feeds a bound queue; rewind that queue instead");
+        }
         if (4L * selectorText.length() > work.journal.maxRecordBytes()) {
             return Optional.of(
                     "the selector is too long: at most " + work.journal.maxRecordBytes() / 4 + " characters");

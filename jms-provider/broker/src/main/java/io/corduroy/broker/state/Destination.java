@@ -5,12 +5,14 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.CompactionMark;
+import io.corduroy.broker.record.IdleSettings;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.OverflowPolicy;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.SubscriptionLimits;
+import io.corduroy.protocol.routing.VirtualQueue;
 import io.corduroy.protocol.stream.Streams;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -44,7 +46,9 @@ public final class Destination {
     private long transientDelayedCount;
     private long discardingCount;
     private int blockedProducerCount;
+    private int bindingCount;
     private long usedMs;
+    private boolean idleCandidate;
 
     Destination(int id, DestinationName name, long owner, DestinationSettings settings, LaneMemory laneMemory) {
         this.id = id;
@@ -273,8 +277,23 @@ public final class Destination {
         return usedMs;
     }
 
-    public void onUsed(long nowMs) {
-        usedMs = Math.max(usedMs, nowMs);
+    public void onUsed(UseClock clock) {
+        usedMs = clock.nowMs();
+        idleCandidate = false;
+    }
+
+    /** Whether its deletion for being idle has begun, and no use has cancelled that; leader only. */
+    public boolean isIdleCandidate() {
+        return idleCandidate;
+    }
+
+    public void setIdleCandidate(boolean candidate) {
+        idleCandidate = candidate;
+    }
+
+    /** Its {@code delete-after-idle}; 0 if that does not apply to it. */
+    public long deleteAfterIdleMs() {
+        return IdleSettings.isDeletable(name, settings) ? settings.extras().deleteAfterIdleMs() : 0;
     }
 
     /** Message counters since the node started. */
@@ -290,7 +309,7 @@ public final class Destination {
         return deleted;
     }
 
-    /** On the leader: the owner of this temporary destination has deleted it, and the record may still linger. */
+    /** On the leader: it is idle or its owner has deleted it, and the record is not applied yet. */
     public boolean isAbandoned() {
         return abandoned;
     }
@@ -309,6 +328,17 @@ public final class Destination {
     /** Durable and non-durable subscriptions, in creation order. */
     public List<Subscription> subscriptions() {
         return subscriptions;
+    }
+
+    /** Whether a subscription has a {@link Subscription#boundQueue}. */
+    public boolean hasBindings() {
+        return bindingCount > 0;
+    }
+
+    /** Whether this queue may hold messages that bindings have moved here. */
+    public boolean isBound() {
+        return isQueue()
+                && (settings.extras().bound() || VirtualQueue.of(name.name()).isPresent());
     }
 
     /** The number of subscriptions without the {@link #relay}. */
@@ -407,7 +437,9 @@ public final class Destination {
     }
 
     void remove(Subscription subscription) {
-        subscriptions.remove(subscription);
+        if (subscriptions.remove(subscription) && subscription.boundQueue() != null) {
+            bindingCount--;
+        }
         if (subscription.isRelay()) {
             relay = null;
             relayHome = false;
@@ -417,6 +449,7 @@ public final class Destination {
     /** Adds a subscription that starts at the end of each lane. */
     void add(Subscription subscription) {
         subscriptions.add(subscription);
+        bindingCount += subscription.boundQueue() == null ? 0 : 1;
         boolean fromHome = RelayDirection.FROM_HOME.matches(subscription);
         if (fromHome || RelayDirection.TO_HOME.matches(subscription)) {
             relay = subscription;

@@ -48,6 +48,8 @@ final class Destinations {
     final NumberMap<Subscription> subscriptions = new NumberMap<>();
     /** The {@link MovableTopics} by ID. */
     final NavigableMap<Integer, Destination> movable = new TreeMap<>();
+    /** Those that have either idle time, by ID. */
+    final NavigableMap<Integer, Destination> withIdleTime = new TreeMap<>();
     // For look-ups only, never iterated.
     private final Map<DestinationName, Destination> byName = new HashMap<>();
     private final Map<Long, SortedSet<Integer>> idsByOwner = new HashMap<>();
@@ -176,7 +178,17 @@ final class Destinations {
         retention.onCreated(destination);
         lanes.routes.onCreated(destination);
         destination.traffic().contributeTo(traffic);
-        destination.onUsed(lanes.uses.nowMs());
+        destination.onUsed(lanes.uses);
+        indexIdleTime(destination);
+    }
+
+    private void indexIdleTime(Destination destination) {
+        if (destination.deleteAfterIdleMs() > 0
+                || (!destination.isQueue() && destination.settings().extras().subscriptionIdleMs() > 0)) {
+            withIdleTime.put(destination.id(), destination);
+        } else {
+            withIdleTime.remove(destination.id());
+        }
     }
 
     /** The new destination inherits the duplicate IDs, unless they were turned off. */
@@ -194,6 +206,7 @@ final class Destinations {
         Destination destination = all.get(Varints.get(record));
         if (destination != null) {
             retention.alter(destination, RecordFields.settings(destination.settings(), record));
+            indexIdleTime(destination);
         }
     }
 
@@ -212,6 +225,7 @@ final class Destinations {
         rememberOwner(destination, attachments.clients.get(destination.owner()));
         byName.remove(destination.name());
         movable.remove(destination.id());
+        withIdleTime.remove(destination.id());
         SortedSet<Integer> owned = idsByOwner.get(destination.owner());
         if (owned != null && owned.remove(destination.id()) && owned.isEmpty()) {
             idsByOwner.remove(destination.owner());
@@ -267,7 +281,7 @@ final class Destinations {
 
     void add(Subscription subscription) {
         subscription.unfilteredWatcher = unfilteredWatcher;
-        subscription.onUsed(lanes.uses.nowMs());
+        subscription.onUsed(lanes.uses);
         subscriptions.put(subscription.id(), subscription);
         subscription.destination().add(subscription);
         if (subscription.isRelay()) {

@@ -130,7 +130,7 @@ final class Lanes {
             progress.onAppended(sequence, true);
             queue.traffic().onSent();
         } while (++next < sends.count && isPlain(sends, next, queue.id(), number));
-        queue.onUsed(uses.nowMs());
+        queue.onUsed(uses);
         subscription.signal(number);
         return next;
     }
@@ -282,7 +282,7 @@ final class Lanes {
             long expirationMs,
             int needers) {
         destination.traffic().onSent();
-        destination.onUsed(uses.nowMs());
+        destination.onUsed(uses);
         if (destination.dropsOldest()) {
             overflowWatcher.accept(destination);
         }

@@ -109,6 +109,12 @@ public final class PartitionState {
         return lanes.uses;
     }
 
+    /** The destination with the next higher ID among those that have an idle time; null if there is none. */
+    public @Nullable Destination nextWithIdleTime(int id) {
+        Map.Entry<Integer, Destination> next = destinations.withIdleTime.higherEntry(id);
+        return next == null ? null : next.getValue();
+    }
+
     /** The traffic of all destinations, including deleted ones. */
     public Traffic traffic() {
         return destinations.traffic;

@@ -9,7 +9,6 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.routing.TopicPattern;
-import io.corduroy.protocol.routing.VirtualQueue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -167,9 +166,9 @@ public final class StrandedMessages {
                 if (progress != null
                         && progress.isPending(sequence)
                         && committing.stream().noneMatch(open -> open.acknowledges(each, number, sequence))) {
-                    Optional<VirtualQueue> bound = VirtualQueue.boundBy(each.spec());
-                    if (bound.isPresent()) {
-                        add(new Target(bound.get().queue(), false), Stage.IN_BINDING, entry, message);
+                    DestinationName bound = each.boundQueue();
+                    if (bound != null) {
+                        add(new Target(bound, false), Stage.IN_BINDING, entry, message);
                     } else {
                         add(
                                 targetOf(sentTo),

@@ -2,9 +2,13 @@ package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.routing.Binding;
+import io.corduroy.protocol.routing.VirtualQueue;
 import io.corduroy.selector.Selector;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +23,7 @@ public final class Subscription {
     String user = "";
     private int slot;
     private final String selectorText;
+    private final @Nullable DestinationName boundQueue;
     private final @Nullable Selector selector;
     private final @Nullable ClientInstanceId subscriber;
     private final @Nullable LaneProgress[] lanes = new LaneProgress[LaneRange.LANES];
@@ -35,6 +40,7 @@ public final class Subscription {
     UnfilteredWatcher unfilteredWatcher = UnfilteredWatcher.NONE;
     private boolean deleted;
     private long usedMs;
+    private long keptUntilMs = Long.MIN_VALUE;
     /** Moves in progress that need its messages; leader only. */
     int pendingMoves;
 
@@ -73,6 +79,26 @@ public final class Subscription {
         this.selectorText = selectorText;
         this.selector = selector;
         this.subscriber = subscriber;
+        this.boundQueue = VirtualQueue.boundBy(spec)
+                .filter(virtual -> selector == null
+                        && virtual.topic().equals(destination.name().withShare(0)))
+                .map(VirtualQueue::queue)
+                .or(() -> Binding.of(destination.name().name(), spec.clientId(), spec.name())
+                        .map(Binding::target))
+                .filter(any -> spec.kind().isDurable())
+                .orElse(null);
+    }
+
+    /** The queue to which the broker moves its messages, for a virtual topic or a {@link #binding}; otherwise null. */
+    public @Nullable DestinationName boundQueue() {
+        return boundQueue;
+    }
+
+    /** Present if {@code topic bind} has created it. */
+    public Optional<Binding> binding() {
+        return boundQueue == null || !spec.clientId().equals(Binding.CLIENT_ID)
+                ? Optional.empty()
+                : Optional.of(new Binding(destination.name().name(), boundQueue.name()));
     }
 
     /** Positive for those in the log, negative for volatile ones. */
@@ -133,9 +159,18 @@ public final class Subscription {
         return usedMs;
     }
 
-    public void onUsed(long nowMs) {
-        usedMs = Math.max(usedMs, nowMs);
-        destination.onUsed(nowMs);
+    public void onUsed(UseClock clock) {
+        usedMs = clock.nowMs();
+        destination.onUsed(clock);
+    }
+
+    /** When the leader next tries to delete it for being idle, by the {@link UseClock}. */
+    public long keptUntilMs() {
+        return keptUntilMs;
+    }
+
+    public void keepUntil(long timeMs) {
+        keptUntilMs = timeMs;
     }
 
     public boolean isDeleted() {

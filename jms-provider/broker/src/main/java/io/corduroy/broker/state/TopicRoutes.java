@@ -2,7 +2,6 @@ package io.corduroy.broker.state;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.routing.TopicPattern;
-import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -61,16 +60,9 @@ public final class TopicRoutes {
         return wildcardsOf(destination);
     }
 
-    /** Whether consumer queues can be bound to a destination. */
-    public static boolean isVirtual(Destination destination) {
-        DestinationName name = destination.name();
-        int start = TopicPattern.isWildcardTopic(name) ? TopicPattern.PREFIX.length() : 0;
-        return name.kind() == DestinationName.Kind.TOPIC && name.name().startsWith(VirtualQueue.TOPIC_PREFIX, start);
-    }
-
     /** Whether the broker moves a destination's messages on, to consumer queues or to a relay's outbox. */
     public static boolean feedsQueues(Destination destination) {
-        return destination.relay() != null || isVirtual(destination);
+        return destination.relay() != null || destination.hasBindings();
     }
 
     /** Each topic's {@link Destination#relay}. */

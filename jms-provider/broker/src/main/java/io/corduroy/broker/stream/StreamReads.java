@@ -217,7 +217,7 @@ public final class StreamReads {
                             + " has too many pending stream reads; use fewer readers or raise the heap");
         } else {
             if (!link.isInternal()) {
-                stream.onUsed(journal.nowMs());
+                stream.onUsed(state.uses());
             }
             requests += weight;
             requestsByClient.merge(link.instance(), weight, Integer::sum);

@@ -118,7 +118,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
     }
 
     /** The sequence below which a lane holds nothing that has yet to be looked at. */
-    long sweptBelow(Subscription subscription, int lane) {
+    public long sweptBelow(Subscription subscription, int lane) {
         Span span = spans.isEmpty() ? null : spans.get(new Key(subscription, lane));
         return span == null ? Long.MAX_VALUE : span.next;
     }

@@ -4,6 +4,7 @@ import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.access.PolicyEdits;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.routing.Binding;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ record Definition(Section section, Map<String, String> fields) {
             case QUEUES -> List.of("queue", get("name"));
             case TOPICS, STREAMS -> topicIdentity(get("name"));
             case SUBSCRIPTIONS -> List.of("subscription", get("client-id"), get("subscription"));
+            case BINDINGS -> List.of("binding", get("topic"), get("queue"));
             case GRANTS -> List.of("grant", get("principal"), get("on"), get("rights"));
             case ROLES -> List.of("role", get("principal"), get("role"));
             case LIMITS -> List.of("limit", get("principal"));
@@ -42,6 +44,7 @@ record Definition(Section section, Map<String, String> fields) {
         return switch (section) {
             case QUEUES, TOPICS, STREAMS -> get("name");
             case SUBSCRIPTIONS -> get("subscription");
+            case BINDINGS -> new Binding(get("topic"), get("queue")).name();
             case GRANTS, ROLES, LIMITS -> get("principal");
         };
     }
@@ -49,7 +52,7 @@ record Definition(Section section, Map<String, String> fields) {
     /** Whether it is a wildcard topic, or a subscription of one. */
     boolean isWildcard() {
         return section != Section.QUEUES
-                && get(section == Section.SUBSCRIPTIONS ? "topic" : "name").startsWith(TopicPattern.PREFIX);
+                && get(section.subscribes() ? "topic" : "name").startsWith(TopicPattern.PREFIX);
     }
 
     /** The request that creates it. */

@@ -20,7 +20,7 @@ final class DefinitionCheck {
         section.verb.parse(entry.fields());
         if (section.isOfDestinations()) {
             checkDestination(entry);
-        } else if (section == Section.SUBSCRIPTIONS) {
+        } else if (section.subscribes()) {
             checkSubscription(entry);
         } else {
             require(

@@ -16,6 +16,7 @@ public final class DefinitionsWriter {
     private static final Set<String> TEXT_FIELDS = Set.of(
             "name",
             "topic",
+            "queue",
             "subscription",
             "client-id",
             "selector",
@@ -31,6 +32,9 @@ public final class DefinitionsWriter {
         List<String> members = new ArrayList<>();
         members.add(quote(Definitions.VERSION_KEY) + ": " + Definitions.VERSION);
         for (Section section : Section.values()) {
+            if (section == Section.BINDINGS && definitions.in(section).isEmpty()) {
+                continue; // earlier releases do not know the section
+            }
             if (definitions.hasAccessRules() || !section.verb.isOfAccessRules()) {
                 List<String> entries = definitions.in(section).stream()
                         .map(DefinitionsWriter::entry)

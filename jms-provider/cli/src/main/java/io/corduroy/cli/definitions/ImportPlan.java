@@ -30,6 +30,7 @@ public final class ImportPlan {
     private final Map<List<String>, Definition> existing = new HashMap<>();
     private final Set<List<String>> rules = new HashSet<>();
     private final Set<String> topics = new HashSet<>();
+    private final Set<String> queues = new HashSet<>();
     private final List<Change> changes = new ArrayList<>();
 
     private ImportPlan() {}
@@ -49,6 +50,8 @@ public final class ImportPlan {
                 plan.planDestination(entry);
             } else if (entry.section() == Section.SUBSCRIPTIONS) {
                 plan.planSubscription(entry);
+            } else if (entry.section() == Section.BINDINGS) {
+                plan.planBinding(entry);
             } else {
                 plan.planRules(entry);
             }
@@ -63,7 +66,7 @@ public final class ImportPlan {
     private static int rank(Definition entry) {
         return switch (entry.section()) {
             case QUEUES -> 0;
-            case SUBSCRIPTIONS -> entry.isWildcard() ? 1 : 3;
+            case SUBSCRIPTIONS, BINDINGS -> entry.isWildcard() ? 1 : 3;
             case TOPICS, STREAMS -> 2;
             case GRANTS, ROLES, LIMITS -> 4;
         };
@@ -78,7 +81,8 @@ public final class ImportPlan {
                         .forEach(right -> rules.add(List.of(entry.name(), right, entry.get("on"))));
             case ROLES, LIMITS ->
                 entry.fields().forEach((rule, value) -> rules.add(List.of(entry.name(), rule, value)));
-            case QUEUES, SUBSCRIPTIONS -> {}
+            case QUEUES -> queues.add(entry.name());
+            case SUBSCRIPTIONS, BINDINGS -> {}
         }
     }
 
@@ -96,9 +100,7 @@ public final class ImportPlan {
                 describe(unusual.keySet(), key -> entry.get(key).isEmpty() ? "\"\"" : unusual.getOrDefault(key, ""));
         if (!entry.isWildcard()) {
             changes.add(Change.of("create", entry, detail, entry.creation()));
-            if (entry.section() != Section.QUEUES) {
-                topics.add(entry.name());
-            }
+            (entry.section() == Section.QUEUES ? queues : topics).add(entry.name());
         } else if (topics.contains(entry.name())) {
             given.keySet().removeAll(Set.of("layout", "partitions"));
             changes.add(Change.of("alter", entry, detail, alteration(entry, given)));
@@ -158,6 +160,8 @@ public final class ImportPlan {
                         && after.compaction().tombstoneRetentionMs()
                                 < before.compaction().tombstoneRetentionMs();
             case "discard-when-full" -> after.discardWhenFull();
+            case "subscription-idle-time" ->
+                isLower(after.extras().subscriptionIdleMs(), before.extras().subscriptionIdleMs());
             case "overflow" -> drops;
             case "max-messages" -> keepsDropping && isLower(after.maxMessages(), before.maxMessages());
             case "max-bytes" -> keepsDropping && isLower(after.maxBytes(), before.maxBytes());
@@ -186,6 +190,22 @@ public final class ImportPlan {
         arguments.put("name", entry.name());
         return new AdminRequest(
                 entry.section() == Section.QUEUES ? AdminVerb.QUEUE_ALTER : AdminVerb.TOPIC_ALTER, arguments);
+    }
+
+    private void planBinding(Definition entry) {
+        Definition present = existing.get(entry.identity());
+        if (!queues.contains(entry.get("queue"))) {
+            changes.add(Change.refused(
+                    "create", entry, "queue \"" + entry.get("queue") + "\" is neither in the file nor on the server"));
+        } else if (present == null) {
+            planSubscription(entry);
+        } else if (!present.get("selector").equals(entry.get("selector"))) {
+            changes.add(Change.refused(
+                    "alter",
+                    entry,
+                    "selector " + transition(present.get("selector"), entry.get("selector"))
+                            + " requires \"corduroy topic unbind\" first"));
+        }
     }
 
     private void planSubscription(Definition entry) {

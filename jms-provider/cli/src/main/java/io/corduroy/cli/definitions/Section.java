@@ -8,6 +8,7 @@ enum Section {
     TOPICS("topic", AdminVerb.TOPIC_CREATE),
     STREAMS("stream", AdminVerb.TOPIC_CREATE),
     SUBSCRIPTIONS("subscription", AdminVerb.SUBSCRIPTION_CREATE),
+    BINDINGS("binding", AdminVerb.TOPIC_BIND),
     GRANTS("grant", AdminVerb.ACL_GRANT),
     ROLES("role", AdminVerb.ACL_ASSIGN),
     LIMITS("limit", AdminVerb.ACL_LIMIT);
@@ -27,5 +28,9 @@ enum Section {
 
     boolean isOfDestinations() {
         return this == QUEUES || this == TOPICS || this == STREAMS;
+    }
+
+    boolean subscribes() {
+        return this == SUBSCRIPTIONS || this == BINDINGS;
     }
 }

@@ -6,6 +6,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.routing.Binding;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
 import jakarta.jms.JMSException;
@@ -38,7 +39,8 @@ public final class ServerDefinitions {
     /** Everything that an import can create. A wildcard topic is created only by a subscription. */
     public static Definitions export(AdminConnection connection, boolean withAccessRules) throws JMSException {
         Definitions all = new ServerDefinitions(connection::administer, identity -> true).read(withAccessRules);
-        Set<String> subscribed = all.in(Section.SUBSCRIPTIONS).stream()
+        Set<String> subscribed = all.entries.stream()
+                .filter(entry -> entry.section().subscribes())
                 .map(subscription -> subscription.get("topic"))
                 .collect(Collectors.toSet());
         return new Definitions(
@@ -57,7 +59,11 @@ public final class ServerDefinitions {
 
     static Definitions matching(Verbs connection, Definitions file) throws JMSException {
         Set<List<String>> named = file.entries.stream()
-                .flatMap(entry -> List.of(entry.identity(), Definition.topicIdentity(entry.get("topic"))).stream())
+                .flatMap(entry -> List.of(
+                        entry.identity(),
+                        Definition.topicIdentity(entry.get("topic")),
+                        List.of("queue", entry.get("queue")))
+                        .stream())
                 .collect(Collectors.toSet());
         return new ServerDefinitions(connection, named::contains).read(file.hasAccessRules());
     }
@@ -94,6 +100,8 @@ public final class ServerDefinitions {
         Map<String, String> fields = new LinkedHashMap<>(Map.of("name", cell(row, "name")));
         DestinationSetting.keys().stream().filter(row::containsKey).forEach(key -> fields.put(key, cell(row, key)));
         fields.remove("stream");
+        fields.remove("bound"); // its bindings set it
+
         fields.remove("paused", "false"); // importing an old file must not resume a queue that was paused since
         if (section == Section.TOPICS) {
             fields.remove("partitions");
@@ -132,10 +140,26 @@ public final class ServerDefinitions {
             List.of("topic", "subscription", "client-id").forEach(key -> fields.put(key, cell(row, key)));
             fields.remove("client-id", "");
             fields.put("shared", String.valueOf(cell(row, "kind").startsWith("shared")));
-            if (cell(row, "kind").endsWith("shared-durable")
+            Optional<Binding> binding =
+                    Binding.of(cell(row, "topic"), cell(row, "client-id"), cell(row, "subscription"));
+            if (binding.isPresent()) {
+                readBinding(binding.get(), fields);
+            } else if (cell(row, "kind").endsWith("shared-durable")
                     && wanted.test(new Definition(Section.SUBSCRIPTIONS, fields).identity())) {
                 stat(AdminVerb.SUBSCRIPTION_STAT, fields).ifPresent(found -> entries.add(subscription(fields, found)));
             }
+        }
+    }
+
+    private void readBinding(Binding binding, Map<String, String> subscription) throws JMSException {
+        Map<String, String> fields = new LinkedHashMap<>(Map.of("topic", binding.topic()));
+        fields.put("queue", binding.queue());
+        if (wanted.test(new Definition(Section.BINDINGS, fields).identity())) {
+            stat(AdminVerb.SUBSCRIPTION_STAT, subscription).ifPresent(row -> {
+                fields.put("selector", cell(row, "selector"));
+                fields.remove("selector", "");
+                entries.add(new Definition(Section.BINDINGS, fields));
+            });
         }
     }
 

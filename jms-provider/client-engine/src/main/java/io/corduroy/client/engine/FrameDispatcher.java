@@ -5,7 +5,9 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Dispatches each server frame to the component that handles it. */
 final class FrameDispatcher implements ServerFrame.Handler {
@@ -247,6 +249,30 @@ final class FrameDispatcher implements ServerFrame.Handler {
         if (outbox.forgetRoutes(frame.partition())) {
             requests.uplink.send(new ClientFrame.RoutesForgotten(frame.partition(), frame.round()));
         }
+    }
+
+    @Override
+    public void onForgetDestinations(ServerFrame.ForgetDestinations frame) {
+        int partition = frame.partition();
+        Set<Integer> ids = new HashSet<>(frame.destinationIds());
+        for (DestinationState used : registry.destinationsInUseOn(partition)) {
+            if (ids.remove(used.id)) { // opening it cancels the deletion, whatever the response
+                requests.sendNow(new Request(
+                        partition,
+                        Request.Repetition.PER_LINK,
+                        id -> new ClientFrame.OpenDestination(partition, id, used.storedName, false),
+                        response -> {},
+                        failure -> {}));
+            }
+        }
+        for (DestinationState unused : registry.destinationsOn(partition)) {
+            if (ids.contains(unused.id)) {
+                unused.invalidate();
+                registry.invalidate(unused.name);
+                outbox.onDestinationDeleted(unused.name);
+            }
+        }
+        requests.uplink.send(new ClientFrame.RoutesForgotten(partition, frame.round()));
     }
 
     @Override

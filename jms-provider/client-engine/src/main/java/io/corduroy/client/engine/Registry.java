@@ -371,6 +371,14 @@ final class Registry {
         }
     }
 
+    /** Those of the consumers and the unconfirmed sends, in order of discovery. Some may have been evicted. */
+    Set<DestinationState> destinationsInUseOn(int partition) {
+        Set<DestinationState> used = new LinkedHashSet<>();
+        consumersOn(partition).forEach(consumer -> used.add(consumer.destination));
+        producersOn(partition).forEach(producer -> used.addAll(producer.destinationsInUse()));
+        return used;
+    }
+
     List<DestinationState> destinationsOn(int partition) {
         List<DestinationState> found = new ArrayList<>();
         for (DestinationState destination : destinations.values()) {

@@ -9,7 +9,6 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Attached;
 import io.corduroy.protocol.frame.ServerFrame.DestinationOpened;
 import io.corduroy.protocol.frame.ServerFrame.ProducerOpened;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,6 +82,8 @@ final class Resumption {
     private void onAttached(Attachment attachment, Attached attached) {
         if (attached.known() && attached.client() != attachment.client()) {
             forgetDestinations(attachment.partition); // its first attachment was never committed
+        } else if (!attached.known() && attachment.client() != 0 && !attachment.wasEverLive()) {
+            forgetDestinations(attachment.partition); // it has expired during its first restoration
         }
         attachment.onRestoring(attached.client());
         boolean forgotten = attachment.wasEverLive() && !attached.known();
@@ -185,18 +186,13 @@ final class Resumption {
         for (DestinationState destination : registry.destinationsOn(partition)) {
             destination.state = DestinationState.State.CLOSED;
         }
+        registry.producersOn(partition)
+                .forEach(producer -> producer.destinationsInUse().forEach(DestinationState::invalidate));
         outbox.forgetRoutes(partition); // the broker gathers topics without asking a client that it does not know
     }
 
     private Set<DestinationState> destinationsToReopen(Attachment attachment) {
-        Set<DestinationState> needed =
-                new LinkedHashSet<>(); // identity: DestinationState has no equals; order of discovery
-        for (ConsumerState consumer : registry.consumersOn(attachment.partition)) {
-            needed.add(consumer.destination);
-        }
-        for (ProducerState producer : registry.producersOn(attachment.partition)) {
-            needed.addAll(producer.destinationsInUse());
-        }
+        Set<DestinationState> needed = registry.destinationsInUseOn(attachment.partition);
         for (DestinationState destination : registry.destinationsOn(attachment.partition)) {
             if (destination.state == DestinationState.State.OPENING
                     || !destination.waiting.isEmpty()

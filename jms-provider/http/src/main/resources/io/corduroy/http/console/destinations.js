@@ -10,11 +10,12 @@ import {counted, duration, number, rateMeter} from './format.js';
 import {groupsOfStream} from './groups.js';
 import {messageBrowser, sendButton} from './messages.js';
 import {forkButton, rewindButton} from './replay.js';
-import {SUBSCRIBER_COLUMNS, bindingNote, destinationLink, isBinding, patternOf, wildcardNote} from './routing.js';
+import {SUBSCRIBER_COLUMNS, bindingNote, bindingTable, destinationLink, isBinding, patternOf, wildcardNote} from './routing.js';
 import {addPartitionsButton, lagTable, offsetTable, trimButton} from './streams.js';
 import {actions, amount, table, text, unsorted} from './table.js';
 
 const STREAM_SETTINGS = ['compact', 'compaction-lag', 'tombstone-retention', 'discard-when-full'];
+const NOT_OF_QUEUES = ['stream', 'bound', 'subscription-idle-time', ...STREAM_SETTINGS];
 const IF_IDLE = ['if-idle', 'with-messages'];
 const isCompacted = row => ['true', 'with-retention'].includes(row?.compact);
 
@@ -59,12 +60,12 @@ const evenPlacement = () => field('even-placement',
   });
 
 const createButton = (noun, kind, options) => action(`Create ${noun}`, `${kind}/create`,
-  {style: 'primary', omit: ['stream'], done: (result, {name}) => `Created ${name}.`, ...options});
+  {style: 'primary', omit: ['stream', 'bound', 'delete-after-idle'], done: (result, {name}) => `Created ${name}.`, ...options});
 
 export const queues = () => ({
   title: 'Queues',
   buttons: [
-    createButton('queue', 'queue', {main: ['name', 'partitions'], omit: ['stream', ...STREAM_SETTINGS], extra: evenPlacement}),
+    createButton('queue', 'queue', {main: ['name', 'partitions'], omit: NOT_OF_QUEUES, extra: evenPlacement}),
     deleteIdleButton('queue'),
   ],
   parts: [queueTable('All queues')],
@@ -73,7 +74,7 @@ export const queues = () => ({
 export const topics = () => ({
   title: 'Topics',
   buttons: [
-    createButton('topic', 'topic', {main: ['name'], omit: []}),
+    createButton('topic', 'topic', {main: ['name'], omit: ['bound']}),
     createButton('stream', 'topic', {
       summary: 'Create a topic that retains its messages, by default for 7 days, and gives each an offset.',
       fixed: {stream: true}, main: ['name', 'partitions', 'retention-time', 'compact'], extra: evenPlacement,
@@ -101,7 +102,7 @@ function destinationPage(kind, name, {title = name, buttons, parts, onStat}) {
       ...current['blocked-producers'] > 0 && {'Blocked producers': number(current['blocked-producers'])},
     }));
   });
-  const omit = kind === 'topic' ? ['stream', 'partitions'] : ['stream', ...STREAM_SETTINGS]; // adding partitions needs a confirmation
+  const omit = kind === 'topic' ? ['stream', 'bound', 'partitions'] : NOT_OF_QUEUES; // adding partitions needs a confirmation
   const settings = button('Settings', () => ask(`${kind}/alter`,
     {title: `Settings of ${name}`, verb: 'Save', fixed: {name}, omit, current, done: () => 'Saved the settings.'}));
   const remove = action('Delete', `${kind}/delete`, {
@@ -133,7 +134,7 @@ export function queue({name = ''}) {
   });
   return destinationPage('queue', name, {
     buttons: [sendButton('queue', name), browser.buttons, rewindButton('queue', name, {name}), forkButton(name), pause],
-    parts: [bindingNote(name), diagnosis(name), charts, browser],
+    parts: [bindingNote(name), diagnosis(name), charts, browser, bindingTable({queue: name})],
     onStat(row) {
       verb = row.paused === 'true' ? 'Resume' : 'Pause';
       fill(pause, verb);
@@ -161,7 +162,7 @@ function subscriptionTable(name, isStream) {
   }
   return table({
     title: 'Subscriptions', operation: 'subscription/list', body: {topic: name}, keys: ['subscription', 'client-id', 'kind'],
-    empty: 'There are no subscriptions.',
+    empty: 'There are no subscriptions.', prepare: rows => rows.filter(row => row['client-id'] !== 'corduroy.binding'),
     columns: [...SUBSCRIBER_COLUMNS, amount('messages'), amount('consumers'), IDLE, actions(row => row.kind.endsWith('durable') && buttons(row))],
   });
 }
@@ -176,12 +177,13 @@ export async function topic({name = ''}) {
     buttons: [
       !pattern && sendButton('topic', name),
       action('Subscribe', 'subscription/create', {fixed: {topic: name}, done: (result, {subscription}) => `Created ${subscription}.`}),
+      action('Bind queue', 'topic/bind', {fixed: {topic: name}, done: (result, {queue}) => `Bound ${queue}.`}),
       isStream && addPartitionsButton(name),
       isStream && stat?.compact !== 'true' && trimButton(name),
     ],
     parts: [
       pattern && wildcardNote(pattern), isStream && offsetTable(name, stat?.compact), isStream && groupsOfStream(name),
-      subscriptionTable(name, isStream), isStream && lagTable(name), !pattern && messageBrowser('topic', name, isStream),
+      subscriptionTable(name, isStream), bindingTable({topic: name}), isStream && lagTable(name), !pattern && messageBrowser('topic', name, isStream),
     ],
     onStat: row => ({
       ...isStream && {Partitions: row.partitions},

@@ -1,8 +1,9 @@
 // Explains the reserved names behind wildcard subscriptions and virtual topics.
 
 import {rowsOf} from './api.js';
+import {action} from './dialogs.js';
 import {badge, fill, h, link, panel} from './dom.js';
-import {text} from './table.js';
+import {actions, table, text} from './table.js';
 
 const WILDCARD_PREFIX = 'corduroy.wildcard:';
 const BINDING_CLIENT_ID = 'corduroy.virtual-topic';
@@ -29,6 +30,17 @@ export const SUBSCRIBER_COLUMNS = [
   forBindings(text('client-id'), () => '–'),
   forBindings(text('kind'), () => 'virtual-topic queue'),
 ];
+
+/** The bindings of a `topic` or `queue`. */
+export const bindingTable = body => table({
+  title: 'Bindings', operation: 'topic/bindings', body, keys: ['topic', 'queue'], empty: 'There are no bindings.',
+  columns: [
+    ...['topic', 'queue'].map(kind => ({...text(kind), cell: row => destinationLink(kind, row[kind])})), text('selector'),
+    actions(({topic, queue}) => action('Unbind', 'topic/unbind', {
+      subject: queue, fixed: {topic, queue}, confirm: 'The queue gets no further messages of this topic.', done: () => `Unbound ${queue}.`,
+    })),
+  ],
+});
 
 export const wildcardNote = pattern => ({
   element: h('div', {class: 'card'}, h('p', {}, 'These subscriptions receive the messages of every topic that matches ',

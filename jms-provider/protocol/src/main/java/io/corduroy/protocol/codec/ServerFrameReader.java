@@ -6,6 +6,8 @@ import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.MalformedFrameException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Decodes server frames; the inverse of {@link ServerFrameWriter}. Constructor arguments are in wire order, which
@@ -138,6 +140,16 @@ final class ServerFrameReader {
 
     static ServerFrame nearLimit(FieldReader in) throws MalformedFrameException {
         return new ServerFrame.NearLimit(in.number("partition"), in.longNumber("producer"), in.longNumber("sequence"));
+    }
+
+    static ServerFrame forgetDestinations(FieldReader in) throws MalformedFrameException {
+        int partition = in.number("partition");
+        long round = in.longNumber("round");
+        List<Integer> ids = new ArrayList<>();
+        for (int left = in.number("destinations", ServerFrame.ForgetDestinations.MAX_IDS); left > 0; left--) {
+            ids.add(in.number("destination"));
+        }
+        return new ServerFrame.ForgetDestinations(partition, round, ids);
     }
 
     static ServerFrame forgetRoutes(FieldReader in) throws MalformedFrameException {

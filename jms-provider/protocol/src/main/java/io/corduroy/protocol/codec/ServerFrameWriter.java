@@ -126,6 +126,14 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     }
 
     @Override
+    public void onForgetDestinations(ServerFrame.ForgetDestinations frame) {
+        out.number("partition", frame.partition())
+                .number("round", frame.round())
+                .number("destinations", frame.destinationIds().size());
+        frame.destinationIds().forEach(id -> out.number("destination", id));
+    }
+
+    @Override
     public void onForgetRoutes(ServerFrame.ForgetRoutes frame) {
         out.number("partition", frame.partition()).number("round", frame.round());
     }

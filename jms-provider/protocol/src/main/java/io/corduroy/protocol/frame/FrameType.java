@@ -76,6 +76,7 @@ public enum FrameType {
     REAUTHENTICATED(84, V3, ServerFrame.Reauthenticated.class),
     MIRROR_REPLY(85, V3, ServerFrame.MirrorReply.class),
     LOGIN_PROOF(86, ProtocolVersion.V5, ServerFrame.LoginProof.class),
+    FORGET_DESTINATIONS(88, ProtocolVersion.V5, ServerFrame.ForgetDestinations.class),
     DESTINATION_DELETED(89, V2, ServerFrame.DestinationDeleted.class),
     APPENDED(100, V2, ServerFrame.Appended.class),
     GROUP_REPLY(101, V2, ServerFrame.GroupReply.class),

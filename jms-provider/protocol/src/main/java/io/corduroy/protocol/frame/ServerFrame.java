@@ -53,6 +53,9 @@ public sealed interface ServerFrame extends Frame {
 
         default void onForgetRoutes(ForgetRoutes frame) {}
 
+        /** A client that ignores it keeps those destinations from being deleted. */
+        default void onForgetDestinations(ForgetDestinations frame) {}
+
         default void onAppended(Appended frame) {}
 
         default void onGroupReply(GroupReply frame) {}
@@ -358,6 +361,26 @@ public sealed interface ServerFrame extends Frame {
         @Override
         public void dispatch(Handler handler) {
             handler.onForgetRoutes(this);
+        }
+    }
+
+    /**
+     * Idle destinations are about to be deleted. The client opens those again that it is using, forgets the IDs of the others, and
+     * then responds with {@link ClientFrame.RoutesForgotten}. Since protocol version 5.
+     */
+    record ForgetDestinations(int partition, long round, List<Integer> destinationIds) implements ServerFrame {
+
+        /** The most IDs in one frame. */
+        public static final int MAX_IDS = 1_024;
+
+        /** Copies the list. */
+        public ForgetDestinations {
+            destinationIds = List.copyOf(destinationIds);
+        }
+
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onForgetDestinations(this);
         }
     }
 

@@ -137,6 +137,7 @@ final class SampleFrames {
                 new ServerFrame.SendRejected(1, 20, 25, ErrorCode.RESOURCE_EXHAUSTED, "full"),
                 new ServerFrame.NearLimit(1, 20, 26),
                 new ServerFrame.ForgetRoutes(2, 300),
+                new ServerFrame.ForgetDestinations(2, 300, List.of(7, 200)),
                 new ServerFrame.PieceConfirmed(1, 20, 21, 3),
                 new ServerFrame.Deliver(
                         1,

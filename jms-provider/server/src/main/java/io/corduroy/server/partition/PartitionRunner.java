@@ -235,6 +235,11 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     }
 
     @Override
+    public long monotonicMs(long wallClockMs) {
+        return turns.clockMs instanceof SystemClock clock ? clock.monotonicMs() : wallClockMs;
+    }
+
+    @Override
     public long servingSinceMs() {
         return servingSinceMs;
     }

@@ -192,6 +192,13 @@ final class VerbInputs implements Catalogue {
                         TOPIC_STAT,
                         TOPIC_DELETE),
                 input("a compacted stream with many keys", VerbInputs::manyKeys, TOPIC_ALTER, STREAM_OFFSETS),
+                input(
+                        "many bindings",
+                        VerbInputs::manyBindings,
+                        AdminVerb.TOPIC_BIND,
+                        AdminVerb.TOPIC_BINDINGS,
+                        AdminVerb.TOPIC_UNBIND),
+                input("many idle queues", VerbInputs::manyIdleQueues, QUEUE_CREATE),
                 input("deep backlogs", VerbInputs::deepBacklogs, STREAM_TRIM, SUBSCRIPTION_DELETE, TOPIC_DELETE),
                 input(
                                 "many destinations",
@@ -495,6 +502,52 @@ final class VerbInputs implements Catalogue {
                                 .get(0)
                                 .get("stored")));
         calls.must(TOPIC_DELETE, "name", "keyed", "force", "true");
+    }
+
+    /** One topic feeds many queues through costly selectors, and many topics feed one queue. */
+    private static void manyBindings(Target target, AdminCalls calls) throws Exception {
+        String name = "b".repeat(DestinationName.MAX_NAME_LENGTH - 5);
+        String selector = "s LIKE '%b%' OR ".repeat(100) + "TRUE";
+        int count = Target.size(8, 300);
+        for (int i = 0; i <= count; i++) {
+            calls.must(TOPIC_CREATE, "name", name + i);
+            calls.must(QUEUE_CREATE, "name", name + i);
+        }
+        for (int i = 1; i <= count; i++) {
+            calls.must(AdminVerb.TOPIC_BIND, "topic", name + 0, "queue", name + i, "selector", selector);
+            calls.must(AdminVerb.TOPIC_BIND, "topic", name + i, "queue", name + 0);
+        }
+        try (JMSContext jms = target.factory().createContext(JMSContext.SESSION_TRANSACTED)) {
+            for (int i = 0; i < 100; i++) {
+                jms.createProducer().setProperty("s", "a".repeat(2_000)).send(jms.createTopic(name + 0), "");
+            }
+            jms.commit();
+        }
+        assertThat(calls.flood(2, AdminVerb.TOPIC_UNBIND, "topic", name + 0, "queue", name + 1))
+                .isPositive();
+        assertThat(calls.must(QUEUE_STAT, "name", name + 1).get(0)).containsEntry("messages", "100");
+        assertThat(calls.flood(CALLERS, AdminVerb.TOPIC_BIND, "topic", name + 0, "queue", name + 1))
+                .isPositive();
+        assertThat(calls.flood(CALLERS, AdminVerb.TOPIC_BINDINGS)).isPositive();
+        for (int i = 0; i <= count; i++) {
+            calls.must(QUEUE_DELETE, "name", name + i, "force", "true");
+        }
+        assertThat(calls.must(AdminVerb.TOPIC_BINDINGS)).isEmpty();
+        for (int i = 0; i <= count; i++) {
+            calls.must(TOPIC_DELETE, "name", name + i);
+        }
+    }
+
+    private static void manyIdleQueues(Target target, AdminCalls calls) throws Exception {
+        String idle = Target.size(1, 10_000) + "ms";
+        assertThat(untilRefused(
+                        Target.size(100, 10_000),
+                        16,
+                        i -> calls.tries(QUEUE_CREATE, arguments("name", "idle." + i, "delete-after-idle", idle))))
+                .isPositive();
+        Await.until(
+                "the idle queues are gone",
+                () -> calls.must(QUEUE_LIST, "pattern", "idle.*", "limit", "1").isEmpty());
     }
 
     private static void deepBacklogs(Target target, AdminCalls calls) throws Exception {

@@ -116,6 +116,9 @@ public final class AdminOperation {
                         () -> steps.statHome(name, new SubscriptionShares(steps, request)::statOrDelete));
             case SUBSCRIPTION_STAT ->
                 steps.locateSubscription(name, request, new SubscriptionShares(steps, request)::statOrDelete);
+            case TOPIC_BIND, TOPIC_UNBIND ->
+                RoutingSteps.changeBinding(
+                        steps, request, step -> new AdminOperation(engine, onServer, step).withTimer(timer));
             case TOPIC_LAYOUT -> readLayouts(request);
             case MESSAGE_PURGE -> steps.stat(name, queue -> remove(request, name, queue.shares()));
             case MESSAGE_MOVE -> moveBetween(request, name.name(), request.required(AdminArgument.TO));

@@ -9,12 +9,11 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Turns a request into the steps of an {@link Attempt}. A change that needs only one record is sent directly. */
@@ -27,14 +26,14 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
     }
 
     /**
-     * Deletes a virtual-topic queue's binding first, or it would re-create the queue; then the home, so that no client
+     * Deletes a queue's bindings first, or they would re-create the queue; then the home, so that no client
      * finds the other shares.
      */
     void delete(DestinationName name) {
         Steps steps = attempt.steps();
         steps.stat(
                 name,
-                found -> unbinding(name, unbind -> {
+                found -> unbinding(found, unbind -> {
                     // Only a prepared step keeps clients out between the check of the idle time and the deletion.
                     boolean ifIdle = request.text(AdminArgument.IF_IDLE).isPresent();
                     if (found.others().isEmpty() && unbind.isEmpty() && !ifIdle) {
@@ -50,34 +49,33 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
                 }));
     }
 
-    private void unbinding(DestinationName name, Consumer<List<Step>> then) {
-        Optional<VirtualQueue> virtual = name.kind().isQueue() ? VirtualQueue.of(name.name()) : Optional.empty();
-        if (virtual.isEmpty()) {
-            then.accept(List.of());
-            return;
-        }
+    private void unbinding(DestinationInfo queue, Consumer<List<Step>> then) {
+        List<Step> all = new ArrayList<>();
+        RoutingSteps.findBindings(
+                attempt.steps(),
+                queue,
+                bindings -> Steps.inTurn(
+                        bindings.iterator(),
+                        (binding, next) -> addUnbinding(binding, all, next),
+                        () -> then.accept(all)));
+    }
+
+    private void addUnbinding(Map<String, String> binding, List<Step> all, Runnable next) {
         Steps steps = attempt.steps();
-        Map<String, String> binding = Map.of(
-                AdminArgument.TOPIC.key(),
-                virtual.get().topic().name(),
-                AdminArgument.SUBSCRIPTION.key(),
-                name.name(),
-                AdminArgument.CLIENT_ID.key(),
-                VirtualQueue.CLIENT_ID,
-                AdminArgument.SHARED.key(),
-                "true",
-                AdminArgument.FORCE.key(),
-                "true");
+        Map<String, String> forced = new TreeMap<>(binding);
+        forced.put(AdminArgument.FORCE.key(), "true");
+        AdminRequest deletion = new AdminRequest(AdminVerb.SUBSCRIPTION_DELETE, forced);
         new Steps(steps.engine(), Completion.of(steps::finish, failure -> {
                     if (failure.code() == ErrorCode.DESTINATION_UNKNOWN) {
-                        then.accept(List.of());
+                        next.run();
                     } else {
                         steps.completion().onFailed(failure);
                     }
                 }))
-                .statHome(
-                        virtual.get().topic(),
-                        topic -> then.accept(Step.onEach(topic.shares(), AdminVerb.SUBSCRIPTION_DELETE, binding)));
+                .statHome(deletion.destination(), topic -> {
+                    all.addAll(Step.onEach(topic.shares(), deletion.verb(), forced));
+                    next.run();
+                });
     }
 
     void alter(DestinationName name) {

@@ -17,6 +17,7 @@ public final class ListRows {
         return switch (request.verb()) {
             case QUEUE_LIST, TOPIC_LIST -> ShareRows.mergeByName(rows);
             case SUBSCRIPTION_LIST -> ShareRows.mergeSubscriptions(rows);
+            case TOPIC_BINDINGS -> ShareRows.mergeBy(rows, AdminColumn.TOPIC, AdminColumn.QUEUE);
             case CONNECTION_LIST -> ConnectionRows.merge(request, rows);
             case PRODUCER_LIST -> TrafficRows.mergeProducers(request, rows);
             case CONNECTION_RATES -> TrafficRows.mergeUsers(request, rows);

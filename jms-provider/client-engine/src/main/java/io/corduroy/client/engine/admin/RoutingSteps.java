@@ -2,15 +2,24 @@ package io.corduroy.client.engine.admin;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.routing.Binding;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** The extra administrative steps for wildcard topics and the queues of virtual topics. */
+/** The extra administrative steps for wildcard topics and bindings. */
 final class RoutingSteps {
     private RoutingSteps() {}
 
@@ -40,6 +49,67 @@ final class RoutingSteps {
                             rows -> unbind(steps, virtual.get(), () -> steps.finish(rows)),
                             steps.completion()::onFailed)));
         }
+    }
+
+    /** The queue is marked first: if the rest fails, a mark without a binding does no harm. */
+    static void changeBinding(
+            Steps steps,
+            AdminRequest request,
+            Function<Completion<List<Map<String, String>>>, AdminOperation> operation) {
+        Binding binding = new Binding(request.required(AdminArgument.TOPIC), request.required(AdminArgument.QUEUE));
+        Map<String, String> arguments = binding.arguments();
+        request.text(AdminArgument.SELECTOR).ifPresent(text -> arguments.put(AdminArgument.SELECTOR.key(), text));
+        AdminOperation change = operation.apply(Completion.of(steps::finish, failure -> {
+            switch (failure.code()) {
+                case SUBSCRIPTION_UNKNOWN ->
+                    steps.refuse(failure.code(), binding.target(), "is not bound to " + request.destination());
+                case SUBSCRIPTION_CONFLICT ->
+                    steps.refuse(failure.code(), binding.target(), "is already bound to " + request.destination());
+                default -> steps.completion().onFailed(failure);
+            }
+        }));
+        if (request.verb() == AdminVerb.TOPIC_UNBIND) {
+            change.execute(new AdminRequest(AdminVerb.SUBSCRIPTION_DELETE, arguments));
+            return;
+        }
+        AdminRequest mark = new AdminRequest(
+                AdminVerb.QUEUE_ALTER,
+                new TreeMap<>(
+                        Map.of(AdminArgument.NAME.key(), binding.queue(), DestinationSetting.BOUND.key(), "true")));
+        AdminOperation marking = operation.apply(steps.completion()
+                .after(marked -> change.execute(new AdminRequest(AdminVerb.SUBSCRIPTION_CREATE, arguments))));
+        openIfWildcard(
+                steps,
+                request.destination(),
+                () -> steps.statHome(request.destination(), topic -> marking.execute(mark)));
+    }
+
+    /** Calls back with the arguments that name each subscription which may feed a destination. */
+    static void findBindings(Steps steps, DestinationInfo queue, Consumer<List<Map<String, String>>> then) {
+        List<Map<String, String>> found = new ArrayList<>();
+        String name = queue.name().name();
+        VirtualQueue.of(name)
+                .filter(any -> queue.name().kind().isQueue())
+                .ifPresent(virtual -> found.add(Map.of(
+                        AdminArgument.TOPIC.key(),
+                        virtual.topic().name(),
+                        AdminArgument.SUBSCRIPTION.key(),
+                        name,
+                        AdminArgument.CLIENT_ID.key(),
+                        VirtualQueue.CLIENT_ID,
+                        AdminArgument.SHARED.key(),
+                        "true")));
+        if (!queue.name().kind().isQueue() || !"true".equals(queue.settings().get(DestinationSetting.BOUND.key()))) {
+            then.accept(found);
+            return;
+        }
+        steps.askAll(AdminVerb.TOPIC_BINDINGS, Map.of(AdminArgument.QUEUE.key(), name), rows -> {
+            rows.stream()
+                    .map(row -> row.getOrDefault(AdminColumn.TOPIC.key(), ""))
+                    .distinct()
+                    .forEach(topic -> found.add(new Binding(topic, name).arguments()));
+            then.accept(found);
+        });
     }
 
     private static void unbind(Steps steps, VirtualQueue virtual, Runnable then) {

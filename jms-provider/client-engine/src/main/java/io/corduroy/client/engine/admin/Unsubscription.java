@@ -8,6 +8,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.operation.OperationCall;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
  * Deletes a durable subscription on all its shares, for a partition that has received an {@code Unsubscribe} frame.
  *
  * @param asker that partition
- * @param ticket by which the asker checks that its client still waits
+ * @param ticket by which the asker checks that its client still waits; empty if the subscription is deleted for being idle
  */
 record Unsubscription(Steps steps, AdminRequest request, int asker, String ticket) {
     private static final Set<ErrorCode> MISSING = Set.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SUBSCRIPTION_UNKNOWN);
@@ -38,7 +39,9 @@ record Unsubscription(Steps steps, AdminRequest request, int asker, String ticke
             refuseAsStray(search);
             return;
         }
-        Map<String, String> arguments = request.arguments();
+        Map<String, String> arguments = new LinkedHashMap<>(request.arguments());
+        arguments.remove(AdminArgument.IF_IDLE.key());
+        arguments.remove(AdminArgument.WITH_MESSAGES.key());
         Steps.inTurn(
                 topic.shares().iterator(),
                 (share, next) ->

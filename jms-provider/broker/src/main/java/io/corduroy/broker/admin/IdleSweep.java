@@ -1,0 +1,87 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.destination.TopicMoves;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+
+/** Finds the destinations and subscriptions whose idle time has passed, in slices. Runs on the leader. */
+public final class IdleSweep {
+
+    private static final int MIN_PAUSE_MS = 20;
+    private static final int MAX_PAUSE_MS = 1_000;
+    private static final int ITEMS_PER_TURN = 256;
+
+    private final PartitionState state;
+    private final Journal journal;
+    private final Effects shell;
+    private final IdleDestinations destinations;
+    private final IdleSubscriptions subscriptions;
+    private int lastId;
+    /** The shortest idle time of this pass, which is the pause before the next. */
+    private long pauseMs = MAX_PAUSE_MS;
+    /** By the monotonic clock. */
+    private long dueMs = Long.MIN_VALUE;
+
+    public IdleSweep(PartitionContext context, AttachedClients clients, Deletions deletions, TopicMoves moves) {
+        this.state = context.state();
+        this.journal = context.journal();
+        this.shell = context.shell();
+        IdleRules rules = new IdleRules(state, clients, deletions);
+        this.destinations = new IdleDestinations(context, rules, moves);
+        this.subscriptions = new IdleSubscriptions(context, rules);
+    }
+
+    public IdleDestinations destinations() {
+        return destinations;
+    }
+
+    /** Called on every turn. */
+    public void run() {
+        subscriptions.run();
+        if (destinations.isInRound()) {
+            destinations.advance();
+        } else if (state.uses().nowMs() >= dueMs) {
+            search();
+        }
+    }
+
+    private void search() {
+        for (int left = ITEMS_PER_TURN; left > 0 && !destinations.isFull(); ) {
+            Destination next = state.nextWithIdleTime(lastId);
+            if (next == null) {
+                dueMs = state.uses().nowMs() + Math.max(MIN_PAUSE_MS, pauseMs);
+                pauseMs = MAX_PAUSE_MS;
+                lastId = 0;
+                destinations.beginRound();
+                return;
+            }
+            lastId = next.id();
+            left -= 1 + next.subscriptions().size();
+            subscriptions.offer(next);
+            if (next.deleteAfterIdleMs() > 0) {
+                pauseMs = Math.min(pauseMs, next.deleteAfterIdleMs());
+                destinations.offer(next);
+            }
+        }
+        if (destinations.isFull()) {
+            destinations.beginRound();
+        }
+        shell.continueSoon();
+    }
+
+    /** When {@link #run} is due without any other event. */
+    public long nextDueMs() {
+        if (destinations.isInRound()) {
+            return journal.nowMs() + MAX_PAUSE_MS;
+        }
+        long nowMs = state.uses().nowMs();
+        return state.nextWithIdleTime(0) == null
+                ? Long.MAX_VALUE
+                : journal.nowMs() + (Math.max(dueMs, nowMs + 1) - nowMs);
+    }
+}
