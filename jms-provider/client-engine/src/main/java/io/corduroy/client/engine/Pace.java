@@ -17,6 +17,8 @@ final class Pace {
     private long roundTripMs;
     private long sinceMs;
     private long taken;
+    private long recentSinceMs;
+    private long recent;
     private boolean afterGap;
     private boolean steady;
 
@@ -37,10 +39,24 @@ final class Pace {
         roundTripMs = Math.max(0, Math.min(ms, Math.min(roundTripMs + ROUND_TRIP_STEP_MS, MAX_ROUND_TRIP_MS)));
     }
 
+    /** Counts taken messages, also between waits for more, and returns how many the current period has had. */
+    long recentAfter(long count, long nowMs) {
+        if (nowMs - recentSinceMs >= periodMs() || recent == 0) {
+            recentSinceMs = nowMs;
+            recent = 0;
+        }
+        recent += count;
+        return recent;
+    }
+
+    private long periodMs() {
+        return 2 * (roundTripMs + SHORT_WHILE_MS);
+    }
+
     /** Counts taken messages and returns the window for them. It rises at once, so a pause costs a fast application nothing. */
     long windowAfter(long count, long window, long nowMs) {
         taken += count;
-        long periodMs = 2 * (roundTripMs + SHORT_WHILE_MS);
+        long periodMs = periodMs();
         long elapsedMs = nowMs - sinceMs;
         if (elapsedMs < periodMs) {
             steady = false;

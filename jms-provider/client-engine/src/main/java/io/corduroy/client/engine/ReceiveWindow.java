@@ -139,7 +139,9 @@ final class ReceiveWindow {
 
     void onTaken(long count) {
         buffered = Math.max(0, buffered - count);
-        if (buffered == 0 && usedUp) {
+        // Credit that is renewed as messages arrive is never used up, even if it is the limit.
+        boolean outrun = count > 0 && !paused && pace.recentAfter(count, nowMs) > size;
+        if (buffered == 0 && (usedUp || outrun)) {
             usedUp = false;
             fit(2L * size);
         }
