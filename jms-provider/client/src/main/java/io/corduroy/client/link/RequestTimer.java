@@ -32,6 +32,7 @@ final class RequestTimer {
 
     void onSent(ClientFrame frame) {
         if (frame instanceof ClientFrame.Credit credit && credit.add() > 0) {
+            pacing.onCredit(credit.add(), clockNs.getAsLong());
             onCredit(credit);
         } else if (requestId == 0 && frame instanceof ClientFrame.Command command && command.requestId() != 0) {
             requestId = command.requestId();

@@ -45,8 +45,11 @@ public final class SendWindow {
      * sender that the broker blocks can still fill its window. An interrupt ends it and is kept.
      */
     @SuppressWarnings("WaitNotInLoop") // the next send checks again
-    public synchronized void yieldTo(SendPacing pacing) {
-        if (count >= SendPacing.MIN_UNCONFIRMED && !closed && !stalled && pacing.holdsBack(count, System.nanoTime())) {
+    public synchronized void yieldTo(SendPacing pacing, boolean persistent) {
+        if (count >= SendPacing.MIN_UNCONFIRMED
+                && !closed
+                && !stalled
+                && pacing.holdsBack(count, persistent, System.nanoTime())) {
             onFull.run();
             stalled = true;
             try {

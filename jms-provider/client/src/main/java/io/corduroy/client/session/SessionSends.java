@@ -231,7 +231,7 @@ public final class SessionSends {
                     encoded);
             id = setHeaders(ours, message, to, request, lane.identity);
             // Last: nothing may throw between this and the post that releases it.
-            enterWindow(encoded.remaining(), listener);
+            enterWindow(encoded.remaining(), settings.persistent(), listener);
             posted = new Posted(
                     request,
                     to.name,
@@ -255,9 +255,9 @@ public final class SessionSends {
     }
 
     /** The end of the connection empties the window, which a waiting sender must not take for room. */
-    private void enterWindow(int bytes, @Nullable CompletionListener listener) throws JMSException {
+    private void enterWindow(int bytes, boolean persistent, @Nullable CompletionListener listener) throws JMSException {
         if (!transacted) { // a transaction's confirmations linger until its commit
-            window.yieldTo(core.pacing());
+            window.yieldTo(core.pacing(), persistent);
         }
         window.acquire(bytes);
         try {

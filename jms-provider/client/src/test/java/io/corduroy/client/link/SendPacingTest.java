@@ -94,6 +94,18 @@ class SendPacingTest {
         }
     }
 
+    @Test
+    void nonPersistentSendsYieldInProportionToWhatConsumersTake() {
+        request(1);
+        timer.onSent(new ClientFrame.Credit(1, 7, 512));
+
+        pass(50);
+        assertThat(pacing.holdsBack(256, false, nowNs)).isTrue();
+        assertThat(limit()).as("persistent sends").isEqualTo(FULL_WINDOW);
+        pass(2);
+        assertThat(pacing.holdsBack(FULL_WINDOW, false, nowNs)).isFalse();
+    }
+
     private void request(long tookMs) {
         timer.onSent(new ClientFrame.Drain(1, ++requests, 7));
         pass(tookMs);
@@ -112,7 +124,7 @@ class SendPacingTest {
 
     private int limit() {
         return IntStream.range(0, FULL_WINDOW)
-                .filter(unconfirmed -> pacing.holdsBack(unconfirmed, nowNs))
+                .filter(unconfirmed -> pacing.holdsBack(unconfirmed, true, nowNs))
                 .findFirst()
                 .orElse(FULL_WINDOW);
     }
