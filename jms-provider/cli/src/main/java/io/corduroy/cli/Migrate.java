@@ -81,6 +81,12 @@ final class Migrate extends Action.OnServer {
     @SuppressWarnings("NullAway.Init") // required
     private DurationArgument idle;
 
+    @Option(
+            names = "--follow",
+            description =
+                    "Keep moving new messages, and reconnect to either broker, until stopped with Ctrl-C or SIGTERM.")
+    private boolean follow;
+
     @Option(names = "--ignore-delayed", description = "Resume even though the Artemis queue has delayed messages.")
     private boolean ignoreDelayed;
 
@@ -92,7 +98,11 @@ final class Migrate extends Action.OnServer {
     private Optional<Integer> statedAttempts = Optional.empty();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
+        if (follow && spec.commandLine().getParseResult().hasMatchedOption("--wait")) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--wait does not apply to --follow, which runs until it is stopped");
+        }
         if (!queue.isQueue()) {
             throw new CommandFailure(ExitCode.USAGE, "only a queue can be migrated");
         }
@@ -107,42 +117,72 @@ final class Migrate extends Action.OnServer {
                 throw new CommandFailure(ExitCode.NOT_FOUND, "cannot read --client-jar " + jar);
             }
         }
-        ClassLoader previous = Thread.currentThread().getContextClassLoader();
         // The library stays open: the client's threads load classes after its connection is closed.
         ClientLibrary library = new ClientLibrary(jars);
+        if (!follow) {
+            return connected(library, this::moveAll);
+        }
+        Following following = new Following(spec.commandLine().getErr());
+        return following.run(() -> connected(library, migration -> {
+            if (!migration.follow(ignoreDelayed, following)) {
+                spec.commandLine()
+                        .getErr()
+                        .println("the source still has messages; run the command again to move them");
+            }
+            printTotal(following.moved());
+        }));
+    }
+
+    private interface Work {
+        void run(Migration migration) throws JMSException, IOException;
+    }
+
+    private int connected(ClientLibrary library, Work work) {
+        ClassLoader previous = Thread.currentThread().getContextClassLoader();
         try {
-            return server.run(connection -> migrate(connection, library));
+            return server.run(connection -> migrate(connection, library, work));
         } finally {
             Thread.currentThread().setContextClassLoader(previous);
         }
     }
 
-    private int migrate(AdminConnection connection, ClientLibrary library) throws JMSException {
+    private int migrate(AdminConnection connection, ClientLibrary library, Work work) throws JMSException {
         Thread.currentThread().setContextClassLoader(library);
         PrintWriter err = spec.commandLine().getErr();
-        Progress progress = new Progress(err, "migrated", "messages");
         DestinationArgument target = to.orElse(queue);
         String secret = password.orElse(System.getenv().getOrDefault("CORDUROY_FROM_PASSWORD", ""));
-        boolean empty;
         try (Connection from = broker.connect(library, url, user.orElse(""), secret)) {
             Migration migration = new Migration(
                     broker.open(from, queue.name().name(), statedAttempts),
                     transfer.open(connection, "migrate " + queue, target),
                     UrlText.withoutPasswords(url.replaceAll("\\?[^,)]*", "")) + " " + target,
                     warning -> err.println(Printable.line(warning)));
-            empty = migration.run(Math.max(1, idle.ms()), ignoreDelayed, progress::add);
+            work.run(migration);
         } catch (IOException | TransactionRolledBackException e) {
             throw TransferOptions.interrupted(e);
         }
-        spec.commandLine().getOut().println("migrated " + progress.done() + " messages");
-        if (broker == SourceBroker.CLASSIC) {
-            err.println("messages in the source's scheduler are not included; run the command again when they are due");
-        }
+        return ExitCode.OK;
+    }
+
+    private void moveAll(Migration migration) throws JMSException, IOException {
+        Progress progress = new Progress(spec.commandLine().getErr(), "migrated", "messages");
+        boolean empty = migration.run(Math.max(1, idle.ms()), ignoreDelayed, progress::add);
+        printTotal(progress.done());
         if (!empty) {
             throw new CommandFailure(
                     ExitCode.CONFLICT,
                     "the source still has messages that are scheduled, paused or held by another consumer; run the command again later");
         }
-        return ExitCode.OK;
+    }
+
+    private void printTotal(long moved) {
+        spec.commandLine().getOut().println("migrated " + moved + " messages");
+        spec.commandLine().getOut().flush();
+        if (broker == SourceBroker.CLASSIC) {
+            spec.commandLine()
+                    .getErr()
+                    .println(
+                            "messages in the source's scheduler are not included; run the command again when they are due");
+        }
     }
 }

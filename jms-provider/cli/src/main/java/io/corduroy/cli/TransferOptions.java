@@ -18,14 +18,17 @@ final class TransferOptions {
         return new ResumableSender(connection, job, target.name(), keepDuplicates);
     }
 
+    static boolean isDuplicate(Throwable cause) {
+        return cause instanceof TransactionRolledBackException
+                && String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT).contains("duplicate");
+    }
+
     /** Adds the next step to a failure that interrupted a transfer. */
     static CommandFailure interrupted(Exception cause) {
         String problem = String.valueOf(cause.getMessage());
-        boolean duplicate = cause instanceof TransactionRolledBackException
-                && problem.toLowerCase(Locale.ROOT).contains("duplicate");
         return new CommandFailure(
                 ExitCode.FAILED,
-                problem + "\nrun the command again to resume" + (duplicate ? ", with --keep-duplicates" : ""),
+                problem + "\nrun the command again to resume" + (isDuplicate(cause) ? ", with --keep-duplicates" : ""),
                 cause);
     }
 }

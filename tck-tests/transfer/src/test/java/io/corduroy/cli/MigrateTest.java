@@ -120,6 +120,13 @@ class MigrateTest extends TransferFixture {
         List<String> command = command("secured", "artemis", from);
 
         assertThat(run(2, command.toArray())).contains("cannot read", "--from-max-delivery-attempts");
+        assertThat(run(2, Stream.concat(command.stream(), Stream.of("--follow")).toArray()))
+                .contains("cannot read");
+        assertThat(run(
+                        2,
+                        Stream.concat(command.stream(), Stream.of("--follow", "--wait=1s"))
+                                .toArray()))
+                .contains("--wait does not apply");
         assertThat(run(2, stating(0, command))).contains("-1 or at least 1");
         assertThat(run(2, stating(10, command("secured", "classic", from)))).contains("only to Artemis");
         assertThat(run(4, stating(1, command))).contains("1 delivery attempts");
@@ -253,7 +260,7 @@ class MigrateTest extends TransferFixture {
         return "tcp://127.0.0.1:" + LocalPorts.reserve();
     }
 
-    private static List<String> command(String queue, String kind, String from) {
+    static List<String> command(String queue, String kind, String from) {
         List<String> command = new ArrayList<>(List.of("migrate", queue, "--from", kind, "--from-url", from));
         Stream.of(CLASS_PATH.split(File.pathSeparator))
                 .filter(jar -> jar.endsWith(".jar"))

@@ -9,12 +9,16 @@ import io.corduroy.cli.transfer.ResumableSender;
 import io.corduroy.cli.transfer.SourceQueue;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.Delay;
 import io.corduroy.protocol.DestinationName;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -46,6 +50,44 @@ class MigrationCrashTest extends TransferFixture {
         }
     }
 
+    @Test
+    void followingDoesNotWaitUntilASteadyProducerFillsABatch() throws Exception {
+        Source source = new Source().reconnect(COUNT, 0);
+        source.paceNs = 60_000_000;
+        List<Long> batches = new ArrayList<>();
+        Migration.Observer untilIdle = new Migration.Observer() {
+            private boolean stopped;
+
+            @Override
+            public void onStarted() {}
+
+            @Override
+            public void onMoved(long count, long timestampMs) {
+                batches.add(count);
+            }
+
+            @Override
+            public void onIdle(boolean sourceIsEmpty) {
+                stopped = sourceIsEmpty;
+            }
+
+            @Override
+            public boolean isStopped() {
+                return stopped;
+            }
+        };
+
+        try (AdminConnection target = (AdminConnection) new CorduroyConnectionFactory(url).createConnection()) {
+            ResumableSender sender = new ResumableSender(
+                    target, "steady", new DestinationName(DestinationName.Kind.QUEUE, "steady"), false);
+            assertThat(new Migration(source, sender, "a", warning -> {}).follow(false, untilIdle))
+                    .isTrue();
+        }
+
+        assertThat(batches).hasSizeGreaterThan(1);
+        assertThat(depth("steady")).isEqualTo(COUNT);
+    }
+
     private static boolean migrate(String queue, String route, Source source) throws JMSException, IOException {
         try (AdminConnection target = (AdminConnection) new CorduroyConnectionFactory(url).createConnection()) {
             ResumableSender sender =
@@ -59,6 +101,7 @@ class MigrationCrashTest extends TransferFixture {
         private int next;
         private int batch;
         private int stepsToCrash;
+        private long paceNs;
 
         Source reconnect(int batchSize, int crashAt) {
             next = acknowledged;
@@ -84,6 +127,7 @@ class MigrationCrashTest extends TransferFixture {
             if (next == Math.min(COUNT, acknowledged + batch)) {
                 return Optional.empty();
             }
+            Delay.forNs(paceNs);
             String id = "m" + next++;
             return Optional.of(new Received(id, MessageCapture.ofCorduroy(session.createTextMessage(id))));
         }

@@ -19,15 +19,25 @@ import java.util.regex.Pattern;
 final class ArtemisDeliveryLimit {
     private static final Pattern LIMIT = Pattern.compile("maxDeliveryAttempts\\W*?(-?\\d+)");
 
+    private static final Pattern DELAY = Pattern.compile("redeliveryDelay\\W*[1-9]");
+
     /** Artemis omits a setting that has its default value from its response. */
     private static final int DEFAULT_LIMIT = 10;
 
-    private ArtemisDeliveryLimit() {}
+    private final String address;
+    private final int limit;
+
+    /** Also if the source does not report its redelivery delay. */
+    final boolean mayDelay;
+
+    private ArtemisDeliveryLimit(String address, int limit, boolean mayDelay) {
+        this.address = address;
+        this.limit = limit;
+        this.mayDelay = mayDelay;
+    }
 
     /** Checks the first message: redeliveries return to the head of the queue. */
-    static void requireSpareAttempt(Connection connection, Queue queue, String address, Optional<Integer> stated)
-            throws JMSException {
-        int limit = query(connection, address, stated);
+    void requireSpareAttempt(Connection connection, Queue queue) throws JMSException {
         try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
             Enumeration<?> messages = session.createBrowser(queue).getEnumeration();
             int used = messages.hasMoreElements()
@@ -42,7 +52,8 @@ final class ArtemisDeliveryLimit {
         }
     }
 
-    private static int query(Connection connection, String address, Optional<Integer> stated) throws JMSException {
+    static ArtemisDeliveryLimit query(Connection connection, String address, Optional<Integer> stated)
+            throws JMSException {
         try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
             Queue replies = session.createTemporaryQueue();
             Message request = session.createTextMessage(
@@ -57,16 +68,20 @@ final class ArtemisDeliveryLimit {
             if (session.createConsumer(replies).receive(30_000) instanceof TextMessage reply
                     && reply.getBooleanProperty("_AMQ_OperationSucceeded")) {
                 Matcher limit = LIMIT.matcher(reply.getText());
-                return limit.find() ? Integer.parseInt(limit.group(1)) : DEFAULT_LIMIT;
+                return new ArtemisDeliveryLimit(
+                        address,
+                        limit.find() ? Integer.parseInt(limit.group(1)) : DEFAULT_LIMIT,
+                        DELAY.matcher(reply.getText()).find());
             }
             throw new JMSException("the management request failed");
         } catch (JMSException e) {
-            return stated.orElseThrow(() -> new JMSException(
+            int limit = stated.orElseThrow(() -> new JMSException(
                     "cannot read the source's max-delivery-attempts for address " + address
                             + ", so an interruption could lose messages; give the source user the manage permission,"
                             + " or state the value with --from-max-delivery-attempts. Cause: " + e.getMessage(),
                     ErrorCode.INVALID_ARGUMENT.name(),
                     e));
+            return new ArtemisDeliveryLimit(address, limit, true);
         }
     }
 }

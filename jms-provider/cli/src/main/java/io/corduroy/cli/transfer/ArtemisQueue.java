@@ -30,6 +30,7 @@ final class ArtemisQueue implements SourceQueue {
     private final Session session;
     private final Object coreSession;
     private final Queue queue;
+    private final ArtemisDeliveryLimit redelivery;
     private final List<Object> unacknowledged = new ArrayList<>();
     private @Nullable MessageConsumer consumer;
 
@@ -51,8 +52,8 @@ final class ArtemisQueue implements SourceQueue {
                     "source queue " + name + " has consumers; stop them, or wait until their connections time out",
                     ErrorCode.IN_USE.name());
         }
-        ArtemisDeliveryLimit.requireSpareAttempt(
-                connection, queue, query("getAddress").toString(), statedAttempts);
+        redelivery = ArtemisDeliveryLimit.query(connection, query("getAddress").toString(), statedAttempts);
+        redelivery.requireSpareAttempt(connection, queue);
     }
 
     private Object query(String getter) throws JMSException {
@@ -66,6 +67,9 @@ final class ArtemisQueue implements SourceQueue {
     /** Messages that wait for a redelivery delay are counted but cannot be browsed. */
     @Override
     public void requireReturned() throws JMSException {
+        if (!redelivery.mayDelay) {
+            return;
+        }
         long hidden = (long) query("getMessageCount");
         try (QueueBrowser browser = session.createBrowser(queue)) {
             for (Enumeration<?> all = browser.getEnumeration(); hidden > 0 && all.hasMoreElements(); hidden--) {

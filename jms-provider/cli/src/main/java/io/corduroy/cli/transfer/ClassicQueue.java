@@ -56,7 +56,7 @@ final class ClassicQueue implements SourceQueue {
             return Optional.empty();
         }
         if (JmsBridge.unwrap(message).getClass().getSimpleName().equals("ActiveMQBlobMessage")) {
-            throw new JMSException(
+            throw new IOException(
                     "source message " + message.getJMSMessageID() + " is a BlobMessage; move it to another queue");
         }
         Map<String, String> properties = undecodedStrings(get(message, "getProperties"));
@@ -127,8 +127,14 @@ final class ClassicQueue implements SourceQueue {
         session.commit();
     }
 
+    /** A browser also ends if its connection fails. Opening a second one then throws. */
     @Override
     public boolean hasMessages() throws JMSException {
+        boolean found = browse();
+        return found || browse();
+    }
+
+    private boolean browse() throws JMSException {
         try (QueueBrowser browser = session.createBrowser(session.createQueue(name))) {
             return browser.getEnumeration().hasMoreElements();
         }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -22,6 +23,25 @@ import java.util.function.LongConsumer;
  * and the recorded IDs identify the messages to skip.
  */
 public final class Migration {
+    private static final long FOLLOW_IDLE_MS = 1_000;
+
+    /** How long a batch collects messages while following. Otherwise a steady producer's would wait until it is full. */
+    private static final long FOLLOW_BATCH_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Watches and ends {@link #follow}. */
+    public interface Observer {
+        /** Both sides are connected and checked. */
+        void onStarted();
+
+        /** A batch is committed. The timestamp is that of its last message, or 0. */
+        void onMoved(long count, long timestampMs);
+
+        /** No message is arriving. */
+        void onIdle(boolean sourceIsEmpty);
+
+        boolean isStopped();
+    }
+
     private final SourceQueue source;
     private final ResumableSender target;
     private final String route;
@@ -30,6 +50,7 @@ public final class Migration {
     /** IDs that are stored in Corduroy and may still be at the source. */
     private final Set<String> inDoubt = new LinkedHashSet<>();
 
+    private long lastTimestampMs;
     private boolean warned;
 
     /**
@@ -53,15 +74,42 @@ public final class Migration {
      * @return whether the source is empty
      */
     public boolean run(long idleMs, boolean ignoreDelayed, LongConsumer moved) throws JMSException, IOException {
+        begin(ignoreDelayed);
+        boolean more = true;
+        while (more) {
+            more = moveBatch(idleMs, Long.MAX_VALUE, moved);
+        }
+        return end();
+    }
+
+    /** Like {@link #run}, but moves messages as they arrive until the observer stops it. */
+    public boolean follow(boolean ignoreDelayed, Observer observer) throws JMSException, IOException {
+        begin(ignoreDelayed);
+        observer.onStarted();
+        boolean empty = false;
+        while (!observer.isStopped()) {
+            if (moveBatch(FOLLOW_IDLE_MS, FOLLOW_BATCH_NS, count -> observer.onMoved(count, lastTimestampMs))) {
+                empty = false;
+            } else {
+                empty = empty || !source.hasMessages();
+                if (empty) {
+                    inDoubt.clear(); // an interrupted run had acknowledged them
+                }
+                observer.onIdle(empty);
+            }
+        }
+        return end();
+    }
+
+    private void begin(boolean ignoreDelayed) throws JMSException {
         if (target.progress().isEmpty()) {
             commit();
         } else {
             resume(ignoreDelayed);
         }
-        boolean more = true;
-        while (more) {
-            more = moveBatch(idleMs, moved);
-        }
+    }
+
+    private boolean end() throws JMSException {
         boolean empty = !source.hasMessages();
         if (empty || inDoubt.isEmpty()) {
             target.finish();
@@ -83,10 +131,11 @@ public final class Migration {
         }
     }
 
-    private boolean moveBatch(long idleMs, LongConsumer moved) throws JMSException, IOException {
+    private boolean moveBatch(long idleMs, long maxNs, LongConsumer moved) throws JMSException, IOException {
         Set<String> received = new HashSet<>();
         long sent = 0;
-        while (!target.isFull()) {
+        long startNs = System.nanoTime();
+        while (!target.isFull() && (received.isEmpty() || System.nanoTime() - startNs < maxNs)) {
             Optional<SourceQueue.Received> next = source.receive(received.isEmpty() ? idleMs : Math.min(idleMs, 100));
             if (next.isEmpty()) {
                 break;
@@ -94,6 +143,7 @@ public final class Migration {
             try (PortableMessage message = next.get().message()) {
                 String id = Printable.line(next.get().id());
                 received.add(id);
+                lastTimestampMs = message.timestampMs;
                 if (inDoubt.add(id)) {
                     send(message);
                     sent++;
