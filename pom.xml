@@ -51,6 +51,7 @@
         <jackson.version>2.23.0</jackson.version>
         <!-- The listener uses internal classes of kafka-clients, which move between releases. -->
         <kafka.version>4.4.0</kafka.version>
+        <re2j.version>1.8</re2j.version>
         <spring-boot3.version>3.5.16</spring-boot3.version>
         <!-- The ActiveMQ Classic that this Spring Boot manages. -->
         <spring-boot3-activemq.version>6.1.8</spring-boot3-activemq.version>

@@ -116,7 +116,8 @@ public enum AdminColumn {
             "Original number of log partitions, by which names are hashed; the value of node.partitions."),
     REPLICATION_FACTOR("replication-factor", "Replicas of each partition, if there are enough nodes."),
     GROUP("group", "ID of the consumer group."),
-    GROUP_STATE("group-state", "Empty, PreparingRebalance, CompletingRebalance or Stable."),
+    GROUP_STATE("group-state", "Empty, PreparingRebalance, CompletingRebalance, Assigning, Reconciling or Stable."),
+    GROUP_TYPE("group-type", "The members' group.protocol: classic or consumer."),
     MEMBERS("members", "Members of the group."),
     MEMBER("member", "ID of the member that the partition is assigned to."),
     TOPICS(
@@ -355,7 +356,7 @@ public enum AdminColumn {
                 IN_FLIGHT,
                 HELD_MS,
                 STREAM_PARTITION);
-        static final List<String> GROUP_LIST = keys(GROUP, GROUP_STATE, MEMBERS, TOPICS, LAG, PARTITION);
+        static final List<String> GROUP_LIST = keys(GROUP, GROUP_STATE, MEMBERS, TOPICS, LAG, PARTITION, GROUP_TYPE);
         static final List<String> GROUP_DESCRIBE =
                 keys(TOPIC, STREAM_PARTITION, COMMITTED_OFFSET, END_OFFSET, LAG, MEMBER, CLIENT_ID, PEER);
         static final List<String> GROUP_RESET = keys(TOPIC, STREAM_PARTITION, COMMITTED_OFFSET, OFFSET, LAG);

@@ -3,9 +3,11 @@ package io.corduroy.broker.group;
 import io.corduroy.broker.record.GroupRecord;
 import io.corduroy.broker.state.PackedOffsets;
 import io.corduroy.broker.state.StoredGroup;
+import io.corduroy.protocol.group.ConsumerHeartbeat;
 import io.corduroy.protocol.group.GroupError;
 import io.corduroy.protocol.group.GroupOffset;
 import io.corduroy.protocol.group.GroupRequest;
+import io.corduroy.protocol.group.GroupResponse;
 import io.corduroy.protocol.group.GroupView;
 import io.corduroy.protocol.group.GroupWriter;
 import java.util.ArrayList;
@@ -13,11 +15,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One group as of the end of the log: its members and its committed offsets. */
 final class Group {
+    private static final Logger LOG = LoggerFactory.getLogger(Group.class);
+    private static final long WARNING_INTERVAL_MS = 60_000;
+
     /** As Kafka's default {@code offsets.retention.minutes}. */
     private static final long RETENTION_MS = 7 * 86_400_000L;
 
@@ -31,7 +39,7 @@ final class Group {
     private static final int UNPACKED_WEIGHT = 6;
 
     final String name;
-    final Membership membership;
+    Membership membership;
 
     /** Whose share of the memory the group takes, and how much; {@link GroupTable} keeps both. */
     long owner;
@@ -40,13 +48,65 @@ final class Group {
 
     private final GroupContext context;
     private PackedOffsets offsets;
+    private long nextWarningMs;
 
     Group(StoredGroup recorded, GroupContext context) {
         this.name = recorded.generation().name();
         this.owner = recorded.owner();
         this.offsets = recorded.offsets();
         this.context = context;
-        this.membership = new Membership(recorded.generation(), context, this::admitsMembers);
+        GroupView last = recorded.generation();
+        this.membership = last.usesConsumerProtocol()
+                ? new ConsumerMembership(last, context, this::admitsMembers)
+                : new ClassicMembership(last, context, this::admitsMembers);
+    }
+
+    /** A client's text for the log. */
+    static String printable(String text) {
+        return text.replaceAll("\\p{Cc}", "?");
+    }
+
+    /** Runs JOIN, SYNC or HEARTBEAT. */
+    void onClassicRequest(GroupRequest request, String user, Consumer<GroupResponse> reply) {
+        if (membership instanceof ConsumerMembership && !membership.isEmpty()) {
+            reply.accept(inOtherProtocol(request.member().id().isEmpty()));
+            return;
+        }
+        ClassicMembership classic = membership instanceof ClassicMembership same
+                ? same
+                : new ClassicMembership(membership.view(), context, this::admitsMembers);
+        switch (request.operation()) {
+            case SYNC -> classic.sync(request, reply);
+            case HEARTBEAT -> reply.accept(GroupResponse.of(classic.heartbeat(request)));
+            default -> classic.join(request, user, reply);
+        }
+        membership = classic.bytes() > 0 ? classic : membership;
+    }
+
+    /** See {@link ConsumerMembership#heartbeat}. */
+    GroupResponse onConsumerHeartbeat(
+            GroupRequest request, ConsumerHeartbeat heartbeat, String user, Predicate<String> mayConsume) {
+        if (membership instanceof ClassicMembership && !membership.isEmpty()) {
+            return inOtherProtocol(request.generation() == ConsumerHeartbeat.JOIN);
+        }
+        ConsumerMembership consumers = membership instanceof ConsumerMembership same
+                ? same
+                : new ConsumerMembership(membership.view(), context, this::admitsMembers);
+        GroupResponse response = consumers.heartbeat(request, heartbeat, user, mayConsume);
+        membership = consumers.isEmpty() ? membership : consumers;
+        return response;
+    }
+
+    /** Only an empty group changes its protocol. Until then, a new member gets an error that clients retry. */
+    private GroupResponse inOtherProtocol(boolean joins) {
+        if (joins && context.nowMs() >= nextWarningMs) {
+            nextWarningMs = context.nowMs() + WARNING_INTERVAL_MS;
+            LOG.warn(
+                    "a consumer waits until the members with the other group.protocol have left: group={} protocol={}",
+                    printable(name),
+                    membership.view().type());
+        }
+        return GroupResponse.of(joins ? GroupError.COORDINATOR_LOAD_IN_PROGRESS : GroupError.UNKNOWN_MEMBER_ID);
     }
 
     private boolean admitsMembers(long growthBytes) {
@@ -215,6 +275,12 @@ final class Group {
 
     GroupView view() {
         return membership.view().withOffsets(offsets.all());
+    }
+
+    GroupView description() {
+        return membership instanceof ConsumerMembership consumers
+                ? consumers.viewWithTargets().withOffsets(offsets.all())
+                : view();
     }
 
     /** A view with all members and topics but few offsets, which is enough to check rights. */

@@ -22,6 +22,9 @@ interface GroupContext {
     /** The offsets that open transactions have for a group, as of the end of the log. */
     List<GroupOffset> pendingOffsets(String group);
 
+    /** Whether the remaining space is kept for records that free some. */
+    boolean isDiskFull();
+
     /** Whether every replica packs offsets, so that they count at that size. */
     boolean packsOffsets();
 

@@ -12,9 +12,11 @@ import io.corduroy.broker.state.PackedOffsets;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StoredGroup;
 import io.corduroy.broker.state.UserShares;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.group.ConsumerHeartbeat;
 import io.corduroy.protocol.group.ConsumerProtocol;
 import io.corduroy.protocol.group.GroupError;
 import io.corduroy.protocol.group.GroupOffset;
@@ -89,8 +91,11 @@ public final class GroupCoordinator {
             link.failed(requestId, ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
             return;
         }
-        if (!Feature.CONSUMER_GROUPS.isAt(journal.level())) {
-            link.failed(requestId, ErrorCode.UNSUPPORTED_VERSION, Feature.CONSUMER_GROUPS.required());
+        Feature needed = request.operation() == Operation.CONSUMER_HEARTBEAT
+                ? Feature.CONSUMER_PROTOCOL
+                : Feature.CONSUMER_GROUPS;
+        if (!needed.isAt(journal.level())) {
+            link.failed(requestId, ErrorCode.UNSUPPORTED_VERSION, needed.required());
             return;
         }
         Permissions user = client.access.permissions(state);
@@ -221,9 +226,8 @@ public final class GroupCoordinator {
 
     private void execute(Group group, GroupRequest request, AttachedClient client, Consumer<GroupResponse> reply) {
         switch (request.operation()) {
-            case JOIN, JOIN_IN_TWO_STEPS -> group.membership.join(request, client.info.user(), reply);
-            case SYNC -> group.membership.sync(request, reply);
-            case HEARTBEAT -> reply.accept(GroupResponse.of(group.membership.heartbeat(request)));
+            case JOIN, JOIN_IN_TWO_STEPS, SYNC, HEARTBEAT -> group.onClassicRequest(request, client.info.user(), reply);
+            case CONSUMER_HEARTBEAT -> reply.accept(consumerHeartbeat(group, request, client));
             case LEAVE -> reply.accept(GroupResponse.of(group.membership.leave(request.member())));
             case COMMIT -> {
                 long advance = group.advanceOf(request.offsets());
@@ -232,9 +236,30 @@ public final class GroupCoordinator {
             case DELETE_OFFSETS -> reply.accept(GroupResponse.of(group.deleteOffsets(request.offsets())));
             case FETCH_OFFSETS -> reply.accept(GroupResponse.of("", group.viewOfOffsets()));
             case FETCH_STABLE_OFFSETS -> reply.accept(GroupResponse.of("", group.viewOfStableOffsets()));
-            case DESCRIBE -> reply.accept(GroupResponse.of("", group.view()));
+            case DESCRIBE -> reply.accept(GroupResponse.of("", group.description()));
             case DELETE, LIST -> throw new IllegalStateException(request.operation() + " concerns the set of groups");
         }
+    }
+
+    private GroupResponse consumerHeartbeat(Group group, GroupRequest request, AttachedClient client) {
+        ConsumerHeartbeat heartbeat;
+        try {
+            heartbeat = ConsumerHeartbeat.of(request);
+        } catch (IllegalArgumentException e) {
+            return GroupResponse.of(GroupError.INVALID_REQUEST);
+        }
+        Permissions user = client.access.permissions(state);
+        Optional<String> denial =
+                GroupRules.denialToChange(user, heartbeat.names().orElse(List.of()));
+        if (denial.isPresent() && request.generation() >= 0) {
+            client.access.auditDenial("Group " + request.operation(), denial.get(), journal.nowMs());
+            return GroupResponse.of(GroupError.TOPIC_AUTHORIZATION_FAILED);
+        }
+        return group.onConsumerHeartbeat(
+                request,
+                heartbeat,
+                client.info.user(),
+                topic -> user.has(Right.CONSUME, new DestinationName(DestinationName.Kind.TOPIC, topic)));
     }
 
     private GroupError check(AttachedClient client, GroupRequest request, Group group) {
@@ -252,6 +277,8 @@ public final class GroupCoordinator {
         boolean available = switch (request.operation()) {
             case FETCH_OFFSETS, FETCH_STABLE_OFFSETS ->
                 hasLease.getAsBoolean(); // a deposed leader may have outdated offsets
+            case CONSUMER_HEARTBEAT ->
+                hasLease.getAsBoolean() && (request.generation() != ConsumerHeartbeat.JOIN || !journal.isReserveLow());
             case JOIN, JOIN_IN_TWO_STEPS, COMMIT -> !journal.isReserveLow(); // the rest is for what frees space
             default -> true;
         };
@@ -281,6 +308,8 @@ public final class GroupCoordinator {
     private static GroupError errorForUnknownGroup(GroupRequest request) {
         return switch (request.operation()) {
             case DESCRIBE, DELETE, DELETE_OFFSETS -> GroupError.GROUP_ID_NOT_FOUND;
+            case CONSUMER_HEARTBEAT ->
+                request.generation() == ConsumerHeartbeat.JOIN ? GroupError.NONE : GroupError.GROUP_ID_NOT_FOUND;
             case COMMIT -> request.generation() < 0 ? GroupError.NONE : GroupError.ILLEGAL_GENERATION;
             default -> GroupError.NONE;
         };
@@ -351,6 +380,11 @@ public final class GroupCoordinator {
         @Override
         public void onceApplied(String group, Consumer<PackedOffsets> action) {
             journal.onceApplied(() -> action.accept(state.groups().get(group).offsets()));
+        }
+
+        @Override
+        public boolean isDiskFull() {
+            return journal.isReserveLow();
         }
 
         @Override

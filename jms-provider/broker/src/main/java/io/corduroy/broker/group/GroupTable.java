@@ -116,7 +116,7 @@ final class GroupTable {
             LOG.warn(
                     "consumer group limit reached; split the group, delete unused groups or add heap: partition={} group={} bytes={}/{} userBytes={} allGroupsBytes={}/{}",
                     partition,
-                    group.name.replaceAll("\\p{Cntrl}", "?"),
+                    Group.printable(group.name),
                     encodedBytes,
                     maxPartBytes,
                     shares.bytesOf(group.owner),

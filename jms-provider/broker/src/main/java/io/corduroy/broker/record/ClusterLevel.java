@@ -37,6 +37,7 @@ public final class ClusterLevel {
             case 90, 96, 97, 98, 100, 101, 102, 103, 104, 106, 107, 108, 109, 110 -> L3;
             case 113, 114, 117, 118, 119, 120, 121, 122, 123, 125, 126 -> L3;
             case RecordType.GROUP_OWNER, RecordType.DUPLICATE_ID_LIMIT -> L4;
+            case RecordType.GROUP_MEMBERS -> L5;
             default -> type < RecordType.LEVEL_RAISED ? L1 : NEWEST + 1;
         };
     }

@@ -49,6 +49,7 @@ public enum Feature {
     PEER_PROBLEMS(4, "listing other nodes' problems"),
     REPORTED_READINESS(5, "keeping leadership from a node that is not ready"),
     BINDINGS(5, "binding a queue to a topic"),
+    CONSUMER_PROTOCOL(5, "group.protocol=consumer"),
     STORED_LOGINS(5, "storing users in the cluster"),
     BRANCHES_BY_USER(5, "keeping the gateway's open XA branches apart by user"),
     QUOTED_SELECTOR_NAMES(5, "a stored selector with quoted names or a prefix such as hyphenated_props:");

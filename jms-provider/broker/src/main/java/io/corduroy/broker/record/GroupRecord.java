@@ -8,14 +8,19 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The GROUP records. Except for GROUP_OWNER, each is its type and a {@link GroupView}, of which all but GROUP_GENERATION use
- * only the name and offsets.
+ * The GROUP records. Except for GROUP_OWNER, each is its type and a {@link GroupView}, of which all but GROUP_GENERATION and
+ * GROUP_MEMBERS use only the name and offsets.
  */
 public final class GroupRecord {
     private GroupRecord() {}
 
     public static ByteBuffer generation(GroupView group) {
         return encode(RecordType.GROUP_GENERATION, group);
+    }
+
+    /** The view has only the changed members. One without protocols is removed. */
+    public static ByteBuffer members(GroupView changes) {
+        return encode(RecordType.GROUP_MEMBERS, changes);
     }
 
     public static ByteBuffer offsets(String group, List<GroupOffset> offsets) {

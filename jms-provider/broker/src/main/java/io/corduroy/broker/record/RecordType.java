@@ -119,5 +119,9 @@ public final class RecordType {
     /** How many duplicate IDs the partition keeps. */
     public static final int DUPLICATE_ID_LIMIT = 76;
 
+    // Level 5
+    /** Changes some members of a group that uses Kafka's consumer protocol. */
+    public static final int GROUP_MEMBERS = 79;
+
     private RecordType() {}
 }

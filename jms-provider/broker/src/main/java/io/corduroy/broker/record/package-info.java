@@ -65,6 +65,7 @@
  * 71 GROUP_GENERATION, 72 GROUP_OFFSETS, 73 GROUP_OFFSETS_DELETED, 74 GROUP_DELETED  see GroupRecord
  * 75 GROUP_OWNER           group:s  owner:8 (level 4, as is the next; see UserShares)
  * 76 DUPLICATE_ID_LIMIT    count:v
+ * 79 GROUP_MEMBERS         see GroupRecord and ConsumerMember (level 5)
  * 80 REPLAY_STARTED        subscription:v  kind:v (0 rewind, 2 and 3 fork)  target:v  selector:s  count:v { lane:v  from:v }
  * 81 REPLAY_ADVANCED       subscription:v  kind:v  ranges  lane:v  next:v (the replay ends when every lane is at its end)
  * 82 SUBSCRIPTION_CREATED_AT lane:v  from:v, then as SUBSCRIPTION_CREATED (starts a replay of kind 1)

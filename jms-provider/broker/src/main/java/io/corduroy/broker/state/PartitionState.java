@@ -236,6 +236,7 @@ public final class PartitionState {
             case RecordType.GROUP_OFFSETS -> groups.applyOffsets(record);
             case RecordType.GROUP_OFFSETS_DELETED -> groups.applyOffsetsDeleted(record);
             case RecordType.GROUP_DELETED -> groups.applyDeleted(record);
+            case RecordType.GROUP_MEMBERS -> groups.applyMembers(record);
             case RecordType.GROUP_OWNER -> groups.applyOwner(record);
             case RecordType.DUPLICATE_ID_LIMIT -> duplicates.applyLimit(record);
             case RecordType.TRANSACTIONAL_ID -> transactionalIds.applyChanged(record);

@@ -2,9 +2,11 @@ package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.GroupRecord;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.protocol.group.GroupMember;
 import io.corduroy.protocol.group.GroupState;
 import io.corduroy.protocol.group.GroupView;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -36,6 +38,19 @@ public final class StoredGroups {
     void applyGeneration(ByteBuffer in) {
         GroupView view = GroupRecord.read(in);
         put(withOffsetsOf(view).with(view.withOffsets(List.of())));
+    }
+
+    void applyMembers(ByteBuffer in) {
+        GroupView changes = GroupRecord.read(in);
+        StoredGroup group = get(changes.name());
+        List<GroupMember> members = new ArrayList<>(group.generation().members());
+        for (GroupMember changed : changes.members()) {
+            members.removeIf(each -> each.id().equals(changed.id()));
+            if (!changed.protocols().isEmpty()) {
+                members.add(changed);
+            }
+        }
+        put(group.with(changes.withMembers(members)));
     }
 
     void applyOffsets(ByteBuffer in) {
@@ -75,7 +90,7 @@ public final class StoredGroups {
                             timeMs,
                             last.protocolType(),
                             "",
-                            "",
+                            last.usesConsumerProtocol() ? GroupView.COORDINATOR : "",
                             List.of(),
                             List.of()));
         });

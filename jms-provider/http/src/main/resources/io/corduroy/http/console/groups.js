@@ -26,7 +26,7 @@ export const groups = () => ({
   title: 'Kafka groups',
   parts: [table({
     title: 'Consumer groups', operation: 'group/list', keys: ['group'], empty: 'There are no consumer groups.',
-    columns: [GROUP, STATE, text('topics', 'Streams'), amount('members'), amount('lag')],
+    columns: [GROUP, STATE, text('topics', 'Streams'), amount('members'), amount('lag'), text('group-type', 'Protocol')],
   })],
 });
 

@@ -4,7 +4,6 @@ import io.corduroy.kafka.api.AuthorizedOperations;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KeyedLists;
-import io.corduroy.protocol.group.GroupError;
 import io.corduroy.protocol.group.GroupMember;
 import io.corduroy.protocol.group.GroupRequest;
 import io.corduroy.protocol.group.GroupRequest.Operation;
@@ -33,7 +32,6 @@ import org.apache.kafka.common.utils.Utils;
 
 /** DescribeGroups, ListGroups and DeleteGroups. */
 final class GroupAdminApis {
-    private static final String CLASSIC = "classic";
 
     /** Earlier versions describe an unknown group as dead, without an error. */
     private static final int FIRST_NOT_FOUND_VERSION = 6;
@@ -50,7 +48,7 @@ final class GroupAdminApis {
 
     private static CompletableFuture<DescribedGroup> describeOne(Call call, String name, boolean withOperations) {
         return Coordinators.ask(call, GroupRequest.of(Operation.DESCRIBE, name)).thenApply(response -> {
-            if (response.succeeded()) {
+            if (response.succeeded() && !response.group().usesConsumerProtocol()) {
                 DescribedGroup group = described(response.group());
                 return withOperations
                         ? group.setAuthorizedOperations(AuthorizedOperations.ofGroup(
@@ -59,16 +57,16 @@ final class GroupAdminApis {
                                 call.session().welcome().user()))
                         : group;
             }
-            DescribedGroup failed = new DescribedGroup()
-                    .setGroupId(name)
-                    .setErrorCode(Coordinators.errorOf(response).code());
-            if (response.error() != GroupError.GROUP_ID_NOT_FOUND) {
+            Errors error = response.succeeded() ? Errors.GROUP_ID_NOT_FOUND : Coordinators.errorOf(response);
+            DescribedGroup failed = new DescribedGroup().setGroupId(name).setErrorCode(error.code());
+            if (error != Errors.GROUP_ID_NOT_FOUND) {
                 return failed;
             }
             failed.setGroupState("Dead");
             return call.version() < FIRST_NOT_FOUND_VERSION
                     ? failed.setErrorCode(Errors.NONE.code())
-                    : failed.setErrorMessage("group " + name + " does not exist");
+                    : failed.setErrorMessage(
+                            "group " + name + (response.succeeded() ? " is not a classic group" : " does not exist"));
         });
     }
 
@@ -102,12 +100,12 @@ final class GroupAdminApis {
                 .boxed()
                 .toList();
         Predicate<String> state = matcher(request.statesFilter());
-        boolean classic = matcher(request.typesFilter()).test(CLASSIC);
+        Predicate<String> type = matcher(request.typesFilter());
         return Futures.each(led, partition -> listAfter(call, partition, "", new ArrayList<>()))
                 .thenApply(lists -> new ListGroupsResponseData()
                         .setGroups(lists.stream()
                                 .flatMap(List::stream)
-                                .filter(group -> classic && state.test(group.groupState()))
+                                .filter(group -> type.test(group.groupType()) && state.test(group.groupState()))
                                 .toList()));
     }
 
@@ -123,7 +121,7 @@ final class GroupAdminApis {
                                 .setGroupId(group.name())
                                 .setProtocolType(group.protocolType())
                                 .setGroupState(group.state().label())
-                                .setGroupType(CLASSIC));
+                                .setGroupType(group.type()));
                     }
                     return page.groups().isEmpty()
                             ? CompletableFuture.completedFuture(found)

@@ -1,5 +1,6 @@
 package io.corduroy.kafka.group;
 
+import io.corduroy.broker.record.Feature;
 import io.corduroy.kafka.api.Apis;
 import io.corduroy.kafka.api.Brokers;
 import io.corduroy.kafka.api.ConcurrencyLimit;
@@ -8,6 +9,9 @@ import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.heap.Heap;
 import io.corduroy.server.heap.Share;
+import java.util.List;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -57,5 +61,20 @@ public final class GroupApis {
                 readers.before(GroupAdminApis::describe));
         apis.add(ApiKeys.LIST_GROUPS, 0, 5, ListGroupsRequestData.class, readers.before(GroupAdminApis::list));
         apis.add(ApiKeys.DELETE_GROUPS, 0, 3, DeleteGroupsRequestData.class, GroupAdminApis::delete);
+        apis.add(
+                ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+                0,
+                1,
+                ConsumerGroupHeartbeatRequestData.class,
+                ConsumerHeartbeatApi.of(config));
+        apis.add(
+                ApiKeys.CONSUMER_GROUP_DESCRIBE,
+                0,
+                1,
+                ConsumerGroupDescribeRequestData.class,
+                readers.before(ConsumerDescribeApi::describe));
+        for (ApiKeys key : List.of(ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.CONSUMER_GROUP_DESCRIBE)) {
+            apis.restrict(key, () -> Feature.CONSUMER_PROTOCOL.isAt(topology.level()));
+        }
     }
 }

@@ -153,7 +153,7 @@ final class MembershipApis {
         return GroupMember.named(id, Objects.requireNonNullElse(instanceId, ""));
     }
 
-    private static String hostOf(Call call) {
+    static String hostOf(Call call) {
         return call.session().peer().replaceAll("^.*/|:\\d+$", "");
     }
 }

@@ -110,6 +110,8 @@ record ConfigDefaults(NodeConfig config, Topology topology, IntSupplier level) {
         TOPIC_DEFAULTS.forEach((key, name) -> all.put(key, of(name, stream).orElseThrow()));
         all.put("auto.create.topics.enable", config.get(Settings.AUTO_CREATE));
         all.put("delete.topic.enable", true);
+        all.put("group.consumer.heartbeat.interval.ms", config.get(KafkaSettings.GROUP_HEARTBEAT_INTERVAL));
+        all.put("group.consumer.session.timeout.ms", config.get(KafkaSettings.GROUP_SESSION_TIMEOUT));
         all.put("group.initial.rebalance.delay.ms", config.get(KafkaSettings.INITIAL_REBALANCE_DELAY));
         all.put("num.partitions", config.get(KafkaSettings.DEFAULT_PARTITIONS));
         all.put("socket.request.max.bytes", config.get(KafkaSettings.MAX_REQUEST_SIZE));

@@ -42,6 +42,10 @@ record MetadataHandler(NodeConfig config, Topology topology, Brokers brokers)
 
     private static final int FIRST_ID_VERSION = 12;
 
+    /** Kafka keeps its own state under these names. A monitor would read an empty stream and report nothing. */
+    private static final Set<String> INTERNAL_TOPICS =
+            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+
     @Override
     public CompletableFuture<MetadataResponseData> handle(Call call, MetadataRequestData request) {
         if (request.topics() == null || (call.version() == 0 && request.topics().isEmpty())) {
@@ -73,7 +77,9 @@ record MetadataHandler(NodeConfig config, Topology topology, Brokers brokers)
         return Futures.throttled(
                         call,
                         names,
-                        name -> (create ? findOrCreate(call, name) : Topics.find(call, name))
+                        name -> (create && !INTERNAL_TOPICS.contains(name)
+                                        ? findOrCreate(call, name)
+                                        : Topics.find(call, name))
                                 .handle((topic, failure) -> failure == null
                                         ? found.add(topic)
                                         : failed.add(failed(call, failure).setName(name))))

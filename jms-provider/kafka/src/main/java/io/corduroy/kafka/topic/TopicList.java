@@ -23,10 +23,10 @@ import java.util.stream.IntStream;
  * @param unavailable names of streams that are known to exist, but cannot be described because their homes are offline
  * @param offlineHomes the log partitions that could not be asked
  */
-record TopicList(List<Topic> topics, Set<String> unavailable, List<Integer> offlineHomes) {
+public record TopicList(List<Topic> topics, Set<String> unavailable, List<Integer> offlineHomes) {
 
     /** Lists all streams. */
-    static CompletableFuture<TopicList> of(Call call) {
+    public static CompletableFuture<TopicList> of(Call call) {
         return of(
                 call,
                 IntStream.rangeClosed(1, call.session().image().hashModulus())

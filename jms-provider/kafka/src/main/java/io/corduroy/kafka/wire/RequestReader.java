@@ -35,6 +35,8 @@ final class RequestReader extends ByteBufferAccessor {
             ApiKeys.DELETE_ACLS,
             ApiKeys.LIST_PARTITION_REASSIGNMENTS,
             ApiKeys.SYNC_GROUP,
+            ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+            ApiKeys.CONSUMER_GROUP_DESCRIBE,
             ApiKeys.LEAVE_GROUP,
             ApiKeys.OFFSET_COMMIT,
             ApiKeys.TXN_OFFSET_COMMIT,

@@ -18,5 +18,14 @@ public enum GroupError {
     INVALID_COMMIT_OFFSET_SIZE,
     GROUP_ID_NOT_FOUND,
     NON_EMPTY_GROUP,
-    GROUP_SUBSCRIBED_TO_TOPIC
+    GROUP_SUBSCRIBED_TO_TOPIC,
+    FENCED_MEMBER_EPOCH,
+    STALE_MEMBER_EPOCH,
+    UNRELEASED_INSTANCE_ID,
+    TOPIC_AUTHORIZATION_FAILED,
+    INVALID_REQUEST,
+    /** Members of the other protocol are in the group. */
+    COORDINATOR_LOAD_IN_PROGRESS,
+    /** Not Kafka's: the caller looks up the subscription of the response's member, and repeats its heartbeat with the topics. */
+    TOPICS_REQUIRED
 }

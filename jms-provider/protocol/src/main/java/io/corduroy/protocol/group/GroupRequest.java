@@ -38,7 +38,9 @@ public record GroupRequest(
         /** Returns a page of whole groups whose names follow the given one; none at the end. */
         LIST,
         /** As {@link #FETCH_OFFSETS}, but an offset that an open transaction may change is {@link GroupOffset#UNSTABLE}. */
-        FETCH_STABLE_OFFSETS
+        FETCH_STABLE_OFFSETS,
+        /** See {@link ConsumerHeartbeat}. Returns the member unless it leaves. From cluster level 5. */
+        CONSUMER_HEARTBEAT
     }
 
     public GroupRequest {

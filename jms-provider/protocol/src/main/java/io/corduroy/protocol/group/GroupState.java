@@ -9,7 +9,11 @@ public enum GroupState {
     /** Waiting for the group leader's assignment. */
     COMPLETING_REBALANCE("CompletingRebalance"),
     /** The assignment is recorded. */
-    STABLE("Stable");
+    STABLE("Stable"),
+    /** In the consumer protocol: the coordinator has yet to compute the target assignment. */
+    ASSIGNING("Assigning"),
+    /** In the consumer protocol: partitions are moving to their targets. */
+    RECONCILING("Reconciling");
 
     private final String label;
 

@@ -9,7 +9,7 @@ import java.util.TreeSet;
  * A group at one moment. A response or record has only the members and offsets that it concerns.
  *
  * @param changedMs when the generation began
- * @param leader the member that computes the assignment
+ * @param leader the member that computes the assignment, or {@link #COORDINATOR}
  */
 public record GroupView(
         String name,
@@ -21,6 +21,9 @@ public record GroupView(
         String leader,
         List<GroupMember> members,
         List<GroupOffset> offsets) {
+    /** The leader in Kafka's consumer protocol. No classic member has this ID. */
+    public static final String COORDINATOR = "coordinator";
+
     public GroupView {
         members = List.copyOf(members);
         offsets = List.copyOf(offsets);
@@ -29,6 +32,20 @@ public record GroupView(
     /** A group that never had a member. */
     public static GroupView empty(String name) {
         return new GroupView(name, GroupState.EMPTY, 0, 0, "", "", "", List.of(), List.of());
+    }
+
+    /** Whether its members, or its last ones, are {@link ConsumerMember}s. */
+    public boolean usesConsumerProtocol() {
+        return leader.equals(COORDINATOR);
+    }
+
+    /** Its protocol, as {@code group.protocol} names it. */
+    public String type() {
+        return usesConsumerProtocol() ? "consumer" : "classic";
+    }
+
+    public GroupView withMembers(List<GroupMember> others) {
+        return new GroupView(name, state, generation, changedMs, protocolType, protocol, leader, others, offsets);
     }
 
     public GroupView withOffsets(Collection<GroupOffset> others) {

@@ -1,4 +1,4 @@
-/** Requests to the coordinators of consumer groups, which follow Kafka's classic protocol. Internal; not a supported API. */
+/** Requests to the coordinators of consumer groups, which follow Kafka's two protocols. Internal; not a supported API. */
 @NullMarked
 package io.corduroy.protocol.group;
 

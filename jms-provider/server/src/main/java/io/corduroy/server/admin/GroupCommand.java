@@ -100,7 +100,8 @@ record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user
                 group.members().size(),
                 String.join(",", progress.topics()),
                 text(lag),
-                queries.homeOf(group.name()));
+                queries.homeOf(group.name()),
+                group.type());
     }
 
     private List<Map<String, String>> describe(GroupProgress progress) {

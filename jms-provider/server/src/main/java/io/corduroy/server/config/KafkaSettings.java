@@ -36,7 +36,19 @@ public final class KafkaSettings {
             "kafka.initial-rebalance-delay",
             ValueType.durationMs("0ms", "10m"),
             3_000L,
-            "How long an empty consumer group waits after each joining member for more, before its first assignment.");
+            "How long an empty classic consumer group waits after each joining member for more, before its first assignment.");
+
+    public static final Setting<Long> GROUP_HEARTBEAT_INTERVAL = Setting.of(
+            "kafka.group-heartbeat-interval",
+            ValueType.durationMs("10ms", "5m"),
+            5_000L,
+            "How often a consumer with group.protocol=consumer sends a heartbeat; at most a third of kafka.group-session-timeout is used.");
+
+    public static final Setting<Long> GROUP_SESSION_TIMEOUT = Setting.of(
+            "kafka.group-session-timeout",
+            ValueType.durationMs("1s", "30m"),
+            45_000L,
+            "How long a consumer with group.protocol=consumer keeps its partitions without a heartbeat.");
 
     private KafkaSettings() {}
 }

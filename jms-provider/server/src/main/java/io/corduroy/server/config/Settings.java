@@ -495,6 +495,8 @@ public final class Settings {
             KafkaSettings.MAX_REQUEST_SIZE,
             KafkaSettings.DEFAULT_PARTITIONS,
             KafkaSettings.INITIAL_REBALANCE_DELAY,
+            KafkaSettings.GROUP_HEARTBEAT_INTERVAL,
+            KafkaSettings.GROUP_SESSION_TIMEOUT,
             GatewaySettings.OPENWIRE_ADDRESS,
             GatewaySettings.OPENWIRE_IDLE_TIMEOUT,
             GatewaySettings.AMQP_ADDRESS,

@@ -1,0 +1,139 @@
+package io.corduroy.broker.group;
+
+import io.corduroy.protocol.group.ConsumerHeartbeat;
+import io.corduroy.protocol.group.ConsumerMember;
+import io.corduroy.protocol.group.GroupMember;
+import io.corduroy.protocol.group.GroupWriter;
+import io.corduroy.protocol.group.MemberAssignment;
+import io.corduroy.protocol.group.MemberPartition;
+import io.corduroy.protocol.group.MemberSubscription;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * A member of Kafka's consumer protocol on its way to its target. It first gives up what it loses, and keeps its epoch until it
+ * confirms that. It gains a partition only when no other member holds it.
+ */
+final class ReconcilingMember {
+    /** For its objects, and for those of each topic's name. */
+    private static final int FIXED_BYTES = 64;
+
+    private static final int TOPIC_BYTES = 4;
+
+    /** As recorded; it contains the next two. */
+    GroupMember info = GroupMember.NONE;
+
+    MemberSubscription subscription = MemberSubscription.NONE;
+    MemberAssignment assignment = MemberAssignment.NONE;
+
+    /** Without its partitions, for which {@link GroupTopics} reserves room. */
+    long bytes;
+
+    long sessionEndMs;
+    long revocationEndMs = Long.MAX_VALUE;
+
+    /** When its pattern was last looked up; 0 if that is due. */
+    long matchedMs;
+
+    private List<MemberPartition> target = List.of();
+    private boolean settled;
+
+    static long bytesOf(GroupMember identity, MemberSubscription subscription) {
+        return FIXED_BYTES
+                + (long) TOPIC_BYTES * subscription.topics().size()
+                + GroupWriter.sizeOf(new ConsumerMember(subscription, MemberAssignment.NONE, List.of()).into(identity));
+    }
+
+    void set(GroupMember identity, MemberSubscription newSubscription, MemberAssignment newAssignment, long nowMs) {
+        if (newAssignment.revoking().isEmpty()) {
+            revocationEndMs = Long.MAX_VALUE;
+        } else if (!newAssignment.equals(assignment)) {
+            revocationEndMs = nowMs + identity.rebalanceTimeoutMs();
+        }
+        subscription = newSubscription;
+        assignment = newAssignment;
+        info = new ConsumerMember(subscription, assignment, List.of()).into(identity);
+        bytes = bytesOf(identity, subscription);
+        aimAt(target.stream().filter(each -> subscription.covers(each.topic())).toList());
+    }
+
+    void aimAt(List<MemberPartition> newTarget) {
+        target = newTarget;
+        settled = assignment.revoking().isEmpty() && assignment.assigned().equals(target);
+    }
+
+    boolean isSettled() {
+        return settled;
+    }
+
+    boolean isAway() {
+        return assignment.epoch() == ConsumerHeartbeat.AWAY;
+    }
+
+    long dueMs() {
+        return Math.min(sessionEndMs, revocationEndMs);
+    }
+
+    /** The topics that it subscribes to or still holds. */
+    Set<String> usedTopics() {
+        Set<String> used = new TreeSet<>(subscription.topics());
+        assignment.held().keySet().forEach(each -> used.add(each.topic()));
+        return used;
+    }
+
+    GroupMember withTarget() {
+        return new ConsumerMember(subscription, assignment, target).into(info);
+    }
+
+    /** A member that has missed a response has its previous epoch, and nothing but what it holds here. */
+    boolean accepts(int epoch, ConsumerHeartbeat heartbeat) {
+        return epoch == assignment.epoch()
+                || (epoch == assignment.previousEpoch()
+                        && unnamed(assignment.held().keySet())
+                                .containsAll(heartbeat.owned().orElse(List.of())));
+    }
+
+    /**
+     * Its assignment after a heartbeat that joins, or has the current epoch.
+     *
+     * @param isHeld whether any member holds a partition
+     */
+    MemberAssignment next(
+            ConsumerHeartbeat heartbeat, boolean joins, Predicate<MemberPartition> isHeld, IntSupplier newEpoch) {
+        Set<MemberPartition> revoking = unnamed(assignment.revoking());
+        boolean released = !revoking.isEmpty()
+                && heartbeat
+                        .owned()
+                        .filter(owned -> owned.stream().noneMatch(revoking::contains))
+                        .isPresent();
+        if (!joins && !released && (settled || !revoking.isEmpty())) {
+            return assignment;
+        }
+        Set<MemberPartition> wanted = new TreeSet<>(target);
+        NavigableMap<MemberPartition, Integer> held = joins ? new TreeMap<>() : assignment.withoutRevoking();
+        List<MemberPartition> lost =
+                held.keySet().stream().filter(each -> !wanted.contains(each)).toList();
+        List<MemberPartition> gained = target.stream()
+                .filter(each -> lost.isEmpty()
+                        && !held.containsKey(each)
+                        && (!isHeld.test(each) || assignment.held().containsKey(each)))
+                .toList();
+        if (!joins && !released && gained.isEmpty()) {
+            return new MemberAssignment(assignment.epoch(), assignment.previousEpoch(), held, lost);
+        }
+        int epoch = newEpoch.getAsInt();
+        gained.forEach(each -> held.put(each, epoch));
+        return new MemberAssignment(epoch, joins ? ConsumerHeartbeat.JOIN : assignment.epoch(), held, lost);
+    }
+
+    private static Set<MemberPartition> unnamed(Collection<MemberPartition> partitions) {
+        return partitions.stream().map(MemberPartition::withoutName).collect(Collectors.toCollection(TreeSet::new));
+    }
+}
