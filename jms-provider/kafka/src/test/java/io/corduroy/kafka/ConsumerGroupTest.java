@@ -37,8 +37,8 @@ class ConsumerGroupTest extends SharedBroker {
     private final List<String> sent = new ArrayList<>();
 
     private PollingMember member(String name, String option) {
-        return new PollingMember(
-                broker.consumer("group.id=" + name, "heartbeat.interval.ms=20", option), name, received::add);
+        String protocol = option.startsWith("group.remote") ? "group.protocol=consumer" : "heartbeat.interval.ms=20";
+        return new PollingMember(broker.consumer("group.id=" + name, protocol, option), name, received::add);
     }
 
     private void exchange(String topic, PollingMember... members) throws Exception {
@@ -54,9 +54,11 @@ class ConsumerGroupTest extends SharedBroker {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"RangeAssignor", "CooperativeStickyAssignor"})
+    @ValueSource(strings = {"RangeAssignor", "CooperativeStickyAssignor", "uniform", "range"})
     void membersJoinLeaveAndResumeWithoutLossOrDuplicates(String name) throws Exception {
-        String strategy = "partition.assignment.strategy=org.apache.kafka.clients.consumer." + name;
+        String strategy = name.endsWith("Assignor")
+                ? "partition.assignment.strategy=org.apache.kafka.clients.consumer." + name
+                : "group.remote.assignor=" + name;
         Clients.create(admin, name, PARTITIONS);
 
         PollingMember first = member(name, strategy);

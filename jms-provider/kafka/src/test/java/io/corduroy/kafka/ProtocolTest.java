@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -228,7 +228,7 @@ class ProtocolTest extends SharedBroker {
     void respondsToUnsupportedApisAndVersionsWithAnError() throws Exception {
         try (RawClient client = new RawClient(broker.bootstrap())) {
             client.send(new ApiVersionsRequestData(), 6)
-                    .send(new ConsumerGroupHeartbeatRequestData(), 0)
+                    .send(new ShareGroupHeartbeatRequestData(), 1)
                     .send(new EndTxnRequestData(), 5)
                     .send(new InitProducerIdRequestData().setTransactionalId("t"), 6);
 

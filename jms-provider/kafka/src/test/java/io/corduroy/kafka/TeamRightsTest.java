@@ -16,7 +16,9 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
@@ -44,7 +46,7 @@ class TeamRightsTest {
     static void start(@TempDir Path directory) throws Exception {
         PasswordHash hash = PasswordHash.of("secret", 1_000, new SecureRandom());
         Users.none().with("shop", hash).with("audit", hash).write(directory.resolve("users"));
-        node = TestNodes.start("login.users=" + directory.resolve("users"));
+        node = TestNodes.start("login.users=" + directory.resolve("users"), "kafka.group-heartbeat-interval=50ms");
         TestNodes.run(node, AdminVerb.ACL_ENABLE, Map.of());
         shop = Admin.create(as("shop"));
         audit = Admin.create(as("audit"));
@@ -137,6 +139,47 @@ class TeamRightsTest {
         assertThat(audit.listTransactions().all().get()).isEmpty();
         rule(AdminVerb.ACL_GRANT, "audit", "describe-transactional-id", "*");
         assertThat(audit.listTransactions().all().get()).hasSize(1);
+    }
+
+    @Test
+    void theConsumerProtocolFollowsTheRightsOnGroupsAndTopics() throws Exception {
+        TopicPartition kept = topicOfShop("next-kept");
+        TopicPartition revoked = topicOfShop("next-revoked");
+        rule(AdminVerb.ACL_GRANT, "shop", "use-group", "next");
+        rule(AdminVerb.ACL_GRANT, "audit", "consume", kept.topic());
+        try (var member = modern("shop", "next");
+                var intruder = modern("audit", "next");
+                var curious = modern("audit", "own")) {
+            member.subscribe(new SubscriptionPattern("next-.*"));
+            pollUntil(member, Set.of(kept, revoked));
+            intruder.subscribe(List.of(kept.topic()));
+            curious.subscribe(List.of(revoked.topic()));
+
+            assertThatThrownBy(() -> pollUntil(intruder, Set.of(kept))).isInstanceOf(GroupAuthorizationException.class);
+            assertThatThrownBy(() -> pollUntil(curious, Set.of(revoked)))
+                    .isInstanceOf(TopicAuthorizationException.class);
+            assertThatThrownBy(audit.describeConsumerGroups(List.of("next")).all()::get)
+                    .hasCauseInstanceOf(GroupAuthorizationException.class);
+            rule(AdminVerb.ACL_GRANT, "audit", "describe-group", "next");
+            assertThatThrownBy(audit.describeConsumerGroups(List.of("next")).all()::get)
+                    .hasCauseInstanceOf(TopicAuthorizationException.class);
+
+            member.pause(Set.of(revoked));
+            rule(AdminVerb.ACL_REVOKE, "shop", "consume", revoked.topic());
+            pollUntil(member, Set.of(kept));
+        }
+    }
+
+    private static KafkaConsumer<byte[], byte[]> modern(String user, String group) {
+        Map<String, Object> config = as(user);
+        config.putAll(Map.of("group.id", group, "group.protocol", "consumer", "enable.auto.commit", false));
+        return TestNodes.consumer(config);
+    }
+
+    private static void pollUntil(KafkaConsumer<byte[], byte[]> consumer, Set<TopicPartition> assignment) {
+        while (!consumer.assignment().equals(assignment)) {
+            consumer.poll(Duration.ofMillis(10));
+        }
     }
 
     @Test

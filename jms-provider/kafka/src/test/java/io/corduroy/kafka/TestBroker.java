@@ -32,6 +32,7 @@ public final class TestBroker implements AutoCloseable {
         Map<String, String> all = new HashMap<>(settings);
         all.putIfAbsent("kafka.address", "127.0.0.1:0");
         all.putIfAbsent("kafka.initial-rebalance-delay", "0s");
+        all.putIfAbsent("kafka.group-heartbeat-interval", "50ms");
         return all;
     }
 

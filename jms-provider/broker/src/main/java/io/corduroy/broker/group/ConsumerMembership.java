@@ -51,7 +51,7 @@ final class ConsumerMembership implements Membership {
     private int epoch;
 
     private long changedMs;
-    private String assignor;
+
     private boolean targetOutdated = true;
     private long assignedMs = Long.MIN_VALUE / 2;
 
@@ -72,7 +72,6 @@ final class ConsumerMembership implements Membership {
                     .keySet()
                     .forEach(each -> topics.learn(new TopicSize(each.topic(), each.topicId(), each.index() + 1)));
         }
-        assignor = preferredAssignor();
     }
 
     // Heartbeats
@@ -238,7 +237,7 @@ final class ConsumerMembership implements Membership {
         }
         targetOutdated = false;
         assignedMs = context.nowMs();
-        assignor = preferredAssignor();
+
         List<ReconcilingMember> ordered = members.values().stream() // a static member keeps its place when it restarts
                 .sorted(Comparator.comparing(each -> each.info.instanceId()))
                 .toList();
@@ -248,7 +247,7 @@ final class ConsumerMembership implements Membership {
                         .toList(),
                 topics::size);
         List<List<MemberPartition>> targets =
-                assignor.equals(MemberSubscription.RANGE) ? assignors.range() : assignors.uniform();
+                preferredAssignor().equals(MemberSubscription.RANGE) ? assignors.range() : assignors.uniform();
         for (int i = 0; i < ordered.size(); i++) {
             ordered.get(i).aimAt(targets.get(i));
         }
@@ -453,7 +452,7 @@ final class ConsumerMembership implements Membership {
                 epoch,
                 changedMs,
                 ConsumerProtocol.TYPE,
-                assignor,
+                preferredAssignor(),
                 GroupView.COORDINATOR,
                 shown,
                 List.of());

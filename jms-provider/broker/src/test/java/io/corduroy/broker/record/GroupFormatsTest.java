@@ -7,6 +7,8 @@ import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionMessageCodec;
 import io.corduroy.broker.group.TopicNotice;
 import io.corduroy.broker.group.TopicRef;
+import io.corduroy.protocol.group.ConsumerHeartbeat;
+import io.corduroy.protocol.group.ConsumerMember;
 import io.corduroy.protocol.group.GroupError;
 import io.corduroy.protocol.group.GroupMember;
 import io.corduroy.protocol.group.GroupOffset;
@@ -16,6 +18,9 @@ import io.corduroy.protocol.group.GroupResponse;
 import io.corduroy.protocol.group.GroupState;
 import io.corduroy.protocol.group.GroupView;
 import io.corduroy.protocol.group.GroupWriter;
+import io.corduroy.protocol.group.MemberAssignment;
+import io.corduroy.protocol.group.MemberPartition;
+import io.corduroy.protocol.group.MemberSubscription;
 import io.corduroy.protocol.group.NamedBytes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +28,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class GroupFormatsTest {
@@ -36,6 +43,16 @@ class GroupFormatsTest {
     private final GroupRequest request =
             new GroupRequest(GroupRequest.Operation.COMMIT, "g", 2, "y", member, named, offsets);
     private final GroupResponse response = new GroupResponse(GroupError.GROUP_SUBSCRIBED_TO_TOPIC, "m", List.of(group));
+
+    private final MemberPartition partition = new MemberPartition("t", "A".repeat(22), 1);
+    private final ConsumerMember consumer = new ConsumerMember(
+            new MemberSubscription(List.of("t"), "a.*", List.of("a"), "range"),
+            new MemberAssignment(4, 3, new TreeMap<>(Map.of(partition, 2)), List.of(partition)),
+            List.of(partition));
+    private final ConsumerHeartbeat heartbeat = ConsumerHeartbeat.UNCHANGED
+            .withSubscription(consumer.subscription())
+            .withOwned(List.of(partition))
+            .withTopics(List.of(ConsumerHeartbeat.TopicSize.unknown("t")));
 
     @Test
     void matchTheGoldenFile() throws IOException {
@@ -55,6 +72,11 @@ class GroupFormatsTest {
                             line(
                                     "BATCH_APPENDED with an owner",
                                     new BatchRecord(7, 2, 3, 4, 5, 6, false, false, 9, 300).encode()),
+                            line(
+                                    "GROUP_MEMBERS",
+                                    GroupRecord.members(group.withMembers(
+                                            List.of(GroupMember.named("x", ""), consumer.into(member))))),
+                            line("consumer heartbeat", GroupWriter.encode(heartbeat.request("g", 2, member))),
                             line("GROUP_OWNER", GroupRecord.owner("g", 9)),
                             line("DUPLICATE_ID_LIMIT", new RecordWriter(() -> ClusterLevel.L4).duplicateIdLimit(300)),
                             line(
@@ -66,6 +88,8 @@ class GroupFormatsTest {
 
     @Test
     void areReadAsWritten() {
+        assertThat(ConsumerMember.of(consumer.into(member))).isEqualTo(consumer);
+        assertThat(ConsumerHeartbeat.of(heartbeat.request("g", 2, member))).isEqualTo(heartbeat);
         assertThat(new GroupReader(GroupWriter.encode(request)).request()).isEqualTo(request);
         assertThat(new GroupReader(GroupWriter.encode(response)).response()).isEqualTo(response);
     }

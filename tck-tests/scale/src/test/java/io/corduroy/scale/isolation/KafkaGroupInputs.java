@@ -16,6 +16,8 @@ import io.corduroy.scale.isolation.Peer.Crowd;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
@@ -48,6 +50,10 @@ final class KafkaGroupInputs {
         return List.of(
                 input("FindCoordinator Heartbeat", "the longest names", KafkaGroupInputs::longNames),
                 input("JoinGroup", "the largest subscriptions", KafkaGroupInputs::joins),
+                input(
+                        "ConsumerGroupHeartbeat ConsumerGroupDescribe",
+                        "the costliest patterns and the most members",
+                        KafkaGroupInputs::consumers),
                 input("SyncGroup LeaveGroup", "the most members", KafkaGroupInputs::members),
                 input("OffsetCommit OffsetFetch OffsetDelete", "the most offsets", KafkaGroupInputs::offsets),
                 input("ListGroups DescribeGroups DeleteGroups", "the most groups", KafkaGroupInputs::groups));
@@ -87,6 +93,56 @@ final class KafkaGroupInputs {
             return Tally.sum(crowd.each(peer -> peer.ask(request)))
                     .isAmong("GROUP_MAX_SIZE_REACHED", CLOSED)
                     .toString();
+        }
+    }
+
+    private static ConsumerGroupHeartbeatRequestData consumer(String group, String id) {
+        return new ConsumerGroupHeartbeatRequestData()
+                .setGroupId(group)
+                .setMemberId(id)
+                .setRebalanceTimeoutMs(60_000)
+                .setTopicPartitions(List.of());
+    }
+
+    private static String consumers(Target target) throws Exception {
+        List<String> topics = list(size(2, 20), i -> "a".repeat(240) + i);
+        for (String topic : topics) {
+            KafkaInputs.create(target, topic, 64);
+        }
+        ask(target, consumer("matched", "m").setSubscribedTopicRegex("((a{999}){999}){999}"), 1)
+                .is("INVALID_REGULAR_EXPRESSION");
+        for (String pattern : List.of(
+                ".*".repeat(1_024), "(".repeat(1_023) + "a" + ")".repeat(1_023), "(a?){999}", ".{0,999}.{0,999}")) {
+            ask(target, consumer("matched", "m").setSubscribedTopicRegex(pattern), 1)
+                    .is("NONE");
+        }
+        ask(target, consumer("matched", LONGEST_NAME).setSubscribedTopicNames(topics), 1)
+                .is("INVALID_REQUEST");
+        ask(target, consumer("matched", "m").setSubscribedTopicNames(list(size(500, MAX_GROUPS), i -> "t" + i)), 1)
+                .isAmong("NONE", "GROUP_MAX_SIZE_REACHED");
+        ask(target, consumer("matched", "m").setMemberEpoch(-1), 1).isAmong("NONE", "UNKNOWN_MEMBER_ID");
+        int count = size(20, 2_000);
+        try (KafkaPeer peer = new KafkaPeer(target.kafkaAddress())) {
+            for (int i = 0; i < count; i++) {
+                peer.ask(
+                                consumer("crowded", colliding(i))
+                                        .setSubscribedTopicNames(List.of(topics.get(i % topics.size()))),
+                                1)
+                        .isAmong("NONE", "GROUP_MAX_SIZE_REACHED");
+            }
+            Tally described = peer.ask(
+                            new ConsumerGroupDescribeRequestData()
+                                    .setGroupIds(
+                                            list(size(500, MAX_GROUPS), i -> i % 2 == 0 ? "crowded" : "absent" + i)),
+                            1)
+                    .is("NONE", "GROUP_ID_NOT_FOUND");
+            for (int i = 0; i < count; i++) {
+                peer.ask(consumer("crowded", colliding(i)).setMemberEpoch(-1), 1)
+                        .isAmong("NONE", "UNKNOWN_MEMBER_ID");
+            }
+            peer.ask(new DeleteTopicsRequestData().setTopicNames(topics).setTimeoutMs(60_000), 5)
+                    .is("NONE");
+            return described.toString();
         }
     }
 

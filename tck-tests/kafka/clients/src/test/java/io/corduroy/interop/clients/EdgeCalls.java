@@ -173,8 +173,15 @@ final class EdgeCalls {
         join("Join with a 1 h session", Map.of("group.id", "long", "session.timeout.ms", 3_600_000));
         join("Join with group.protocol=consumer", Map.of("group.id", "new", "group.protocol", "consumer"));
         join("Join without offsets or a reset policy", Map.of("group.id", "strict", "auto.offset.reset", "none"));
-        try (var member = transcript.consumer(
-                Map.of("group.id", "busy", "client.id", "member", "auto.offset.reset", "earliest"))) {
+        try (var member = transcript.consumer(Map.of(
+                "group.id",
+                "busy",
+                "client.id",
+                "member",
+                "group.protocol",
+                "classic",
+                "auto.offset.reset",
+                "earliest"))) {
             member.subscribe(List.of("edge"));
             Transcript.take(member, 1);
             transcript.run("Commit as a member", () -> member.commitSync(Map.of(FIRST, new OffsetAndMetadata(1))));

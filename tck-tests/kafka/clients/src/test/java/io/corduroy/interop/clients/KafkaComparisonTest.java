@@ -32,8 +32,13 @@ class KafkaComparisonTest {
         int port = LocalPorts.reserve(2);
         Map<String, String> ours;
         Map<String, String> theirs;
-        try (Program kafka = ApacheKafka.start(directory, port);
-                Cluster cluster = new Cluster(directory, 1)) {
+        try (Program kafka = ApacheKafka.start(
+                        directory,
+                        port,
+                        "group.consumer.heartbeat.interval.ms=200",
+                        "group.consumer.min.heartbeat.interval.ms=200",
+                        "group.consumer.assignor.offload.enable=false");
+                Cluster cluster = new Cluster(directory, 1, "kafka.group-heartbeat-interval=200ms")) {
             var onKafka = new FutureTask<>(() -> runScript("127.0.0.1:" + port, "kafka"));
             new Thread(onKafka, "script-on-kafka").start();
             try {
@@ -66,6 +71,8 @@ class KafkaComparisonTest {
                 new TransactionCalls(transcript, SEED).run(STEPS / 3);
                 new ConfigCalls(transcript, SEED).run(STEPS / 15);
                 new EdgeCalls(transcript).run();
+                new ConsumerProtocolCalls(transcript).run();
+                new HeartbeatCalls(transcript, bootstrap).run();
                 compaction.read();
             } finally {
                 Files.write(

@@ -77,6 +77,9 @@ final class Transcript implements AutoCloseable {
     KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> settings) {
         Map<String, Object> config = config(settings);
         config.putAll(Map.of("fetch.max.wait.ms", 10, "enable.auto.commit", false));
+        if (!config.containsKey("session.timeout.ms") && !config.containsKey("partition.assignment.strategy")) {
+            config.putIfAbsent("group.protocol", System.getProperty("kafka.protocol", "classic"));
+        }
         return new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
