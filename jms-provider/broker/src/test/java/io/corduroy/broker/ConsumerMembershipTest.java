@@ -176,13 +176,14 @@ class ConsumerMembershipTest {
 
         old.send(ConsumerHeartbeat.AWAY);
         restart();
-        settle(first);
+        assertThat(first.beat()).hasSize(2);
         assertThat(successor.beat()).isEqualTo(old.owned);
         restart();
         assertThat(old.send(old.epoch).error()).isEqualTo(GroupError.FENCED_INSTANCE_ID);
 
         successor.send(ConsumerHeartbeat.AWAY);
-        settle(first);
+        partition.advance(20_000);
+        assertThat(first.beat()).hasSize(2);
         partition.advance(SESSION_MS - 19_000);
         assertThat(first.beat()).hasSize(4);
     }

@@ -70,7 +70,7 @@ final class ReconcilingMember {
     }
 
     boolean isSettled() {
-        return settled;
+        return settled && !isAway();
     }
 
     boolean isAway() {

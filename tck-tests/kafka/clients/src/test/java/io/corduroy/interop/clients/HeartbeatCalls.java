@@ -19,8 +19,12 @@ import org.apache.kafka.common.utils.Utils;
 
 /** Heartbeats of the consumer protocol that the Java client would not send. */
 record HeartbeatCalls(Transcript transcript, String bootstrap) {
-    void run() throws Exception {
+    /** Kafka's coordinator learns of a topic later than its clients, so this comes well before the calls. */
+    void createTopic() throws Exception {
         transcript.create("beats", 2);
+    }
+
+    void run() throws Exception {
         call("without a group", join("m").setGroupId(""));
         call("without a member ID", join(""));
         call("with an empty instance ID", join("m").setInstanceId(""));

@@ -70,9 +70,11 @@ class KafkaComparisonTest {
                 new RandomCalls(transcript, SEED).run(STEPS);
                 new TransactionCalls(transcript, SEED).run(STEPS / 3);
                 new ConfigCalls(transcript, SEED).run(STEPS / 15);
+                HeartbeatCalls heartbeats = new HeartbeatCalls(transcript, bootstrap);
+                heartbeats.createTopic();
                 new EdgeCalls(transcript).run();
                 new ConsumerProtocolCalls(transcript).run();
-                new HeartbeatCalls(transcript, bootstrap).run();
+                heartbeats.run();
                 compaction.read();
             } finally {
                 Files.write(
