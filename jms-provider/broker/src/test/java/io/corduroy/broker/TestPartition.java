@@ -86,6 +86,9 @@ final class TestPartition implements PartitionShell {
     private long committed;
 
     long nowMs = 1_000_000;
+    /** How much of {@link #nowMs} comes from setting the wall clock. */
+    long clockSetByMs;
+
     long wakeAtMs = Long.MAX_VALUE;
     boolean again;
     boolean holdsMaintenance;
@@ -230,6 +233,11 @@ final class TestPartition implements PartitionShell {
     @Override
     public long mirrorKeepBytes() {
         return mirrorKeepBytes;
+    }
+
+    @Override
+    public long monotonicMs(long wallClockMs) {
+        return wallClockMs - clockSetByMs;
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.protocol.DestinationSetting;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -43,7 +45,7 @@ class DefinitionsCommandTest {
 
     @Test
     void anExportRecreatesEverythingOnAServerWithOtherDefaults() throws Exception {
-        try (SecuredNode source = new SecuredNode();
+        try (SecuredNode source = new SecuredNode("destinations.defaults.subscription-idle-time=9d");
                 SecuredNode target = new SecuredNode("destinations.defaults.max-deliveries=2")) {
             source.administer(
                     "queue create orders --partitions 5 --redelivery-delay 5s --max-bytes 1500000 --overflow drop-oldest",
@@ -100,6 +102,27 @@ class DefinitionsCommandTest {
 
             target.administer("queue pause orders", "definitions import " + file);
             assertThat(target.run("admin", "queue stat orders").out()).containsPattern("PAUSED +true");
+        }
+    }
+
+    @Test
+    void aBindingCannotBeMadeOrRemovedAsAPlainSubscriptionWithoutItsRights() throws Exception {
+        node.administer(
+                "topic create feed",
+                "topic create ann.feed",
+                "queue create secret",
+                "topic bind feed secret",
+                "acl grant user:ann manage --on topic:ann.feed",
+                "acl grant user:ann consume --on topic:feed");
+
+        CommandRun run = importText("ann", """
+        {"subscriptions": [{"topic": "ann.feed", "subscription": "ann.feed -> secret", "client-id": "corduroy.binding"}]}""");
+
+        assertThat(run.toString()).contains("not authorized", "send");
+        try (Connection ann = new CorduroyConnectionFactory(node.url).createConnection("ann", SecuredNode.PASSWORD)) {
+            ann.setClientID("corduroy.binding");
+            assertThatThrownBy(() -> ann.createSession().unsubscribe("feed -> secret"))
+                    .hasMessageContaining("manage");
         }
     }
 

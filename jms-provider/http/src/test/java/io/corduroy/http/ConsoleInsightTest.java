@@ -80,6 +80,27 @@ class ConsoleInsightTest {
     }
 
     @Test
+    void bindsAndUnbindsAQueue() throws IOException {
+        node = new TestNode();
+        node.ok("topic/create", "name", "orders");
+        node.ok("queue/create", "name", "<b>billing");
+
+        browser.open(node, "topics")
+                .press("orders", "Bind queue")
+                .type("queue", "<b>billing")
+                .type("selector", "region = '<b>'")
+                .press("Bind queue")
+                .sees("Bound <b>billing.", "region = '<b>'", "There are no subscriptions.")
+                .screenshot("bindings");
+        browser.press("<b>billing")
+                .sees("In flight", "region = '<b>'")
+                .press("Unbind", "confirm", "Unbind")
+                .sees("There are no bindings.");
+
+        assertThat(node.ok("topic/bindings").rows()).isEmpty();
+    }
+
+    @Test
     void showsDiskAndMemory() throws IOException {
         node = new TestNode("node.partitions=1", "node.data=" + directory.resolve("data"));
 

@@ -3,16 +3,20 @@ package io.corduroy.dropin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.EmbeddedBroker;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -45,6 +49,7 @@ class SpringStompRelayTest {
             fromBrowser, (message, timeout) -> toBrowser.add(message), fromApplication, List.of("/queue/", "/topic/"));
     private Map<String, String> settings;
     private EmbeddedBroker broker;
+    private String sessionId = "browser";
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
@@ -53,7 +58,13 @@ class SpringStompRelayTest {
                 .with(USER, PasswordHash.of(PASSWORD, 1_000, new SecureRandom()))
                 .write(users);
         int port = LocalPorts.reserve();
-        settings = Map.of("stomp.address", "127.0.0.1:" + port, "login.users", users.toString());
+        settings = Map.of(
+                "stomp.address",
+                "127.0.0.1:" + port,
+                "login.users",
+                users.toString(),
+                "destinations.defaults.delete-after-idle",
+                "200ms");
         broker = EmbeddedBroker.inMemory(settings);
         relay.setRelayHost("127.0.0.1");
         relay.setRelayPort(port);
@@ -99,6 +110,47 @@ class SpringStompRelayTest {
         assertThat(next(StompCommand.MESSAGE)).isEqualTo("back");
     }
 
+    /** The application's one connection has sent to all of these queues, and stays open. */
+    @Test
+    @Timeout(900)
+    void endedSessionsLeaveNoQueueAndNoMemoryBehind() throws Exception {
+        Await.until("the relay is connected", relay::isBrokerAvailable);
+        List<Long> heapKib = new ArrayList<>();
+
+        try (AdminConnection admin =
+                (AdminConnection) new CorduroyConnectionFactory(broker.url()).createConnection(USER, PASSWORD)) {
+            for (int session = 1; session <= 10_000; session++) {
+                receiveOneReply("s" + session);
+                if (session % 2_000 == 0) {
+                    Await.until(
+                            "no queue is left",
+                            () -> admin.administer(AdminVerb.QUEUE_LIST, Map.of())
+                                    .isEmpty());
+                    System.gc();
+                    heapKib.add(ManagementFactory.getMemoryMXBean()
+                                    .getHeapMemoryUsage()
+                                    .getUsed()
+                            >> 10);
+                }
+            }
+        }
+
+        System.out.println("heap in KiB after each 2,000 sessions: " + heapKib);
+        assertThat(heapKib.get(4) - heapKib.get(1)).as("growth of %s", heapKib).isLessThan(4_096);
+    }
+
+    private void receiveOneReply(String session) throws InterruptedException {
+        sessionId = session;
+        String queue = "/queue/replies-user" + session;
+        write(StompCommand.CONNECT, "", Map.of("accept-version", "1.2"));
+        next(StompCommand.CONNECTED);
+        write(StompCommand.SUBSCRIBE, "", Map.of("id", "sub-0", "destination", queue));
+        new SimpMessagingTemplate(fromApplication).convertAndSend(queue, session.getBytes(UTF_8));
+        assertThat(next(StompCommand.MESSAGE)).isEqualTo(session);
+        write(StompCommand.DISCONNECT, "", Map.of("receipt", "1"));
+        next(StompCommand.RECEIPT);
+    }
+
     private void connectAndSubscribe() throws InterruptedException {
         Await.until("the relay is connected", relay::isBrokerAvailable);
         write(StompCommand.CONNECT, "", Map.of("accept-version", "1.1,1.2"));
@@ -109,16 +161,17 @@ class SpringStompRelayTest {
 
     private void write(StompCommand command, String body, Map<String, String> headers) {
         StompHeaderAccessor frame = StompHeaderAccessor.create(command);
-        frame.setSessionId("browser");
+        frame.setSessionId(sessionId);
         headers.forEach(frame::setNativeHeader);
         frame.setDestination(headers.get("destination"));
         fromBrowser.send(MessageBuilder.createMessage(body.getBytes(UTF_8), frame.getMessageHeaders()));
     }
 
-    /** The body of the next frame that is no heartbeat. */
+    /** The body of the session's next frame that is no heartbeat. */
     private String next(StompCommand expected) throws InterruptedException {
         Message<?> message = toBrowser.take();
-        while (StompHeaderAccessor.wrap(message).isHeartbeat()) {
+        while (StompHeaderAccessor.wrap(message).isHeartbeat()
+                || !sessionId.equals(StompHeaderAccessor.wrap(message).getSessionId())) {
             message = toBrowser.take();
         }
         assertThat(StompHeaderAccessor.wrap(message).getCommand())

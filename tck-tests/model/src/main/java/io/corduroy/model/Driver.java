@@ -42,6 +42,9 @@ final class Driver extends Run {
         try {
             trace.add("destinations: " + names.prefix());
             provider.prepare(history, names.prefix());
+            if (provider.hasBindings() && history.layout() == History.Layout.VIRTUAL_TOPIC) {
+                history.sources().forEach(model::onBound);
+            }
             for (Mode mode : history.producers()) {
                 senders.add(new Sender(this, mode));
             }

@@ -110,6 +110,11 @@ final class Model {
         history.sources().stream().filter(s -> s.kind() == Kind.QUEUE).forEach(this::backlog);
     }
 
+    /** A queue is owed its topic's messages from now on, also before its first consumer. */
+    synchronized void onBound(Source queue) {
+        backlog(queue);
+    }
+
     /** Logical time: orders the events of the model. */
     long tick() {
         noticeElections();

@@ -13,7 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns the addresses of a history into destinations that no other run uses. */
-record Names(String prefix, Layout layout, String anyWords) {
+record Names(String prefix, Layout layout, String anyWords, boolean hasBindings) {
+
+    static String boundQueue(String prefix, Source source) {
+        return prefix + "-q" + source.number();
+    }
+
     Destination target(Session session, List<String> addresses) throws JMSException {
         if (!isQueue(addresses.get(0))) {
             return topic(session, addresses.get(0));
@@ -31,7 +36,11 @@ record Names(String prefix, Layout layout, String anyWords) {
             case QUEUE -> session.createConsumer(session.createQueue(full(name)), selector);
             case BOUND_QUEUE ->
                 session.createConsumer(
-                        session.createQueue("Consumer.s" + source.number() + "." + full(name)), selector);
+                        session.createQueue(
+                                hasBindings
+                                        ? boundQueue(prefix, source)
+                                        : "Consumer.s" + source.number() + "." + full(name)),
+                        selector);
             case NON_DURABLE -> session.createConsumer(topic(session, name), selector);
             case READER -> session.createConsumer(topic(session, name + "?stream.start=earliest"), selector);
             case DURABLE ->
@@ -52,7 +61,8 @@ record Names(String prefix, Layout layout, String anyWords) {
     }
 
     private String full(String address) {
-        return (layout == Layout.VIRTUAL_TOPIC ? "VirtualTopic." : "") + prefix + "." + address.replace(">", anyWords);
+        return (layout == Layout.VIRTUAL_TOPIC && !hasBindings ? "VirtualTopic." : "") + prefix + "."
+                + address.replace(">", anyWords);
     }
 
     private static boolean isQueue(String address) {

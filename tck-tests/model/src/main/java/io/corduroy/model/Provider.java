@@ -31,6 +31,11 @@ interface Provider extends AutoCloseable {
         return 0;
     }
 
+    /** Whether {@link #prepare} binds ordinary queues to ordinary topics, in place of virtual topics. */
+    default boolean hasBindings() {
+        return false;
+    }
+
     /** The wildcard for any number of words. */
     default String anyWords() {
         return ">";

@@ -28,7 +28,7 @@ abstract class Run {
         this.provider = provider;
         this.options = options;
         String prefix = "h" + Long.toUnsignedString(history.seed()) + "r" + RUNS.incrementAndGet();
-        names = new Names(prefix, history.layout(), provider.anyWords());
+        names = new Names(prefix, history.layout(), provider.anyWords(), provider.hasBindings());
     }
 
     /** Runs the history, and calls {@code atFault} at its fault step. */

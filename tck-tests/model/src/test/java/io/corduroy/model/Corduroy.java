@@ -31,6 +31,19 @@ final class Corduroy implements Provider {
     private final String url;
     private final int partitions;
     private final AdminConnection admin;
+    private boolean hasBindings;
+
+    /** Servers that delete a destination as soon as it is idle, and have bindings in place of virtual topics. */
+    static Corduroy withRules(Path directory, int nodeCount, int partitions)
+            throws IOException, JMSException, InterruptedException {
+        Corduroy corduroy = new Corduroy(
+                directory,
+                Collections.nCopies(nodeCount, List.of("destinations.defaults.delete-after-idle=1ms")),
+                partitions,
+                false);
+        corduroy.hasBindings = true;
+        return corduroy;
+    }
 
     Corduroy(Path directory, int nodeCount, int partitions, boolean longLived)
             throws IOException, JMSException, InterruptedException {
@@ -187,8 +200,25 @@ final class Corduroy implements Provider {
                         AdminVerb.TOPIC_CREATE,
                         history.groups() == 0 ? Map.of("name", name, "layout", "hashed") : Map.of("name", name));
             }
+        } else if (history.layout() == Layout.VIRTUAL_TOPIC && hasBindings) {
+            bind(history, prefix);
         } else if (history.partitioned()) {
             create(AdminVerb.QUEUE_CREATE, Map.of("name", prefix + ".q", "partitions", count));
+        }
+    }
+
+    @Override
+    public boolean hasBindings() {
+        return hasBindings;
+    }
+
+    private void bind(History history, String prefix) throws JMSException {
+        create(AdminVerb.TOPIC_CREATE, Map.of("name", prefix + ".a.x", "layout", "gathered"));
+        for (History.Source source : history.sources()) {
+            String topic = (source.name().contains("*") ? "corduroy.wildcard:" : "") + prefix + "." + source.name();
+            String queue = Names.boundQueue(prefix, source);
+            create(AdminVerb.QUEUE_CREATE, Map.of("name", queue));
+            create(AdminVerb.TOPIC_BIND, Map.of("topic", topic, "queue", queue, "selector", "JMSPriority >= 0"));
         }
     }
 
@@ -212,7 +242,7 @@ final class Corduroy implements Provider {
                 admin.administer(verb, arguments);
                 return;
             } catch (JMSException e) {
-                if (attempt > 1 && "DESTINATION_CONFLICT".equals(e.getErrorCode())) {
+                if (attempt > 1 && String.valueOf(e.getErrorCode()).endsWith("_CONFLICT")) {
                     return;
                 }
                 if (attempt == 5) {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,32 @@ class CorduroyModelTest {
     @Test
     void failover() throws Exception {
         faulty("failover", 3, 3);
+    }
+
+    /** Every wave has a kill: of a single server for half of the histories, and of one of three nodes for the others. */
+    @Test
+    @Tag("full")
+    void rules() throws Exception {
+        Findings findings = findings("rules");
+        List<History> all = Findings.histories(
+                4 * SEEDS_APART,
+                HISTORIES,
+                history -> history.layout() != History.Layout.STREAM
+                        && history.layout() != History.Layout.WILDCARD
+                        && !history.partitioned()
+                        && history.steps().stream().allMatch(step -> step.count() < 1_000));
+        int nodes = 1;
+        int round = 0;
+        for (List<History> histories : split(all, (all.size() + 1) / 2)) {
+            try (Corduroy corduroy = Corduroy.withRules(folder(histories), nodes, 4)) {
+                for (List<History> wave : split(histories, PER_FAULT)) {
+                    corduroy.startMissing();
+                    new Runner(corduroy, findings).run(wave, corduroy.fault(round++, true), nodes > 1);
+                }
+            }
+            nodes = 3;
+        }
+        findings.assertNone();
     }
 
     private void steady(String test, int number, int partitions) throws Exception {

@@ -111,7 +111,7 @@ public final class ClusterSimulation implements Run {
                 .toList();
         storms = new ClusterFaults(world, cluster);
         administrator = new Administrator(world, cluster);
-        if (mix != Mix.KAFKA) {
+        if (!mix.isOfOneWorkload()) {
             administrator.whenQueueIsPlaced(population::addQueue);
         }
     }

@@ -72,6 +72,7 @@ public final class Simulation implements Run {
         newDestinations = settings.broker().newDestinations();
         ledger.useSettings(newDestinations);
         node = new SimulatedNode(world, network, settings, ledger, mutant);
+        node.forwards |= mix == Mix.RULES;
         Scenario scenario = new Scenario(
                         chance,
                         partitions,
@@ -82,7 +83,8 @@ public final class Simulation implements Run {
                 .withBurst(Sizes.thresholdOf(seed), world.chance("bursts"))
                 .withLimitedQueue(newDestinations.apply(Scenario.LIMITED).overflow() == OverflowPolicy.BLOCK)
                 .in(mix);
-        quietUs = scenario.roles().isEmpty() ? QuietPhase.WITHOUT_APPLICATIONS_US : 20 * SECOND_US;
+        // Messages between partitions are lost to the end, so the last commit across them may be resent several times.
+        quietUs = scenario.roles().isEmpty() && mix != Mix.RULES ? QuietPhase.WITHOUT_APPLICATIONS_US : 20 * SECOND_US;
         population = new Population(world, network, ledger, node, scenario);
         weather = new NodeFaults(world);
     }

@@ -8,6 +8,7 @@ import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.routing.OlderTopicsWorkload;
 import io.corduroy.simulation.routing.RelayWorkload;
 import io.corduroy.simulation.routing.RoutingWorkload;
+import io.corduroy.simulation.routing.RulesWorkload;
 import io.corduroy.simulation.script.Feature;
 import io.corduroy.simulation.script.Mix;
 import io.corduroy.simulation.script.PolicyOrigin;
@@ -34,6 +35,9 @@ final class Workloads {
      * for good, so it gets twice that heap and the chunk size that needs the least of it.
      */
     static NodeSettings fit(NodeSettings settings, Mix mix, long seed) {
+        if (mix == Mix.RULES) {
+            return RulesWorkload.configure(settings);
+        }
         if (!mix.has(Feature.KAFKA, seed) || settings.broker().memoryBytes() > SMALL_HEAP_BYTES) {
             return settings;
         }
@@ -51,7 +55,7 @@ final class Workloads {
 
     /** Whether a workload has topics, which the wildcard subscribers of the main applications must not match. */
     static boolean hasTopics(Mix mix, long seed) {
-        return mix.has(Feature.ROUTING, seed) || mix.has(Feature.KAFKA, seed);
+        return mix.has(Feature.ROUTING, seed) || mix == Mix.RULES || mix.has(Feature.KAFKA, seed);
     }
 
     static void start(Mix mix, Stage stage, PolicyOrigin origin, Population population) {
@@ -60,6 +64,9 @@ final class Workloads {
             population.add(new RoutingWorkload(stage).start());
             population.add(new OlderTopicsWorkload(stage).start());
             population.add(new RelayWorkload(stage).start());
+        }
+        if (mix == Mix.RULES) {
+            population.add(new RulesWorkload(stage).start());
         }
         if (mix.has(Feature.GROUPS, seed)) {
             population.add(new GroupWorkload(stage).start());

@@ -36,6 +36,28 @@ final class WorkloadMutants {
                 : Optional.empty());
     }
 
+    /** Deletes idle destinations while clients still have their IDs. */
+    static Mutant letsClientsKeepIdleIds() {
+        return new Mutant() {
+            @Override
+            public void onFrame(ServerFrame frame, Consumer<ServerFrame> client) {
+                client.accept(
+                        frame instanceof ServerFrame.ForgetDestinations forget
+                                ? new ServerFrame.ForgetDestinations(forget.partition(), forget.round(), List.of())
+                                : frame);
+            }
+        };
+    }
+
+    /** Deletes an idle destination although a client has responded that a send to it is queued. */
+    static Mutant overlooksQueuedSends() {
+        return responding(command -> command instanceof ClientFrame.OpenDestination open
+                        && !open.create()
+                        && open.destination().name().startsWith("brief ")
+                ? Optional.of(new ServerFrame.Done(open.partition(), open.requestId()))
+                : Optional.empty());
+    }
+
     /** Confirms some commits without storing them. */
     static Mutant forgetsCommittedOffsets() {
         ByteBuffer success = GroupWriter.encode(GroupResponse.of(GroupError.NONE));

@@ -23,6 +23,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.ShareLayout;
@@ -87,16 +88,17 @@ final class DestinationVerbs {
         if (journal.configured(name).extras().deleteAfterIdleMs() > 0) { // that is for automatic creation
             settings.putIfAbsent(DestinationSetting.DELETE_AFTER_IDLE.key(), "never");
         }
-        requireValid(name, settings);
+        requireValid(name, settings, journal.configured(name));
         return TopicGathering.settingsFor(name, forLevel(settings), call.link().protocolVersion(), state, journal);
     }
 
-    private void requireValid(DestinationName name, Map<String, String> settings) throws Refused {
+    private void requireValid(DestinationName name, Map<String, String> settings, DestinationSettings before)
+            throws Refused {
         if (name.isOutbox() || namesOutbox(settings)) {
             throw Refused.invalid(Outboxes.RESERVED);
         }
-        Optional<String> problem = StreamSettings.problemOf(name, settings)
-                .or(() -> IdleSettings.problemOf(name, settings, journal.configured(name)));
+        Optional<String> problem =
+                StreamSettings.problemOf(name, settings).or(() -> IdleSettings.problemOf(name, settings, before));
         if (problem.isPresent()) {
             throw Refused.invalid(problem.get());
         }
@@ -155,7 +157,7 @@ final class DestinationVerbs {
             throw Refused.invalid(problem.get());
         }
         settings.putAll(changes);
-        requireValid(destination.name(), settings);
+        requireValid(destination.name(), settings, destination.settings());
         return settings;
     }
 

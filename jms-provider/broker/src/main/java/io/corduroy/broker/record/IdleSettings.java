@@ -23,16 +23,16 @@ public final class IdleSettings {
                 && (settings.layout().isEmpty() || settings.layout().equals(ShareLayout.HASHED));
     }
 
-    /** Why a destination cannot have the requested settings. Configured values are ignored, since a rule may match anything. */
+    /** Why a destination cannot have the requested settings. Values that it has or gets anyway are ignored, since a rule may match anything. */
     public static Optional<String> problemOf(
-            DestinationName name, Map<String, String> settings, DestinationSettings configured) {
+            DestinationName name, Map<String, String> settings, DestinationSettings before) {
         DestinationSettings wanted;
         try {
-            wanted = configured.with(settings);
+            wanted = before.with(settings);
         } catch (InvalidArgumentException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
-        Map<String, String> chosen = wanted.differencesFrom(configured);
+        Map<String, String> chosen = wanted.differencesFrom(before);
         chosen.keySet().retainAll(wanted.extras().values().keySet());
         if (chosen.containsKey(DestinationSetting.DELETE_AFTER_IDLE.key()) && !isDeletable(name, wanted)) {
             return Optional.of("delete-after-idle must be never for " + name

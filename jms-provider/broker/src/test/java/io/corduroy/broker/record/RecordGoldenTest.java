@@ -9,7 +9,9 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.Send;
+import io.corduroy.protocol.routing.Binding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -44,6 +46,20 @@ class RecordGoldenTest {
         add(
                 "DESTINATION_ALTERED",
                 write.destinationAltered(7, Map.of("redelivery-delay", "5s", "expiry-queue", "old")));
+        add(
+                "DESTINATION_ALTERED with idle times",
+                write.destinationAltered(
+                        7, Map.of("delete-after-idle", "5s", "subscription-idle-time", "7d", "bound", "true")));
+        add(
+                "SUBSCRIPTION_CREATED of a binding",
+                write.subscriptionCreated(
+                        7,
+                        new SubscriptionSpec(
+                                SubscriptionSpec.Kind.SHARED_DURABLE,
+                                Binding.CLIENT_ID,
+                                new Binding("news", "orders").name(),
+                                false),
+                        "a=1"));
         add("DUE", write.due(1_700_000_000_000L, 512));
         add("MOVED", write.moved(MoveReason.DELIVERIES_USED_UP, 5, ORDERS, ranges));
         add("REMOVED", write.removed(MoveReason.EXPIRED, 5, ranges));

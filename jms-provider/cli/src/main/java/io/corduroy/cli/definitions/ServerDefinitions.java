@@ -108,6 +108,15 @@ public final class ServerDefinitions {
         }
         fields.put("layout", portableLayout(section, row, patterns));
         fields.remove("layout", "");
+        // A rule may have stored idle times that do not apply, and that a command cannot set.
+        if (section == Section.QUEUES) {
+            fields.remove("subscription-idle-time");
+        }
+        if (section == Section.STREAMS
+                || !cell(row, "layout").isEmpty()
+                || !fields.getOrDefault("partitions", "1").equals("1")) {
+            fields.remove("delete-after-idle");
+        }
         return new Definition(section, fields);
     }
 

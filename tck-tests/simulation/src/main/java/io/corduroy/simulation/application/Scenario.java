@@ -197,7 +197,7 @@ public final class Scenario {
     /** The last step: removes the applications that a mix does not have. */
     public Scenario in(Mix given) {
         mix = given;
-        if (mix == Mix.KAFKA) {
+        if (mix.isOfOneWorkload()) {
             roles.clear();
             hasLimitedQueue = false;
             if (chance.oneIn(8)) {
@@ -208,7 +208,7 @@ public final class Scenario {
     }
 
     boolean mayHaveReplays() {
-        return mix != Mix.KAFKA;
+        return !mix.isOfOneWorkload();
     }
 
     /** Adds a queue during the run, and returns further applications, which use it together with the others. */

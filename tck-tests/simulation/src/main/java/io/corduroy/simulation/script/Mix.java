@@ -13,7 +13,14 @@ public enum Mix {
     /** A mirror, and transactions of a workload of its own. */
     MIRROR,
     /** OpenWire clients on two gateways. */
-    GATEWAY;
+    GATEWAY,
+    /** Bindings, and destinations that are deleted after milliseconds; other applications as in {@link #KAFKA}. */
+    RULES;
+
+    /** Whether a workload takes the place of most JMS applications. */
+    public boolean isOfOneWorkload() {
+        return this == KAFKA || this == RULES;
+    }
 
     /** How much longer than usual faults go on. Compaction leaves records alone for five seconds. */
     public long extraTroubleUs() {
@@ -21,6 +28,6 @@ public enum Mix {
     }
 
     public boolean has(Feature feature, long seed) {
-        return this == KAFKA ? feature == Feature.KAFKA : feature.isIn(seed);
+        return this == KAFKA ? feature == Feature.KAFKA : this != RULES && feature.isIn(seed);
     }
 }

@@ -28,6 +28,11 @@ public final class Publisher {
 
     /** Finds out where the destinations are, each until it succeeds. */
     public void resolve(List<DestinationName> names, Runnable next) {
+        resolve(names, false, next);
+    }
+
+    /** The same, and may create them now and at each later send. */
+    public void resolve(List<DestinationName> names, boolean create, Runnable next) {
         if (routes.size() == names.size()) {
             next.run();
             return;
@@ -36,13 +41,13 @@ public final class Publisher {
         connection.engine.route(
                 ScriptedConnection.SESSION,
                 name,
-                false,
+                create,
                 connection.then(
                         route -> {
                             routes.put(name, route);
-                            resolve(names, next);
+                            resolve(names, create, next);
                         },
-                        failure -> resolve(names, next)));
+                        failure -> resolve(names, create, next)));
     }
 
     /** The partition that a resolved destination is on. */

@@ -118,7 +118,8 @@ public final class Receiver implements ScriptedConnection.Listener {
         }
         int id = batch.get(0).consumerId();
         batch.stream().filter(each -> each.deliveryCount() > 1).forEach(connection.engine::processing);
-        List<MessageModel.Sight> sights = batch.stream().map(this::sightOf).toList();
+        List<MessageModel.Sight> sights =
+                batch.stream().map(each -> sightOf(connection, queue, each)).toList();
         sights.forEach(observer::onSeen);
         connection.engine.taken(id, batch.size());
         connection.after(chance.between(0L, holdUs), () -> {
@@ -133,7 +134,7 @@ public final class Receiver implements ScriptedConnection.Listener {
         });
     }
 
-    private MessageModel.Sight sightOf(Delivery delivery) {
+    public static MessageModel.Sight sightOf(ScriptedConnection connection, DestinationName queue, Delivery delivery) {
         return new MessageModel.Sight(
                 connection.name,
                 queue,
