@@ -63,6 +63,8 @@
 
         <!-- What we test with. -->
         <spring-boot2.version>2.7.18</spring-boot2.version>
+        <!-- Classic reads activemq.xml with it. -->
+        <spring-context.version>6.2.19</spring-context.version>
         <!-- corduroy-junit must run on JUnit 5. -->
         <junit.version>5.14.5</junit.version>
         <assertj.version>3.27.7</assertj.version>
