@@ -38,6 +38,7 @@ module io.corduroy.server {
 
     uses io.corduroy.protocol.message.KafkaBatchDecoder;
     uses io.corduroy.server.HttpService;
+    uses io.corduroy.server.admin.StartupImport;
     uses io.corduroy.server.listener.ListenerService;
 
     provides io.corduroy.protocol.EmbeddedNodes with io.corduroy.server.SharedNodes;

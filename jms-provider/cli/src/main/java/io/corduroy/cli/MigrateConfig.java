@@ -141,14 +141,18 @@ final class MigrateConfig extends Action {
         unsupported.forEach(finding -> out.println(finding.line()));
         out.println(unsupported.size() + " unsupported; " + directory.resolve(ConfigImport.REPORT)
                 + " lists every item. Next:");
-        out.println("  corduroy server start --config " + directory.resolve(ConfigImport.CONFIGURATION));
-        String login = "CORDUROY_USER=" + ConfigImport.ADMINISTRATOR + " CORDUROY_PASSWORD_FILE="
-                + directory.resolve(PASSWORD_FILE) + " ";
-        out.println("  " + (result.passwords().isPresent() ? login : "") + "corduroy definitions import "
-                + directory.resolve(ConfigImport.DEFINITIONS) + " --url " + result.url());
-        result.deferredListeners()
-                .forEach((key, address) -> out.println("  then, if it differs, set " + key + " to " + address
-                        + " and restart: no access rule applies before the import"));
+        out.println("  corduroy server start --config "
+                + shellWord(directory.resolve(ConfigImport.CONFIGURATION).toString())
+                + (result.isInMemory() ? " --in-memory" : ""));
+        out.println("Commands reach it with --url " + shellWord(result.url())
+                + (result.passwords().isEmpty()
+                        ? ""
+                        : ", CORDUROY_USER=" + ConfigImport.ADMINISTRATOR + " and CORDUROY_PASSWORD_FILE="
+                                + shellWord(directory.resolve(PASSWORD_FILE).toString())));
         out.flush();
+    }
+
+    private static String shellWord(String text) {
+        return text.matches("[\\w./:+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -63,17 +63,11 @@ class MigrateConfigTest {
         }
         try (Node node = start(directory)) {
             String url = node.listen();
-            CommandRun imported = CommandRun.of(
-                    "definitions",
-                    "import",
-                    directory.resolve("new/definitions.json").toString(),
-                    "--url",
-                    url,
-                    "--user=corduroy-admin",
-                    "--password=" + password);
+            CommandRun administered =
+                    CommandRun.of("acl", "list", "--url", url, "--user=corduroy-admin", "--password=" + password);
             Function<String, CommandRun> ada =
                     line -> CommandRun.of((line + " --user=ada --password=hush-ada --url=" + url).split(" ", -1));
-            assertThat(imported.status()).as(imported.toString()).isZero();
+            assertThat(administered.out()).contains("role:shop");
             assertThat(ada.apply("message send orders.eu --text x").status()).isZero();
             assertThat(ada.apply("message send pay --text x").err()).contains("not authorized");
             assertThat(ada.apply("message send topic:VirtualTopic.T --text bound")
@@ -83,6 +77,16 @@ class MigrateConfigTest {
                             .out())
                     .contains("bound");
         }
+    }
+
+    @Test
+    void thePrintedCommandFitsTheStorage(@TempDir Path parent) throws IOException {
+        Path directory = Files.createDirectory(parent.resolve("my broker"));
+        String command = "  corduroy server start --config '" + directory.resolve("new/corduroy.yaml") + "'";
+
+        assertThat(convert(directory, "<broker persistent='false'/>").out().lines())
+                .contains(command + " --in-memory");
+        assertThat(convert(directory, "<broker/>", "--overwrite").out().lines()).contains(command);
     }
 
     @Test

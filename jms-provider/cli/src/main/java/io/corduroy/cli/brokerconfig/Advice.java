@@ -2,6 +2,7 @@ package io.corduroy.cli.brokerconfig;
 
 import io.corduroy.cli.brokerconfig.Finding.Verdict;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -9,6 +10,15 @@ import java.util.regex.Pattern;
 final class Advice {
     static final String STORE = "messages are stored in node.data; move the waiting ones with \"corduroy migrate\"";
     static final String MEMORY = "the backlog is on disk without paging; to limit it, set max-bytes and overflow";
+
+    static final String PRIORITIES =
+            "messages of higher priority are delivered first; send with one priority to keep the order of arrival";
+    static final String DELAYS =
+            "AMQ_SCHEDULED_DELAY always delays a message, and a cron or repeated delivery is refused";
+    static final String VIRTUAL_TOPICS =
+            "every queue Consumer.*.VirtualTopic.> receives from its topic; rename one that must not";
+    static final String NEW_NAMES =
+            "over AMQP and STOMP, a new name without a kind becomes a queue; declare topics, or prefix them with topic:// or /topic/";
 
     private record Row(Verdict verdict, Pattern names, String note) {}
 
@@ -42,11 +52,14 @@ final class Advice {
                     "bridges|federations|broker-connections|(jmsBridge|proxy)Connectors|camelContext",
                     "use a cluster or \"corduroy mirror\", or run the route as an application"),
             unsupported(
-                    "composite(Queue|Topic)|diverts|mirroredQueue|useMirroredQueues|filter",
+                    "compositeQueue|sendWhenNotMatched|mirroredQueue|useMirroredQueues|filter",
                     "send to a composite destination, or subscribe with a selector"),
+            unnecessary(
+                    "schedulePeriodFor.*|offlineDurableSubscriberTaskSchedule|gcWithNetworkConsumers|concurrentSend|copyMessage",
+                    "tunes the other broker's implementation"),
             unsupported(
-                    "gc[A-Z].*|inactiveTime?out.*|schedulePeriodFor.*|offlineDurable.*|(auto|config)-delete-.*|.*purge-on-no-consumers",
-                    "nothing is deleted automatically; use \"corduroy queue delete\" or \"subscription delete\""),
+                    "gc[A-Z].*|inactiveTime?out.*|(auto|config)-delete-.*|.*purge-on-no-consumers",
+                    "delete-after-idle deletes only empty destinations that were created on first use; use \"corduroy queue delete\""),
             unsupported(
                     "slowConsumer.*|slow-consumer-.*|.*MessageLimitStrategy|messageEviction.*|.*ring-size",
                     "use subscription-limits or max-messages with drop-oldest"),
@@ -59,16 +72,9 @@ final class Advice {
                     "use the audit log, the console or \"corduroy message trace\""),
             unsupported("web", "set http.address for Corduroy's console"),
             unsupported(
-                    "redeliveryPlugin|redelivery-collision.*",
-                    "set max-deliveries and redelivery-*, or the client's redelivery policy"),
-            unsupported(
-                    "discardingDLQBrokerPlugin|processNonPersistent|expiration",
-                    "all dead letters are kept, unless dead-letter-queue is empty"),
-            unsupported(
-                    "auto-create-.*-resources|.*-queue-(prefix|suffix)|send-to-dla.*",
-                    "set dead-letter-queue and expiry-queue on each destination"),
-            unsupported(
-                    "auto-create-.*", "destinations.auto-create applies to all names; limit it with the create right"),
+                    "(use)?[cC]ollisionAvoidance.*|redelivery-collision.*", "redelivery delays have no random part"),
+            unsupported("expiration", "dead letters do not expire"),
+            unsupported("send-to-dla.*", "a message that no subscription takes is discarded"),
             unsupported(
                     "timeStampingBrokerPlugin|.*expiry-delay|forcePersistency.*",
                     "set the time to live and delivery mode in the producer"),
@@ -118,11 +124,14 @@ final class Advice {
                     "temporary destinations have no rules of their own; see destinations.defaults"),
             unsupported("connection-ttl-override|connectionTtl|.*maxInactivityDuration.*", "see listen.idle-timeout"),
             unsupported("transaction-timeout", "set the timeout in the transaction manager"),
-            unnecessary("schedulerSupport", "delays are built in; cron and repeated delivery are refused"),
-            unnecessary("prioritizedMessages|useVirtualTopics|durable|reload|useAuthenticatedPrincipal.*", "always on"),
-            unnecessary(
-                    "default-.*-routing-type",
-                    "the client says whether it means a queue or a topic; the default is a queue"),
+            unsupported("schedulerSupport", DELAYS),
+            unsupported("prioritizedMessages", PRIORITIES),
+            unsupported("useVirtualTopics", VIRTUAL_TOPICS),
+            unsupported("durable", "persistent messages survive a restart in every queue"),
+            unsupported("default-.*-routing-type", NEW_NAMES),
+            unsupported("amqpDuplicateDetection", "duplicate IDs apply to all protocols, unless duplicate-ids is none"),
+            unsupported("amqpUseCoreSubscriptionNaming|useAuthenticatedPrincipal.*", "this cannot be chosen"),
+            unnecessary("reload", "changes of the users file always apply"),
             unnecessary(
                     "useJmx|managementContext|jmx-.*|message-counter-.*|enableStatistics",
                     "metrics.jmx is on; the JVM's options enable remote JMX"),
@@ -131,13 +140,27 @@ final class Advice {
                     "start|startAsync|.*[sS]hutdown.*|destroyApplication.*|restartAllowed|ioExceptionHandler|critical-analyzer.*",
                     "the server handles its start, stop and health checks"),
             unnecessary(
-                    "tcp[A-Z].*|.*BufferSize|use(Epoll|KQueue)|amqp[A-Z].*|stompMinLarge.*|suppressInternal.*|.*thread-pool.*|.*-scan-period|expireMessagesPeriod|optimizedDispatch|.*Audit.*|debug",
+                    "tcp[A-Z].*|.*BufferSize|use(Epoll|KQueue)|amqp[A-Z].*|stompMinLarge.*|suppressInternal.*|.*thread-pool.*|.*-scan-period|expireMessagesPeriod|optimizedDispatch|closeAsync|connection-ttl-check-interval|.*Audit.*|debug",
                     "tunes the other broker's implementation"));
 
-    /** Missing features that false or -1 turns off. */
-    private static final Row OFF = unnecessary(
-            ".*[aA]dvisory.*|auto-delete-.*|gcInactive.*|page-limit-.*|deleteAll.*|.*purge-on-no-consumers|.*max-consumers|.*expiry-delay",
-            "it is turned off");
+    /** Verdicts that depend on the value. They match NAME=VALUE, and take precedence. */
+    private static final List<Row> BY_VALUE = List.of(
+            unnecessary(
+                    "(.*[aA]dvisory.*|page-limit-.*|deleteAll.*|.*purge-on-no-consumers|.*max-consumers|.*expiry-delay|.*ring-size|slow-consumer-threshold)=(false|-1)",
+                    "it is turned off"),
+            unnecessary(
+                    "(auto-delete-.*|.*last-value.*|.*non-destructive|send-to-dla.*|useMirroredQueues|useCollisionAvoidance|sendWhenNotMatched)=false",
+                    "it is turned off"),
+            unnecessary(
+                    "(prioritizedMessages|useVirtualTopics|durable|amqpDuplicateDetection|useAuthenticatedPrincipal.*)=true",
+                    "always on"),
+            unnecessary(
+                    "default-.*-routing-type=anycast|auto-delete-queues-message-count=0|expiration=0|config-delete-.*=off|max-disk-usage=(100|-1)",
+                    "Corduroy does the same"),
+            unsupported(
+                    "expireMessagesPeriod=0|message-expiry-scan-period=-1",
+                    "messages also expire while they have no consumer"),
+            unsupported("persist-id-cache=false", "duplicate IDs survive a restart"));
 
     private static final Row UNKNOWN =
             unsupported("", "no equivalent is known; \"corduroy server config\" lists the settings");
@@ -145,9 +168,12 @@ final class Advice {
     private Advice() {}
 
     static Finding on(Item item, String path) {
-        boolean off = OFF.names.matcher(item.name).matches()
-                && item.text.toString().strip().matches("false|-1");
-        Row row = off ? OFF : row(item.name).orElse(UNKNOWN);
+        String assignment = item.name + "=" + item.knownValue().toLowerCase(Locale.ROOT);
+        Row row = BY_VALUE.stream()
+                .filter(each -> each.names.matcher(assignment).matches())
+                .findFirst()
+                .or(() -> row(item.name))
+                .orElse(UNKNOWN);
         return new Finding(item.place, path, row.verdict, row.note, false);
     }
 

@@ -48,19 +48,24 @@ final class ArtemisSecurity {
     private final List<Match> matches = new ArrayList<>();
 
     /** Queues whose rights are those of an address with another name. */
-    private final Map<Wildcard, Wildcard> aliases = new LinkedHashMap<>();
+    private final Map<Wildcard, Wildcard> aliases;
 
     private final List<Wildcard> temporaryNames = new ArrayList<>(List.of(Wildcard.literal(TEMPORARY_NAME)));
 
-    ArtemisSecurity(Sources sources, Target target) {
+    ArtemisSecurity(Sources sources, Target target, Map<Wildcard, Wildcard> aliases) {
+        this.aliases = aliases;
         this.sources = sources;
         this.target = target;
     }
 
-    void convert(Item core, Optional<Item> dialect, Map<String, String> addressOfQueue) {
+    static boolean isEnabled(Item core) {
+        return core.child("security-enabled").isEmpty() || core.isOn("security-enabled");
+    }
+
+    void convert(Item core, Optional<Item> dialect) {
         extensions(core);
         List<Item> switches = core.named("security-enabled");
-        if (!switches.isEmpty() && !core.isOn("security-enabled")) {
+        if (!isEnabled(core)) {
             switches.forEach(item -> item.converted("no users and no access rules"));
             core.named("security-settings").forEach(item -> item.unnecessary("security is disabled"));
             return;
@@ -69,11 +74,7 @@ final class ArtemisSecurity {
         switches.forEach(item -> item.converted("enforce-access-rules"));
         dialect.ifPresent(target.access::distrust);
         new JaasLogins(sources, target, "role").convert(core, domain());
-        addressOfQueue.forEach((queue, address) -> {
-            if (!queue.equals(address)) {
-                aliases.put(Wildcard.literal(queue), Wildcard.literal(address));
-            }
-        });
+
         Stream.of("temporary-queue-namespace", "uuid-namespace")
                 .flatMap(name -> core.named(name).stream())
                 .forEach(space -> temporaryNames.add(Wildcard.literal(space.value() + "." + TEMPORARY_NAME)));
@@ -83,7 +84,14 @@ final class ArtemisSecurity {
                     .addAll(Item.list(mapping.take("to", "")));
             mapping.converted("both roles get the grants");
         }
-        core.at("security-settings/security-setting").forEach(item -> read(item, mapped));
+        Map<String, Item> latest = new LinkedHashMap<>();
+        for (Item item : core.at("security-settings/security-setting")) {
+            Optional.ofNullable(
+                            latest.put(item.child("match").map(Item::exactValue).orElse(""), item))
+                    .ifPresent(earlier -> earlier.tree()
+                            .forEach(part -> part.unnecessary("Artemis uses the last setting of a match")));
+        }
+        latest.values().forEach(item -> read(item, mapped));
         core.named("security-settings").stream()
                 .skip(1)
                 .forEach(target.access::distrust); // Artemis reads only the first
@@ -189,7 +197,7 @@ final class ArtemisSecurity {
             Predicate<Wildcard> safe = part -> permitted(part, role, right)
                     && aliases.entrySet().stream()
                             .noneMatch(alias -> right.kind.equals("queue")
-                                    && part.covers(alias.getKey())
+                                    && part.overlaps(alias.getKey())
                                     && !permitted(alias.getValue(), role, right));
             List<Wildcard> parts = new ArrayList<>(match.pattern.parts());
             if (parts.isEmpty() || parts.removeIf(safe.negate())) {
@@ -200,6 +208,14 @@ final class ArtemisSecurity {
                         + ", which includes names that Artemis may deny; it keeps the permitted declared destinations"
                         + advice);
             }
+            aliases.forEach((queue, address) -> {
+                if (right.kind.equals("queue")
+                        && queue.isName()
+                        && match.pattern.covers(address)
+                        && permitted(address, role, right)) {
+                    parts.add(queue);
+                }
+            });
             parts.forEach(part ->
                     target.access.grant(match.item, "role:" + role, right.name, right.kind + ":" + part.glob()));
         }

@@ -1,36 +1,11 @@
 package io.corduroy.cli.brokerconfig;
 
 import io.corduroy.protocol.routing.VirtualQueue;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Converts {@code activemq.xml}, apart from its plugins. */
+/** Converts {@code activemq.xml}, apart from its policies and security. */
 final class ClassicBroker {
-    private static final String DLQ = "ActiveMQ.DLQ";
-    private static final Map<String, String> DEFAULTS = Map.of(
-            "max-deliveries",
-            "7",
-            "redelivery-delay",
-            "1s",
-            "redelivery-backoff",
-            "1",
-            "redelivery-blocking",
-            "true",
-            "dead-letter-queue",
-            DLQ,
-            "expiry-queue",
-            DLQ,
-            "exclusive",
-            "false",
-            "subscription-limits",
-            "none");
-
-    private record Policy(Item entry, Wildcard pattern, Map<String, String> values) {}
 
     private final Sources sources;
     private final Target target;
@@ -45,9 +20,7 @@ final class ClassicBroker {
             beans.at("beans");
             beans.children.forEach(this::propertyFiles);
         });
-        DEFAULTS.forEach((key, value) -> target.settings.put(Target.DEFAULTS + key, value));
-        broker.converted(
-                "destinations.defaults has Classic's redelivery, dead letters and expiry; non-persistent messages are kept too");
+        target.set(broker, "gateway.name-syntax", "classic");
         broker.child("persistent").ifPresent(target::persistence);
         broker.child("populateJMSXUserID").ifPresent(flag -> target.set(flag, "login.populate-user-id", flag.value()));
         for (String kind : Target.KINDS) {
@@ -59,12 +32,16 @@ final class ClassicBroker {
                     }
                 }
             }
-            policies(broker, kind);
         }
-        broker.at("destinationInterceptors/virtualDestinationInterceptor/virtualDestinations/virtualTopic")
-                .forEach(ClassicBroker::virtualTopic);
+        new ClassicPolicies(broker, target).convert();
         broker.at("persistenceAdapter/kahaDB").forEach(store -> store.unnecessary(Advice.STORE));
-        broker.at("systemUsage/systemUsage/memoryUsage").forEach(memory -> memory.unnecessary(Advice.MEMORY));
+        broker.at("systemUsage/systemUsage/memoryUsage").forEach(memory -> {
+            if (target.isInMemory()) {
+                memory.unsupported("sends fail at node.memory instead of waiting at this limit");
+            } else {
+                memory.unnecessary(Advice.MEMORY);
+            }
+        });
         Connectors connectors = new Connectors(sources, target);
         Optional<Item> ssl = broker.child("sslContext").flatMap(outer -> outer.child("sslContext"));
         broker.at("transportConnectors/transportConnector").forEach(item -> connectors.addClassic(item, ssl));
@@ -73,6 +50,22 @@ final class ClassicBroker {
             broker.at("sslContext");
         }
         new ClassicSecurity(sources, target).convert(broker);
+        virtualDestinations(broker);
+        defaults(broker);
+    }
+
+    private void defaults(Item broker) {
+        if (broker.child("advisorySupport").isEmpty()) {
+            broker.differsByDefault("advisorySupport", "advisory topics are refused; use the metrics or the HTTP API");
+        }
+        if (broker.child("schedulerSupport").isEmpty()) {
+            broker.differsByDefault("schedulerSupport", Advice.DELAYS);
+        }
+        if (Stream.of("stomp", "amqp", "websocket").anyMatch(key -> target.settings.containsKey(key + ".address"))) {
+            broker.differsByDefault(
+                    "redelivery",
+                    "max-deliveries and redelivery-delay also apply to AMQP and STOMP; a NACK makes a dead letter at once only with requeue:false");
+        }
     }
 
     private void propertyFiles(Item bean) {
@@ -119,107 +112,50 @@ final class ClassicBroker {
                 "true");
     }
 
-    private static void virtualTopic(Item topic) {
-        if (topic.take("name", ">").startsWith("VirtualTopic.")
-                && topic.take("prefix", "Consumer.*.").equals("Consumer.*.")
-                && !topic.isOn("selectorAware")) {
-            topic.converted("virtual topics with these names are built in");
-        } else {
-            topic.unsupported(
-                    "only Consumer.*.VirtualTopic.> without selectorAware exists; rename it, or use shared durable subscriptions");
-        }
-    }
-
-    /** Classic applies only the closest entry, whereas rules add up. So a rule resets what a wider one sets. */
-    private void policies(Item broker, String kind) {
-        List<Policy> policies = new ArrayList<>();
-        for (Item entry : broker.at("destinationPolicy/policyMap/policyEntries/policyEntry")) {
-            Item.list(entry.take(kind, "")).forEach(name -> policies.add(policy(entry, kind, name)));
-        }
-        broker.at("destinationPolicy/policyMap/defaultEntry/policyEntry")
-                .forEach(entry -> policies.add(policy(entry, kind, ">")));
-        policies.sort(Comparator.comparing(
-                Policy::pattern,
-                Wildcard.SPECIFIC_FIRST.thenComparing(pattern -> pattern.words().contains("*"))));
-        for (int i = 0; i < policies.size(); i++) {
-            Policy policy = policies.get(i);
-            policies.stream()
-                    .skip(i + 1L)
-                    .filter(wider -> wider.pattern.overlaps(policy.pattern))
-                    .flatMap(wider -> wider.values.keySet().stream())
-                    .forEach(key -> policy.values.computeIfAbsent(key, DEFAULTS::get));
-            target.rule(policy.entry, kind, policy.pattern, policy.values);
-        }
-    }
-
-    private static Policy policy(Item entry, String kind, String name) {
-        Policy policy = new Policy(entry, Wildcard.of(name, ">"), new TreeMap<>());
-        if (kind.equals("queue")) {
-            entry.child("allConsumersExclusiveByDefault")
-                    .ifPresent(flag -> Target.set(flag, policy.values, "exclusive", flag.value()));
-        } else {
-            entry.at("pendingMessageLimitStrategy/constantPendingMessageLimitStrategy")
-                    .forEach(strategy -> pendingLimit(policy, strategy));
-        }
-        for (Item shared : entry.at("deadLetterStrategy/sharedDeadLetterStrategy")) {
-            shared.named("deadLetterQueue").stream()
-                    .filter(queue -> queue.children.isEmpty())
-                    .forEach(queue -> queue.unsupported("set dead-letter-queue by hand"));
-            deadLetters(
-                    policy,
-                    shared,
-                    shared.at("deadLetterQueue/queue").stream()
-                            .findFirst()
-                            .map(queue -> queue.take("physicalName", DLQ))
-                            .orElse(DLQ));
-        }
-        entry.at("deadLetterStrategy/discarding").forEach(strategy -> deadLetters(policy, strategy, ""));
-        for (Item individual : entry.at("deadLetterStrategy/individualDeadLetterStrategy")) {
-            String word = kind.equals("queue") ? "Queue" : "Topic";
-            if (policy.pattern.isName()
-                    && individual
-                            .take("useQueueFor" + word + "Messages", "true")
-                            .equals("true")) {
-                deadLetters(
-                        policy,
-                        individual,
-                        individual.take(kind + "Prefix", DLQ + "." + word + ".")
-                                + name
-                                + individual.take(kind + "Suffix", ""));
+    /** Interceptors replace Classic's default one, which serves virtual topics. */
+    private void virtualDestinations(Item broker) {
+        String path = "destinationInterceptors/virtualDestinationInterceptor/virtualDestinations/";
+        boolean builtIn = false;
+        for (Item topic : broker.at(path + "virtualTopic")) {
+            String name = topic.take("name", ">");
+            if (name.startsWith("VirtualTopic.")
+                    && topic.take("prefix", "Consumer.*.").equals("Consumer.*.")
+                    && !topic.isOn("selectorAware")) {
+                topic.converted("virtual topics with these names are built in");
+                builtIn |= name.equals("VirtualTopic.>");
             } else {
-                individual.unsupported(
-                        "these destinations share " + DLQ
-                                + " and its readers; set dead-letter-queue on each, or select by JMS_CORDUROY_OriginalDestination");
-                expiry(policy, individual, DLQ);
+                topic.unsupported(
+                        "only Consumer.*.VirtualTopic.> without selectorAware exists; rename it, or use \"corduroy topic bind\"");
             }
         }
-        return policy;
+        if (!builtIn && broker.child("destinationInterceptors").isPresent()) {
+            broker.differsByDefault("useVirtualTopics", Advice.VIRTUAL_TOPICS);
+        }
+        broker.at(path + "compositeTopic").forEach(this::compositeTopic);
     }
 
-    /** Classic counts only the messages beyond the prefetch. */
-    private static void pendingLimit(Policy policy, Item strategy) {
-        try {
-            long limit = Integer.parseInt(strategy.take("limit", "-1"));
-            long prefetch = Integer.parseInt(policy.entry.value("topicPrefetch", "32767"));
-            Target.set(
-                    strategy,
-                    policy.values,
-                    "subscription-limits",
-                    limit > 0 ? "non-durable=" + (limit + prefetch) + ":drop-oldest" : "none");
-        } catch (NumberFormatException e) {
-            strategy.unsupported("the limit or prefetch is not a number; set subscription-limits by hand");
+    private void compositeTopic(Item composite) {
+        String topic = composite.take("name", "");
+        composite.converted("bindings");
+        composite.at("forwardTo/queue").forEach(queue -> forward(queue, topic, queue.take("physicalName", ""), ""));
+        for (Item filtered : composite.at("forwardTo/filteredDestination")) {
+            forward(filtered, topic, filtered.take("queue", ""), filtered.take("selector", ""));
+        }
+        composite.at("forwardTo/topic").forEach(other -> forward(other, topic, "", ""));
+        if (!composite.take("forwardOnly", "true").equalsIgnoreCase("false")) {
+            composite.unsupported(
+                    "unlike with forwardOnly, subscribers of the topic receive too; withhold consume on it to prevent that");
         }
     }
 
-    private static void deadLetters(Policy policy, Item strategy, String queue) {
-        Target.set(strategy, policy.values, "dead-letter-queue", queue);
-        expiry(policy, strategy, queue);
-    }
-
-    private static void expiry(Policy policy, Item strategy, String queue) {
-        policy.values.put("expiry-queue", queue);
-        strategy.child("processExpired")
-                .ifPresent(flag -> Target.set(
-                        flag, policy.values, "expiry-queue", flag.value().equalsIgnoreCase("false") ? "" : queue));
+    private void forward(Item origin, String topic, String queue, String selector) {
+        boolean exist = target.declared("topic").contains(topic)
+                && target.declared("queue").contains(queue);
+        if (queue.isEmpty() || queue.contains(",")) {
+            origin.unsupported("a topic can feed only single queues; send to a composite destination instead");
+        } else if (target.bind(origin, topic, queue, selector) && !exist && target.access.isEnforced()) {
+            origin.unsupported(
+                    "the topic and the queue exist from the start, so their first user needs no right to create them");
+        }
     }
 }

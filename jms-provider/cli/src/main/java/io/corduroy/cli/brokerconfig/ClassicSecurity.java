@@ -143,7 +143,8 @@ final class ClassicSecurity {
             }
         }
         entry.child("admin")
-                .ifPresent(admin -> admin.converted("create only; deleting needs manage, which permits more"));
+                .ifPresent(admin ->
+                        admin.unsupported("it gives create only; destroyDestination needs manage, which permits more"));
     }
 
     /** Without an entry Classic permits everything on temporary destinations. Here the creator can always read one. */

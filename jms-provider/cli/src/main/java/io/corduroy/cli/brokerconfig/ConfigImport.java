@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The result of converting the configuration of ActiveMQ Classic or Artemis. */
 public final class ConfigImport {
@@ -23,7 +24,7 @@ public final class ConfigImport {
     /** The file with all findings. */
     public static final String REPORT = "report.txt";
 
-    /** A new user who imports the definitions, because no user of the original gets the admin right. */
+    /** A new user for administration, because no user of the original gets the admin right. */
     public static final String ADMINISTRATOR = "corduroy-admin";
 
     private final Target target;
@@ -58,6 +59,12 @@ public final class ConfigImport {
         } else {
             new ClassicBroker(sources, target).convert(root, broker);
         }
+        if (Stream.of("openwire", "amqp", "stomp", "websocket")
+                .anyMatch(key -> target.settings.containsKey(key + ".address"))) {
+            broker.differsByDefault(
+                    "message size",
+                    "over OpenWire, AMQP and STOMP, a message must fit gateway.max-message-size and a sixteenth of the heap");
+        }
         sources.placeholders.check();
         target.access.writeTo(target.definitions);
         if (target.access.needsLogin()) {
@@ -90,15 +97,15 @@ public final class ConfigImport {
                 : Optional.empty();
     }
 
-    /** The addresses, by setting, that replace loopback once the access rules are imported. */
-    public Map<String, String> deferredListeners() {
-        return target.access.isEnforced() ? Collections.unmodifiableMap(target.listeners) : Map.of();
+    /** Whether the server has no data directory. */
+    public boolean isInMemory() {
+        return target.isInMemory();
     }
 
     /** The URL at which the command reaches the new server. */
     public String url() {
-        String address = target.listeners.getOrDefault("listen.address", "127.0.0.1:9750");
+        String address = target.settings.getOrDefault("listen.address", "127.0.0.1:9750");
         return (target.settings.containsKey("tls.enabled") ? "corduroy+ssl://" : "corduroy://")
-                + address.replaceFirst(target.access.isEnforced() ? ".*:" : "^0\\.0\\.0\\.0:", "127.0.0.1:");
+                + address.replaceFirst("^0\\.0\\.0\\.0:", "127.0.0.1:");
     }
 }

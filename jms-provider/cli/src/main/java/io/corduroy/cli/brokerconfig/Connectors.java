@@ -4,11 +4,13 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongBinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,28 +19,26 @@ import java.util.stream.Stream;
 
 /** Turns connectors into listeners. A TLS connector that cannot be converted opens no port. */
 final class Connectors {
-    /** The setting for each protocol. A port that served several keeps the first that has no port yet. */
+    /** The setting for each protocol.  */
     private static final List<Map.Entry<String, String>> LISTENERS = List.of(
             Map.entry("openwire", "openwire.address"),
             Map.entry("amqp", "amqp.address"),
             Map.entry("stomp", "stomp.address"),
+            Map.entry("ws", "websocket.address"),
             Map.entry("core", "listen.address"));
 
     /** Artemis's options that say what a listener does anyway. */
     private static final Map<String, List<String>> BUILT_IN_PREFIXES = Map.of(
-            "amqp.address", List.of("anycastPrefix=queue://", "multicastPrefix=topic://"),
-            "stomp.address", List.of("anycastPrefix=/queue/", "multicastPrefix=/topic/"));
+            "amqp", List.of("anycastPrefix=queue://", "multicastPrefix=topic://"),
+            "stomp", List.of("anycastPrefix=/queue/", "multicastPrefix=/topic/"));
+
+    private static final long GATEWAY_DEFAULT_BYTES = 100 << 20;
+    private static final long GATEWAY_MAX_BYTES = 1 << 30;
 
     private static final Pattern URL =
             Pattern.compile("(?s)([\\w+]+)://([\\w.-]+|\\[[\\w:.%]+])(?::(\\d+))?/?(?:\\?(.*))?");
 
-    private record Connector(Item item, String address, List<String> protocols, boolean secure, Item stores) {
-        long servedCount() {
-            return LISTENERS.stream()
-                    .filter(listener -> protocols.contains(listener.getKey()))
-                    .count();
-        }
-    }
+    private record Connector(Item item, String address, List<String> protocols, boolean secure, Item stores) {}
 
     private final TlsStores tls;
     private final Target target;
@@ -55,6 +55,7 @@ final class Connectors {
             List<String> layers = List.of(url.group(1).toLowerCase(Locale.ROOT).split("\\+", -1));
             String protocols = switch (layers.get(0)) {
                 case "tcp", "nio", "ssl" -> "openwire";
+                case "wss" -> "ws";
                 case "auto" ->
                     item.take("auto.protocols", "default,amqp,stomp,mqtt").replace("default", "openwire");
                 default -> layers.get(0);
@@ -62,7 +63,7 @@ final class Connectors {
             Item stores = item.at("sslContext/sslContext").stream()
                     .findFirst()
                     .orElse(item.child("sslContext").or(() -> sslContext).orElse(item));
-            add(item, url, protocols, layers.contains("ssl"), stores);
+            add(item, url, protocols, layers.contains("ssl") || layers.contains("wss"), stores);
         });
     }
 
@@ -75,12 +76,9 @@ final class Connectors {
             if (item.take("autoStart", "").equalsIgnoreCase("false")) {
                 item.unnecessary("it is not started");
             } else {
-                add(
-                        item,
-                        url,
-                        item.take("protocols", item.take("protocol", "core,openwire,amqp,stomp,mqtt")),
-                        item.isOn("sslEnabled"),
-                        item);
+                String protocols = item.take("protocols", item.take("protocol", "core,openwire,amqp,stomp,mqtt"));
+                boolean upgrades = protocols.matches("(?is).*(amqp|stomp).*");
+                add(item, url, protocols + (upgrades ? ",ws" : ""), item.isOn("sslEnabled"), item);
             }
         });
     }
@@ -125,55 +123,78 @@ final class Connectors {
     /** All listeners share the TLS settings, so a TLS connector displaces those with other settings or none. */
     void convert() {
         connectors.sort(Comparator.comparing((Connector connector) -> !connector.secure)
-                .thenComparingLong(Connector::servedCount)
                 .thenComparingInt(connector -> connector.protocols.size()));
         for (Connector connector : connectors) {
-            List<String> unserved = new ArrayList<>(connector.protocols);
-            LISTENERS.stream()
-                    .filter(listener ->
-                            unserved.contains(listener.getKey()) && !target.listeners.containsKey(listener.getValue()))
-                    .findFirst()
-                    .ifPresent(listener -> {
-                        unserved.remove(listener.getKey());
-                        open(connector, listener.getValue());
-                    });
-            for (String protocol : unserved) {
-                connector.item.unsupported(
-                        LISTENERS.stream()
-                                .filter(listener -> listener.getKey().equals(protocol))
-                                .findFirst()
-                                .map(listener -> "each protocol has one port of its own; point " + protocol
-                                        + " clients at " + listener.getValue())
-                                .orElse(
-                                        protocol
-                                                + " is not served; use OpenWire, AMQP, STOMP, Corduroy's client, Kafka or the HTTP API"));
+            List<Map.Entry<String, String>> served = LISTENERS.stream()
+                    .filter(listener -> connector.protocols.contains(listener.getKey()))
+                    .toList();
+            if (!served.isEmpty() && fitsTls(connector)) {
+                opened.add(connector.item);
+                served.forEach(listener -> open(connector, listener.getValue()));
+                prefixes(connector);
             }
+            connector.protocols.stream()
+                    .filter(protocol -> served.stream()
+                            .noneMatch(listener -> listener.getKey().equals(protocol)))
+                    .forEach(protocol -> connector.item.unsupported(protocol
+                            + " is not served; use OpenWire, AMQP, STOMP, Corduroy's client, Kafka or the HTTP API"));
             if (connector.protocols.contains("core")) {
                 connector.item.unsupported("Artemis's own client cannot connect; replace it with corduroy-client");
             }
         }
         shareLimit("listen.max-connections", Long::sum, "maximumConnections", "connectionsAllowed");
         shareLimit("message.max-size", Math::max, "wireFormat.maxFrameSize");
+        frameSizes();
         // Otherwise a protocol that the port no longer serves would pass its verdict on to the options.
         opened.forEach(
                 item -> item.children.forEach(option -> option.unhandled().forEach(Item::advise)));
     }
 
-    private void open(Connector connector, String setting) {
-        Item item = connector.item;
+    private boolean fitsTls(Connector connector) {
         if (!connector.secure && target.settings.containsKey("tls.enabled")) {
-            item.unsupported(TlsStores.SHARED + "; set " + setting + " if they fit");
-        } else if (!connector.secure || tls.convert(item, connector.stores)) {
-            Target.put(item, target.listeners, "", setting, connector.address);
-            opened.add(item);
-            List<String> prefixes = BUILT_IN_PREFIXES.get(setting);
-            if (prefixes != null && item.name.equals("acceptor")) {
-                item.unsupported(
-                        "a name without a prefix is a queue, even if its address was multicast; clients other than JMS must name topics as with "
-                                + prefixes.get(1));
-                item.children.stream()
-                        .filter(option -> prefixes.contains(option.name + "=" + option.text))
-                        .forEach(option -> option.unnecessary("this prefix is built in"));
+            connector.item.unsupported(TlsStores.SHARED + "; add its address by hand if they fit");
+            return false;
+        }
+        return !connector.secure || tls.convert(connector.item, connector.stores);
+    }
+
+    private void open(Connector connector, String setting) {
+        Set<String> addresses = new LinkedHashSet<>(Item.list(target.settings.getOrDefault(setting, "")));
+        if (setting.equals("websocket.address") && addresses.isEmpty()) {
+            connector.item.unsupported(
+                    "browsers are refused until websocket.allowed-origins lists their pages; * admits every page, as the original does");
+        }
+        addresses.add(connector.address);
+        if (setting.equals("listen.address") && addresses.size() > 1) {
+            connector.item.unsupported("Corduroy's client has one port; point it at listen.address");
+        } else {
+            target.set(connector.item, setting, String.join(",", addresses));
+        }
+    }
+
+    private static void prefixes(Connector connector) {
+        List<String> served = connector.protocols.stream()
+                .filter(protocol -> protocol.matches("amqp|stomp|openwire"))
+                .toList();
+        connector.item.children.stream()
+                .filter(option -> served.size() == 1
+                        && BUILT_IN_PREFIXES
+                                .getOrDefault(served.get(0), List.of())
+                                .contains(option.name + "=" + option.text))
+                .forEach(option -> option.unnecessary("this prefix is built in"));
+    }
+
+    /** These listeners hold a message in memory, and have a limit of their own for that. */
+    private void frameSizes() {
+        long largest = GATEWAY_DEFAULT_BYTES;
+        for (Item connector : opened) {
+            long bytes = connector.number("wireFormat.maxFrameSize", 0);
+            if (bytes > largest) {
+                largest = bytes;
+                target.set(
+                        connector.child("wireFormat.maxFrameSize").orElseThrow(),
+                        "gateway.max-message-size",
+                        Long.toString(Math.min(bytes, GATEWAY_MAX_BYTES)));
             }
         }
     }
@@ -194,7 +215,11 @@ final class Connectors {
             if (opened.size() == 1) {
                 target.set(limit, setting, limit.value());
             } else if (numbers.length == opened.size()) {
-                target.set(limit, setting, Long.toString(LongStream.of(numbers).reduce(0, combine)));
+                String shared = Long.toString(LongStream.of(numbers).reduce(0, combine));
+                target.set(limit, setting, shared);
+                if (!shared.equals(limit.value())) {
+                    limit.unsupported("this port admits more, because " + setting + " covers all listeners");
+                }
             } else {
                 limit.unsupported(
                         setting + " covers all listeners, and not every connector gives a number; set it by hand");

@@ -45,6 +45,11 @@ final class Item {
         return exactValue().strip();
     }
 
+    /** The same, but a placeholder may stay unknown. */
+    String knownValue() {
+        return placeholders.replace(text.toString()).strip();
+    }
+
     String exactValue() {
         return placeholders.require(text.toString(), place);
     }
@@ -104,6 +109,23 @@ final class Item {
 
     void unsupported(String note) {
         notes.put(note, Verdict.UNSUPPORTED);
+    }
+
+    /** Reports a difference that follows from a default of the original, for which the file has no element. */
+    void differsByDefault(String subject, String note) {
+        add("default[" + subject + "]", "").unsupported(note);
+    }
+
+    /** The value of a child, or the default if it is absent or, with a finding, not a number. */
+    long number(String child, long otherwise) {
+        try {
+            return Long.parseLong(take(child, Long.toString(otherwise)));
+        } catch (NumberFormatException e) {
+            named(child)
+                    .forEach(item -> item.unsupported(
+                            "not a number, so " + otherwise + " applies; correct it and convert again"));
+            return otherwise;
+        }
     }
 
     /** Gives this item the verdict for its name, whatever surrounds it. */

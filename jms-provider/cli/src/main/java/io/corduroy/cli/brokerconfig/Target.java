@@ -4,6 +4,7 @@ import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,22 +19,20 @@ final class Target {
     final Path directory;
     final Map<String, String> settings = new TreeMap<>();
 
-    /** The settings that open a port. */
-    final Map<String, String> listeners = new TreeMap<>();
-
     final Map<String, String> files = new LinkedHashMap<>();
     final DefinitionsFile definitions = new DefinitionsFile();
     final Access access = new Access();
 
-    private final Map<String, Map<String, String>> rules = new LinkedHashMap<>();
-    private final Map<String, Set<String>> declared = new TreeMap<>();
+    final DestinationRules rules = new DestinationRules();
 
-    /** Settings that keep messages, from rules that could not be translated. They replace those that discard. */
-    private final Map<String, String> keeping = new TreeMap<>();
+    private final Set<List<String>> bindings = new LinkedHashSet<>();
+    private final Map<String, Set<String>> declared = new TreeMap<>();
 
     Target(Path directory) {
         this.directory = directory;
         settings.put("node.data", directory.resolve("data").toString());
+        settings.put(
+                "node.definitions", directory.resolve(ConfigImport.DEFINITIONS).toString());
     }
 
     void set(Item origin, String key, String value) {
@@ -56,12 +55,15 @@ final class Target {
     }
 
     void persistence(Item flag) {
-        set(
-                flag,
-                "node.data",
-                flag.value().equalsIgnoreCase("false")
-                        ? ""
-                        : directory.resolve("data").toString());
+        boolean inMemory = flag.value().equalsIgnoreCase("false");
+        set(flag, "node.data", inMemory ? "" : directory.resolve("data").toString());
+        if (inMemory) {
+            flag.converted("sends fail when node.memory is full");
+        }
+    }
+
+    boolean isInMemory() {
+        return "".equals(settings.get("node.data"));
     }
 
     boolean declare(Item origin, String kind, String name) {
@@ -78,60 +80,26 @@ final class Target {
         return declared.computeIfAbsent(kind, any -> new TreeSet<>());
     }
 
-    /** Adds a destination rule. Earlier ones take precedence. */
-    void rule(Item origin, String kind, Wildcard pattern, Map<String, String> values) {
-        if (values.isEmpty()) {
-            return;
-        }
-        List<Wildcard> parts = pattern.parts();
-        if (parts.isEmpty()) {
-            parts = pattern.among(declared(kind));
+    /** Declares a topic and a queue, and feeds the queue from the topic. */
+    boolean bind(Item origin, String topic, String queue, String selector) {
+        if (!bindings.add(List.of(topic, queue))) {
             origin.unsupported(
-                    "no pattern matches the same names, so its settings apply only to declared destinations; \""
-                            + pattern.glob() + "\" in destinations.rules would match more");
-            values.forEach((key, value) -> {
-                if (((key.endsWith("-queue") && !value.isEmpty())
-                                || (key.equals("subscription-limits") && value.equals("none")))
-                        && keeping.putIfAbsent(key, value) == null) {
-                    origin.unsupported("so that its messages are not lost, " + key + " is " + value
-                            + " wherever that setting would discard");
-                }
-            });
+                    "a topic feeds a queue only once; join the selectors with OR in " + ConfigImport.DEFINITIONS);
+            return false;
         }
-        for (Wildcard part : parts) {
-            String match = kind + ":" + part.glob();
-            values.forEach(rules.computeIfAbsent(match, any -> new TreeMap<>())::putIfAbsent);
-            origin.converted("destinations.rules for " + match);
-        }
+        return declare(origin, "topic", topic)
+                && declare(origin, "queue", queue)
+                && definitions.add(origin, "bindings", "topic", topic, "queue", queue, "selector", selector);
     }
 
-    /** A server permits everything until its rules are imported, so with rules it first listens on loopback only. */
     String yaml() {
         StringBuilder yaml =
                 new StringBuilder("# Written by \"corduroy migrate-config\"; see " + ConfigImport.REPORT + ".\n");
-        listeners.forEach((key, address) -> {
-            if (access.isEnforced()) {
-                yaml.append("# Change to " + quote(address) + " once " + ConfigImport.DEFINITIONS
-                        + " is imported: no access rule applies before.\n");
-            }
-            yaml.append(key + ": " + quote(access.isEnforced() ? address.replaceFirst(".*:", "127.0.0.1:") : address)
-                    + "\n");
-        });
-        settings.forEach((key, value) -> yaml.append(line(key, value)));
-        yaml.append(rules.isEmpty() ? "" : "destinations.rules:\n");
-        rules.forEach((match, values) -> {
-            yaml.append("  - match: " + quote(match) + "\n");
-            values.forEach((key, value) -> yaml.append("    " + line(key, value)));
-        });
-        return yaml.toString();
+        settings.forEach((key, value) -> yaml.append(key + ": " + quote(value) + "\n"));
+        return yaml + rules.yaml();
     }
 
-    private String line(String key, String value) {
-        boolean discards = value.isEmpty() || value.endsWith(":drop-oldest");
-        return key + ": " + quote(discards ? keeping.getOrDefault(key.replace(DEFAULTS, ""), value) : value) + "\n";
-    }
-
-    private static String quote(String value) {
+    static String quote(String value) {
         return DefinitionsFile.quote(value).replace("$", "\\x24");
     }
 }

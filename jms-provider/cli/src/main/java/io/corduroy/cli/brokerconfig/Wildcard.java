@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A pattern of either broker. There, {@code *} is one word; in Corduroy's patterns it also matches dots, so only some translate.
+ * A pattern of either broker. There, {@code *} is one word; in a grant it also matches dots, so only some translate.
  *
  * @param words literals or {@code *}
  * @param open whether any number of words may follow
@@ -25,6 +25,8 @@ record Wildcard(List<String> words, boolean open, boolean understood) {
                     : pattern.words.stream()
                             .map(word -> word.equals("*") ? "1" : "0")
                             .collect(Collectors.joining()));
+
+    static final Wildcard EVERYTHING = new Wildcard(List.of(), true, true);
 
     private static final Pattern PLAIN = Pattern.compile("[^*#>,?+|^\\\\()\\[\\]{}]+");
 
@@ -84,6 +86,25 @@ record Wildcard(List<String> words, boolean open, boolean understood) {
     /** The closest pattern of Corduroy, which may match more. */
     String glob() {
         return words.isEmpty() ? "*" : name() + (open && !name().endsWith("*") ? ".*" : "");
+    }
+
+    /** The match of a destination rule for exactly these names. */
+    String match(String kind) {
+        return isName() || isEverything() ? kind + ":" + glob() : "words:" + kind + ":" + name() + (open ? ".#" : "");
+    }
+
+    /** The names that this pattern shares with one that it overlaps. */
+    Wildcard intersection(Wildcard other) {
+        return new Wildcard(
+                IntStream.range(0, Math.max(words.size(), other.words.size()))
+                        .mapToObj(i -> word(i).equals("*") ? other.word(i) : word(i))
+                        .toList(),
+                open && other.open,
+                true);
+    }
+
+    private String word(int index) {
+        return index < words.size() ? words.get(index) : "*";
     }
 
     List<Wildcard> among(Collection<String> names) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,9 +96,11 @@ class ConfigImportTest {
                 <novel depth='1'><inner/></novel><useJmx>true</useJmx>""");
 
         assertThat(result.findings())
+                .filteredOn(finding -> !finding.item().startsWith("default["))
                 .extracting(finding -> finding.verdict() + " " + finding.item().replaceFirst(".*/", ""))
                 .containsExactly(
                         "CONVERTED beans",
+                        "CONVERTED broker",
                         "CONVERTED broker",
                         "CONVERTED transportConnectors",
                         "CONVERTED transportConnector",
@@ -133,10 +136,10 @@ class ConfigImportTest {
         ConfigImport classic = classic("""
                 <destinationPolicy><policyMap><policyEntries>
                   <policyEntry queue='>'><deadLetterStrategy><discarding/></deadLetterStrategy></policyEntry>
-                  <policyEntry queue='a.*'/>
+                  <policyEntry queue='a*'/>
                 </policyEntries></policyMap></destinationPolicy>""");
         ConfigImport artemis = artemis(
-                "<address-settings><address-setting match='a.*'><dead-letter-address>dead</dead-letter-address></address-setting></address-settings>");
+                "<address-settings><address-setting match='a*'><dead-letter-address>dead</dead-letter-address></address-setting></address-settings>");
 
         assertThat(queue(classic, "a.x", "dead-letter-queue")).containsExactly("ActiveMQ.DLQ");
         assertThat(queue(artemis, "a.x", "dead-letter-queue")).containsExactly("dead");
@@ -166,13 +169,12 @@ class ConfigImportTest {
     }
 
     @Test
-    void listensOnLoopbackUntilTheRulesAreImported() {
+    void listensWhereTheOriginalDidWithItsRulesInPlace() {
         ConfigImport result = artemis(
                 SETTING
                         + "<acceptors><acceptor>tcp://0.0.0.0:1?protocols=MQTT</acceptor><acceptor>tcp://0.0.0.0:2</acceptor></acceptors>");
 
-        assertThat(yaml(result)).contains("openwire.address: \"127.0.0.1:2\"", "login.users");
-        assertThat(result.deferredListeners()).isEqualTo(Map.of("openwire.address", "0.0.0.0:2"));
+        assertThat(yaml(result)).contains("openwire.address: \"0.0.0.0:2\"", "login.users", "node.definitions");
         assertThat(report(result)).contains("mqtt is not served");
         assertThat(definitions(result)).contains("role:shop");
     }
@@ -193,7 +195,7 @@ class ConfigImportTest {
         return yaml(result)
                 .lines()
                 .filter(line -> line.contains(".address: "))
-                .map(line -> line.replaceAll("\\.address.*(?=:)|\"", ""));
+                .map(line -> line.replaceAll("\\.address| |127.0.0.1:|\"", ""));
     }
 
     private static Stream<String> verdicts(ConfigImport result) {
@@ -211,17 +213,173 @@ class ConfigImportTest {
                 "61613?protocols=STOMP",
                 "1883?protocols=MQTT");
 
-        assertThat(ports(result)).containsExactly("amqp:5672", "openwire:61616", "stomp:61613");
-        assertThat(report(result)).contains("point amqp clients at amqp.address", "without a prefix is a queue");
+        assertThat(ports(result))
+                .containsExactly(
+                        "amqp:5672,61616",
+                        "listen:61616",
+                        "openwire:61616",
+                        "stomp:61613,5445,61616",
+                        "websocket:5672,61613,5445,61616");
+        assertThat(report(result)).contains("websocket.allowed-origins", "a new name without a kind");
+        assertThat(yaml(result)).contains("name-syntax: \"artemis\"").doesNotContain("allowed-origins");
     }
 
     @Test
-    void aPortForSeveralProtocolsKeepsOneThatHasNoOther() {
-        assertThat(ports(acceptors("1?protocols=CORE,AMQP"))).containsExactly("amqp:1");
-        assertThat(ports(acceptors("1?protocols=AMQP,STOMP", "2?protocols=AMQP,MQTT,HORNETQ")))
-                .containsExactly("amqp:2", "stomp:1");
-        assertThat(ports(connectors("auto://127.0.0.1:1", "amqp+nio://127.0.0.1:2", "nio://127.0.0.1:3")))
-                .containsExactly("amqp:2", "openwire:3", "stomp:1");
+    void aPortKeepsAllItsProtocols() {
+        assertThat(ports(connectors(
+                        "auto://127.0.0.1:1", "amqp+nio://127.0.0.1:2", "ws://127.0.0.1:3", "wss://127.0.0.1:4")))
+                .containsExactly("amqp:2,1", "openwire:1", "stomp:1", "websocket:3");
+        assertThat(ports(acceptors("1?protocols=CORE", "2?protocols=CORE,OPENWIRE")))
+                .containsExactly("listen:1", "openwire:2");
+    }
+
+    @Test
+    void aLargeFrameSizeRaisesTheGatewaysLimit() {
+        assertThat(yaml(connectors("tcp://127.0.0.1:1?wireFormat.maxFrameSize=209715200", "amqp://127.0.0.1:2")))
+                .contains("gateway.max-message-size: \"209715200\"");
+    }
+
+    private static String settings(String... matchesAndContent) {
+        StringBuilder xml = new StringBuilder("<address-settings>");
+        for (int i = 0; i < matchesAndContent.length; i += 2) {
+            xml.append("<address-setting match='" + matchesAndContent[i] + "'>"
+                    + matchesAndContent[i + 1].replaceAll("(\\S+)=(\\S*)", "<$1>$2</$1>") + "</address-setting>");
+        }
+        return xml + "</address-settings>";
+    }
+
+    private static String policies(String entries) {
+        return "<destinationPolicy><policyMap><policyEntries>" + entries
+                + "</policyEntries></policyMap></destinationPolicy>";
+    }
+
+    @Test
+    void aGlobalLimitIsUnnecessaryOnlyWithPaging() {
+        String limit = "<global-max-messages>20</global-max-messages>";
+
+        assertThat(verdicts(artemis(limit))).contains("UNNECESSARY global-max-messages");
+        assertThat(verdicts(artemis(limit + settings("a", "address-full-policy=FAIL"))))
+                .contains("UNSUPPORTED global-max-messages");
+    }
+
+    @Test
+    void theFirstOfARepeatedMatchApplies() {
+        ConfigImport result =
+                artemis(settings("#", "max-delivery-attempts=5", "#", "max-delivery-attempts=2 expiry-address=old"));
+
+        assertThat(queue(result, "x", "max-deliveries", "expiry-queue")).containsExactly("5", "");
+    }
+
+    @Test
+    void overlappingMatchesCombineOnExactlyTheirSharedNames() {
+        ConfigImport result = artemis(settings("a.*", "address-full-policy=FAIL", "*.b.#", "max-size-messages=3"));
+
+        assertThat(Stream.of("a.b", "a.c", "c.b", "a.b.c", "a.c.b")
+                        .flatMap(name -> queue(result, name, "max-messages").stream()))
+                .containsExactly("3", "unlimited", "unlimited", "unlimited", "unlimited");
+    }
+
+    @Test
+    void refusesPatternsWithTooManyOverlaps() {
+        String entries = IntStream.range(0, 30)
+                .mapToObj(i -> "<policyEntry queue='" + "*.".repeat(i) + "a.>'/>")
+                .collect(Collectors.joining());
+
+        assertThatThrownBy(() -> classic(policies(entries))).hasMessageContaining("overlap in more than");
+    }
+
+    @Test
+    void eachDestinationGetsItsOwnDeadLetterQueue() {
+        assertThat(queue(
+                        classic(
+                                policies(
+                                        "<policyEntry queue='>'><deadLetterStrategy><individualDeadLetterStrategy queuePrefix='dead.'/></deadLetterStrategy></policyEntry>")),
+                        "x",
+                        "dead-letter-queue",
+                        "expiry-queue"))
+                .containsExactly("dead.x", "dead.x");
+        assertThat(queue(
+                        artemis(settings(
+                                "#",
+                                "dead-letter-address=DLA auto-create-dead-letter-resources=true",
+                                "x",
+                                "dead-letter-queue-suffix=.z")),
+                        "x",
+                        "dead-letter-queue"))
+                .containsExactly("DLQ.x.z");
+    }
+
+    @Test
+    void classicKeepsNonPersistentDeadLettersOnlyWhenAsked() {
+        ConfigImport result = classic(
+                policies(
+                        "<policyEntry queue='a'><deadLetterStrategy><sharedDeadLetterStrategy processNonPersistent='true'/></deadLetterStrategy></policyEntry>"));
+
+        assertThat(queue(result, "a", "dead-letter-non-persistent")).containsExactly("true");
+        assertThat(queue(result, "b", "dead-letter-non-persistent")).containsExactly("false");
+    }
+
+    @Test
+    void reportsWhatClassicHasOffAndCorduroyOn() {
+        assertThat(verdicts(classic("<useVirtualTopics>false</useVirtualTopics>"
+                        + policies("<policyEntry queue='>' prioritizedMessages='false'/>"))))
+                .contains(
+                        "UNSUPPORTED useVirtualTopics",
+                        "UNSUPPORTED prioritizedMessages",
+                        "UNSUPPORTED default[prioritizedMessages]");
+        assertThat(
+                        verdicts(
+                                classic(
+                                        policies(
+                                                "<policyEntry queue='>' prioritizedMessages='true'/><policyEntry topic='>' prioritizedMessages='true'/>"))))
+                .noneMatch(verdict -> verdict.matches("UNSUPPORTED.*prioritized.*"));
+    }
+
+    @Test
+    void aMulticastQueueIsBoundIfItTakesDeadLettersOrHasUsers() {
+        String address =
+                "<addresses><address name='failures'><multicast><queue name='review'/></multicast></address></addresses>";
+        String open = "<security-enabled>false</security-enabled>" + address;
+        ConfigImport dead = artemis(open + settings("#", "dead-letter-address=failures"));
+        ConfigImport secured =
+                artemis(address + SETTING.replace("#", "failures").replace("send", "consume"));
+
+        assertThat(definitions(artemis(open))).contains("\"subscription\": \"review\"");
+        assertThat(queue(dead, "x", "dead-letter-queue")).containsExactly("review");
+        assertThat(definitions(dead)).contains("\"queue\": \"review\"");
+        assertThat(definitions(secured)).contains("\"queue\": \"review\"", "queue:review");
+    }
+
+    @Test
+    void convertsIdleDeletionOnlyWhereItWasOn() {
+        String entry = policies(
+                "<policyEntry queue='*.reply.>' gcInactiveDestinations='true' inactiveTimoutBeforeGC='5000'/>");
+
+        assertThat(queue(classic(entry), "a.reply", "delete-after-idle")).containsExactly("never");
+        assertThat(queue(
+                        classic(entry + "<schedulePeriodForDestinationPurge>1</schedulePeriodForDestinationPurge>"),
+                        "a.reply",
+                        "delete-after-idle"))
+                .containsExactly("5s");
+        assertThat(yaml(convert("<broker offlineDurableSubscriberTimeout='9000'/>")))
+                .contains("subscription-idle-time: \"9000ms\"");
+        ConfigImport artemis = artemis(settings("#", "auto-delete-queues=true", "a", "auto-delete-queues=false"));
+        assertThat(queue(artemis, "a", "delete-after-idle")).containsExactly("never");
+        assertThat(queue(artemis, "b", "delete-after-idle")).containsExactly("30s");
+    }
+
+    @Test
+    void convertsTheRedeliveryPluginAndSaysWhomItDoesNotReach() {
+        ConfigImport result = classic("""
+        <plugins><redeliveryPlugin><redeliveryPolicyMap><redeliveryPolicyMap>
+          <redeliveryPolicyEntries><redeliveryPolicy queue='a' maximumRedeliveries='-1'/></redeliveryPolicyEntries>
+          <defaultEntry><redeliveryPolicy maximumRedeliveries='2' initialRedeliveryDelay='3000' useExponentialBackOff='true'/></defaultEntry>
+        </redeliveryPolicyMap></redeliveryPolicyMap></redeliveryPlugin></plugins>""");
+
+        assertThat(queue(result, "a", "max-deliveries", "redelivery-delay")).containsExactly("unlimited", "1s");
+        assertThat(queue(result, "b", "max-deliveries", "redelivery-delay", "redelivery-backoff"))
+                .containsExactly("3", "3s", "5.0");
+        assertThat(report(result)).contains("jms.redeliveryPolicy").doesNotContain("NO RIGHTS");
     }
 
     @Test
