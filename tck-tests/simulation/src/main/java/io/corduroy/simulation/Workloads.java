@@ -2,6 +2,7 @@ package io.corduroy.simulation;
 
 import io.corduroy.simulation.access.AccessWorkload;
 import io.corduroy.simulation.application.Population;
+import io.corduroy.simulation.groups.ConsumerGroupWorkload;
 import io.corduroy.simulation.groups.GroupWorkload;
 import io.corduroy.simulation.kafka.KafkaWorkload;
 import io.corduroy.simulation.node.NodeSettings;
@@ -25,7 +26,7 @@ final class Workloads {
 
     /** The longest record of a run's logs. */
     static int longestRecord(World world, Mix mix) {
-        return mix.has(Feature.GROUPS, world.seed()) || mix.has(Feature.KAFKA, world.seed())
+        return mix.has(Feature.GROUPS, world.seed()) || mix == Mix.CONSUMERS || mix.has(Feature.KAFKA, world.seed())
                 ? GroupWorkload.RECORD_BYTES
                 : world.chance("longest record").pick(List.of(2 << 10, 8 << 10));
     }
@@ -70,6 +71,9 @@ final class Workloads {
         }
         if (mix.has(Feature.GROUPS, seed)) {
             population.add(new GroupWorkload(stage).start());
+        }
+        if (mix == Mix.CONSUMERS) {
+            population.add(new ConsumerGroupWorkload(stage).start());
         }
         if (mix.has(Feature.ACCESS, seed)) {
             population.add(new AccessWorkload(stage, origin).start());

@@ -27,6 +27,7 @@ import java.util.function.Consumer;
  * stalls beyond the timeouts, dies, and is replaced while it still runs.
  */
 final class SimulatedMember {
+    private static final String TOPIC = "events";
     private static final int SESSION_TIMEOUT_MS = 6_000;
     private static final int REBALANCE_TIMEOUT_MS = 1_500;
     private static final long POLL_US = 120_000;
@@ -71,7 +72,7 @@ final class SimulatedMember {
                 "",
                 SESSION_TIMEOUT_MS,
                 REBALANCE_TIMEOUT_MS,
-                List.of(new NamedBytes("range", ConsumerBytes.subscription())),
+                List.of(new NamedBytes("range", ConsumerProtocol.encodeSubscription(List.of(TOPIC)))),
                 GroupMember.NO_BYTES);
         Operation operation = chance.oneIn(2) ? Operation.JOIN : Operation.JOIN_IN_TWO_STEPS;
         GroupRequest request = GroupRequest.of(operation, group.name, GroupRequest.NO_GENERATION, self);
@@ -93,13 +94,13 @@ final class SimulatedMember {
 
     /** Random, so that two assignments under one generation differ. */
     private List<NamedBytes> assign(List<GroupMember> members) {
-        Map<String, List<Integer>> shares = new TreeMap<>();
+        Map<String, List<GroupOffset.Key>> shares = new TreeMap<>();
         for (int partition = 0; partition < GroupWorkload.PARTITIONS && !members.isEmpty(); partition++) {
             shares.computeIfAbsent(chance.pick(members).id(), any -> new ArrayList<>())
-                    .add(partition);
+                    .add(new GroupOffset.Key(TOPIC, partition));
         }
         return shares.entrySet().stream()
-                .map(each -> new NamedBytes(each.getKey(), ConsumerBytes.assignment(each.getValue())))
+                .map(each -> new NamedBytes(each.getKey(), ConsumerProtocol.encodeAssignment(each.getValue())))
                 .toList();
     }
 
@@ -156,7 +157,7 @@ final class SimulatedMember {
     private void commit() {
         GroupModel.Commit commit = model.committing(generation, seat(), id, owned);
         List<GroupOffset> offsets = owned.stream()
-                .map(partition -> new GroupOffset(ConsumerBytes.TOPIC, partition, "", commit.offset, "", 0))
+                .map(partition -> new GroupOffset(TOPIC, partition, "", commit.offset, "", 0))
                 .toList();
         call(request(Operation.COMMIT).withOffsets(offsets), this::poll, response -> {
             totals.count("group commits with " + response.error());

@@ -10,6 +10,8 @@ public enum Mix {
     ZONES,
     /** A cluster with one partial fault that lasts, and a sender and a receiver for each partition. */
     LASTING,
+    /** A group of Kafka's consumer protocol; other applications as in {@link #KAFKA}. */
+    CONSUMERS,
     /** A mirror, and transactions of a workload of its own. */
     MIRROR,
     /** OpenWire clients on two gateways. */
@@ -19,15 +21,15 @@ public enum Mix {
 
     /** Whether a workload takes the place of most JMS applications. */
     public boolean isOfOneWorkload() {
-        return this == KAFKA || this == RULES;
+        return this == KAFKA || this == RULES || this == CONSUMERS;
     }
 
     /** How much longer than usual faults go on. Compaction leaves records alone for five seconds. */
     public long extraTroubleUs() {
-        return this == KAFKA ? 6_000_000 : 0;
+        return this == KAFKA || this == CONSUMERS ? 6_000_000 : 0;
     }
 
     public boolean has(Feature feature, long seed) {
-        return this == KAFKA ? feature == Feature.KAFKA : this != RULES && feature.isIn(seed);
+        return this == KAFKA ? feature == Feature.KAFKA : !isOfOneWorkload() && feature.isIn(seed);
     }
 }
