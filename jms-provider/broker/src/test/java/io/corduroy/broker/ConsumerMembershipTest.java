@@ -121,6 +121,74 @@ class ConsumerMembershipTest {
         assertThat(new Peer("third", "").beat()).isEmpty();
     }
 
+    /** librdkafka confirms only an assignment that differs from the one it has, so no further report would come. */
+    @Test
+    void aPartitionThatItsMemberNeverTookNeedsNoConfirmation() {
+        settle(first, second);
+        List<MemberPartition> taken = first.owned;
+        second.send(ConsumerHeartbeat.LEAVE);
+        assertThat(first.beat()).hasSize(4);
+        first.owned = taken;
+        partition.advance(1_000);
+        Peer third = new Peer("third", "");
+        third.beat();
+
+        assertThat(first.beat()).isEqualTo(taken);
+
+        assertThat(third.beat()).hasSize(2);
+    }
+
+    @Test
+    void aNewMatchIsDividedAtOnce() {
+        first.subscription = new MemberSubscription(List.of(), ".*", List.of(), "");
+        second.subscription = first.subscription;
+        settle(first, second);
+        first.lostCount = 0;
+
+        topics = List.of(topics.get(0), new TopicSize("sport", "Q".repeat(22), 4));
+        partition.advance(5_000);
+        assertThat(first.beat()).hasSize(4);
+        restart();
+        settle(first, second);
+
+        assertThat(first.lostCount + second.lostCount).isZero();
+    }
+
+    @Test
+    void aNewMatchGoesOnlyToMembersThatMayConsumeIt() {
+        GroupClient.enforce(partition, Map.of("user:ada", "*", "user:eve", "news"));
+        second.via = new GroupClient(partition, "eve");
+        first.subscription = new MemberSubscription(List.of(), ".*", List.of(), "");
+        second.subscription = first.subscription;
+        settle(first, second);
+
+        topics = List.of(topics.get(0), new TopicSize("secret", "Q".repeat(22), 4));
+        partition.advance(5_000);
+        first.beat();
+        assertThat(second.beat()).map(MemberPartition::topic).containsOnly("news");
+        settle(first, second);
+
+        assertThat(first.owned)
+                .filteredOn(each -> each.topic().equals("secret"))
+                .hasSize(4);
+    }
+
+    @Test
+    void aDeletedMatchMovesNoOtherPartition() {
+        first.subscription = new MemberSubscription(List.of(), ".*", List.of(), "");
+        second.subscription = first.subscription;
+        settle(first, second);
+        topics = List.of(topics.get(0), new TopicSize("sport", "Q".repeat(22), 4));
+        settle(first, second);
+        first.lostCount = 0;
+        second.lostCount = 0;
+
+        topics = List.of(topics.get(0));
+        settle(first, second);
+
+        assertThat(first.lostCount + second.lostCount).isEqualTo(4);
+    }
+
     @Test
     void lostResponsesAreRepeatedAndOtherEpochsAreFenced() {
         settle(first, second);

@@ -107,9 +107,14 @@ final class ConsumerMembership implements Membership {
                     GroupError.TOPICS_REQUIRED, "", List.of(view(GroupState.ASSIGNING, List.of(asking))));
         }
         GroupMember before = member.info;
+        List<String> newMatches =
+                wanted.matched().stream().filter(each -> !isSubscribedTo(each)).toList();
         error = subscribe(member, identity, wanted, heartbeat);
         if (error != GroupError.NONE) {
             return GroupResponse.of(error);
+        }
+        if (!joins && !newMatches.isEmpty()) {
+            shareMatches(member, newMatches);
         }
         assignIfDue();
         if (joins
@@ -226,6 +231,27 @@ final class ConsumerMembership implements Membership {
         }
         member.matchedMs = heartbeat.topics().isPresent() ? context.nowMs() : member.matchedMs;
         return GroupError.NONE;
+    }
+
+    /**
+     * Adds new topics to the other members with the same pattern, or the finder would get all their partitions and soon lose most.
+     * Each member's own look-up and rights still decide before it gets any.
+     */
+    private void shareMatches(ReconcilingMember finder, List<String> found) {
+        for (ReconcilingMember other : List.copyOf(members.values())) {
+            MemberSubscription old = other.subscription;
+            if (other != finder && old.pattern().equals(finder.subscription.pattern())) {
+                GroupMember before = other.info;
+                List<String> matched =
+                        Stream.concat(old.matched().stream(), found.stream()).toList();
+                MemberSubscription wider = new MemberSubscription(old.names(), old.pattern(), matched, old.assignor());
+                other.matchedMs = 0;
+                if (subscribe(other, before, wider, ConsumerHeartbeat.UNCHANGED) != GroupError.NONE) {
+                    return;
+                }
+                recordChange(before, other.info);
+            }
+        }
     }
 
     // The target

@@ -57,11 +57,13 @@ final class ReconcilingMember {
         } else if (!newAssignment.equals(assignment)) {
             revocationEndMs = nowMs + identity.rebalanceTimeoutMs();
         }
+        // A target that was computed for another subscription would move partitions in vain.
+        List<MemberPartition> aim = newSubscription.equals(subscription) ? target : newAssignment.assigned();
         subscription = newSubscription;
         assignment = newAssignment;
         info = new ConsumerMember(subscription, assignment, List.of()).into(identity);
         bytes = bytesOf(identity, subscription);
-        aimAt(target.stream().filter(each -> subscription.covers(each.topic())).toList());
+        aimAt(aim.stream().filter(each -> subscription.covers(each.topic())).toList());
     }
 
     void aimAt(List<MemberPartition> newTarget) {
@@ -107,19 +109,18 @@ final class ReconcilingMember {
      */
     MemberAssignment next(
             ConsumerHeartbeat heartbeat, boolean joins, Predicate<MemberPartition> isHeld, IntSupplier newEpoch) {
-        Set<MemberPartition> revoking = unnamed(assignment.revoking());
-        boolean released = !revoking.isEmpty()
-                && heartbeat
-                        .owned()
-                        .filter(owned -> owned.stream().noneMatch(revoking::contains))
-                        .isPresent();
-        if (!joins && !released && (settled || !revoking.isEmpty())) {
+        boolean released = disowns(heartbeat, assignment.revoking());
+        if (!joins && !released && (settled || !assignment.revoking().isEmpty())) {
             return assignment;
         }
         Set<MemberPartition> wanted = new TreeSet<>(target);
         NavigableMap<MemberPartition, Integer> held = joins ? new TreeMap<>() : assignment.withoutRevoking();
-        List<MemberPartition> lost =
-                held.keySet().stream().filter(each -> !wanted.contains(each)).toList();
+        if (disowns(heartbeat, outside(wanted, held.keySet()))) {
+            // It never took them, so it would see no change to confirm.
+            held.keySet().retainAll(wanted);
+            released = true;
+        }
+        List<MemberPartition> lost = outside(wanted, held.keySet());
         List<MemberPartition> gained = target.stream()
                 .filter(each -> lost.isEmpty()
                         && !held.containsKey(each)
@@ -131,6 +132,20 @@ final class ReconcilingMember {
         int epoch = newEpoch.getAsInt();
         gained.forEach(each -> held.put(each, epoch));
         return new MemberAssignment(epoch, joins ? ConsumerHeartbeat.JOIN : assignment.epoch(), held, lost);
+    }
+
+    /** Whether there are such partitions, and the heartbeat says that the member has none of them. */
+    private static boolean disowns(ConsumerHeartbeat heartbeat, Collection<MemberPartition> partitions) {
+        Set<MemberPartition> asked = unnamed(partitions);
+        return !asked.isEmpty()
+                && heartbeat
+                        .owned()
+                        .filter(owned -> owned.stream().noneMatch(asked::contains))
+                        .isPresent();
+    }
+
+    private static List<MemberPartition> outside(Set<MemberPartition> wanted, Set<MemberPartition> held) {
+        return held.stream().filter(each -> !wanted.contains(each)).toList();
     }
 
     private static Set<MemberPartition> unnamed(Collection<MemberPartition> partitions) {
