@@ -32,7 +32,7 @@ final class ClassicSecurity {
     void convert(Item broker) {
         List<Item> lists = broker.at("plugins");
         List<Item> plugins =
-                lists.stream().flatMap(list -> list.unhandled().stream()).toList();
+                lists.stream().flatMap(list -> list.children.stream()).toList();
         // A second plugin of a kind restricts the first, and is left unhandled.
         plugins.stream()
                 .filter(plugin -> plugin.name.matches("(simple|jaas)AuthenticationPlugin"))

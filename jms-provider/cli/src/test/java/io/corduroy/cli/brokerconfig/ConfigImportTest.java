@@ -372,7 +372,7 @@ class ConfigImportTest {
     void convertsTheRedeliveryPluginAndSaysWhomItDoesNotReach() {
         ConfigImport result = classic("""
         <plugins><redeliveryPlugin><redeliveryPolicyMap><redeliveryPolicyMap>
-          <redeliveryPolicyEntries><redeliveryPolicy queue='a' maximumRedeliveries='-1'/></redeliveryPolicyEntries>
+          <redeliveryPolicyEntries><redeliveryPolicy queue='a' maximumRedeliveries='-1' useCollisionAvoidance='true'/></redeliveryPolicyEntries>
           <defaultEntry><redeliveryPolicy maximumRedeliveries='2' initialRedeliveryDelay='3000' useExponentialBackOff='true'/></defaultEntry>
         </redeliveryPolicyMap></redeliveryPolicyMap></redeliveryPlugin></plugins>""");
 
