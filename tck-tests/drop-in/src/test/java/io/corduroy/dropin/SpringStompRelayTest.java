@@ -17,10 +17,13 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -119,9 +122,11 @@ class SpringStompRelayTest {
 
         try (AdminConnection admin =
                 (AdminConnection) new CorduroyConnectionFactory(broker.url()).createConnection(USER, PASSWORD)) {
-            for (int session = 1; session <= 10_000; session++) {
-                receiveOneReply("s" + session);
-                if (session % 2_000 == 0) {
+            for (int ended = 100; ended <= 10_000; ended += 100) {
+                receiveOneReplyEach(IntStream.range(ended - 100, ended)
+                        .mapToObj(n -> "s" + n)
+                        .toList());
+                if (ended % 2_000 == 0) {
                     Await.until(
                             "no queue is left",
                             () -> admin.administer(AdminVerb.QUEUE_LIST, Map.of())
@@ -139,16 +144,31 @@ class SpringStompRelayTest {
         assertThat(heapKib.get(4) - heapKib.get(1)).as("growth of %s", heapKib).isLessThan(4_096);
     }
 
-    private void receiveOneReply(String session) throws InterruptedException {
-        sessionId = session;
-        String queue = "/queue/replies-user" + session;
-        write(StompCommand.CONNECT, "", Map.of("accept-version", "1.2"));
-        next(StompCommand.CONNECTED);
-        write(StompCommand.SUBSCRIBE, "", Map.of("id", "sub-0", "destination", queue));
-        new SimpMessagingTemplate(fromApplication).convertAndSend(queue, session.getBytes(UTF_8));
-        assertThat(next(StompCommand.MESSAGE)).isEqualTo(session);
-        write(StompCommand.DISCONNECT, "", Map.of("receipt", "1"));
-        next(StompCommand.RECEIPT);
+    private void receiveOneReplyEach(List<String> sessions) throws InterruptedException {
+        exchange(
+                sessions,
+                StompCommand.CONNECTED,
+                () -> write(StompCommand.CONNECT, "", Map.of("accept-version", "1.2")));
+        exchange(sessions, StompCommand.MESSAGE, () -> {
+            String queue = "/queue/replies-user" + sessionId;
+            write(StompCommand.SUBSCRIBE, "", Map.of("id", "sub-0", "destination", queue));
+            new SimpMessagingTemplate(fromApplication).convertAndSend(queue, sessionId.getBytes(UTF_8));
+        });
+        exchange(sessions, StompCommand.RECEIPT, () -> write(StompCommand.DISCONNECT, "", Map.of("receipt", "1")));
+    }
+
+    /** Makes a request in each session, and then waits for all responses. */
+    private void exchange(List<String> sessions, StompCommand response, Runnable request) throws InterruptedException {
+        for (String session : sessions) {
+            sessionId = session;
+            request.run();
+        }
+        for (Set<String> waiting = new HashSet<>(sessions); !waiting.isEmpty(); ) {
+            StompHeaderAccessor frame = StompHeaderAccessor.wrap(toBrowser.take());
+            if (!frame.isHeartbeat() && waiting.remove(frame.getSessionId())) {
+                assertThat(frame.getCommand()).as("%s", frame).isEqualTo(response);
+            }
+        }
     }
 
     private void connectAndSubscribe() throws InterruptedException {
@@ -167,11 +187,10 @@ class SpringStompRelayTest {
         fromBrowser.send(MessageBuilder.createMessage(body.getBytes(UTF_8), frame.getMessageHeaders()));
     }
 
-    /** The body of the session's next frame that is no heartbeat. */
+    /** The body of the next frame that is no heartbeat. */
     private String next(StompCommand expected) throws InterruptedException {
         Message<?> message = toBrowser.take();
-        while (StompHeaderAccessor.wrap(message).isHeartbeat()
-                || !sessionId.equals(StompHeaderAccessor.wrap(message).getSessionId())) {
+        while (StompHeaderAccessor.wrap(message).isHeartbeat()) {
             message = toBrowser.take();
         }
         assertThat(StompHeaderAccessor.wrap(message).getCommand())
