@@ -53,7 +53,10 @@ public interface DeliveryPort {
     /** The time, milliseconds since 1970. */
     long nowMs();
 
-    UseClock uses();
+    /** The clock of idle times. The default one stands still, so nothing becomes idle. */
+    default UseClock uses() {
+        return new UseClock();
+    }
 
     /** Takes an expired message and schedules its removal. */
     void expire(Subscription subscription, int lane, long sequence);

@@ -10,8 +10,6 @@ public final class UseClock {
     private long nowMs;
     private long knownSinceMs = Long.MAX_VALUE;
 
-    UseClock() {}
-
     public void setNow(long monotonicMs) {
         nowMs = monotonicMs;
     }
