@@ -44,6 +44,7 @@ class ConsumerMembershipTest {
         int epoch;
         List<MemberPartition> owned = List.of();
         int lostCount;
+        boolean reports = true;
 
         Peer(String id, String instanceId) {
             self = new GroupMember(
@@ -52,8 +53,9 @@ class ConsumerMembershipTest {
 
         /** A heartbeat whose response it does not act on. */
         GroupResponse send(int withEpoch) {
-            ConsumerHeartbeat heartbeat =
-                    ConsumerHeartbeat.UNCHANGED.withSubscription(subscription).withOwned(owned);
+            ConsumerHeartbeat heartbeat = reports
+                    ? ConsumerHeartbeat.UNCHANGED.withSubscription(subscription).withOwned(owned)
+                    : ConsumerHeartbeat.UNCHANGED;
             GroupResponse response = via.ask(heartbeat.request("g", withEpoch, self));
             return response.error() == GroupError.TOPICS_REQUIRED
                     ? via.ask(heartbeat.withTopics(topics).request("g", withEpoch, self))
@@ -136,6 +138,79 @@ class ConsumerMembershipTest {
         assertThat(first.beat()).isEqualTo(taken);
 
         assertThat(third.beat()).hasSize(2);
+    }
+
+    /** librdkafka repeats its first heartbeat while it resolves its first assignment, and takes that before it reads the response. */
+    @Test
+    void aStartingMemberKeepsItsPartitionsUntilItKnowsOfTheirLoss() {
+        first.beat();
+        first.owned = List.of();
+        partition.advance(1_000);
+        second.beat();
+
+        assertThat(first.beat()).hasSize(2);
+        assertThat(second.beat()).isEmpty();
+
+        first.owned = List.of();
+        first.beat();
+        assertThat(second.beat()).hasSize(2);
+    }
+
+    /** A client takes no partition whose topic ID it cannot resolve, and so has nothing to report. */
+    @Test
+    void anUntakenPartitionOfADeletedTopicNeedsNoReport() {
+        first.beat();
+        first.reports = false;
+
+        topics = List.of(new TopicSize("news", "Q".repeat(22), 1));
+        partition.advance(5_000);
+        first.beat();
+
+        assertThat(first.beat()).containsExactly(new MemberPartition("news", "Q".repeat(22), 0));
+    }
+
+    @Test
+    void anUntakenPartitionOfADeletedMatchNeedsNoReport() {
+        first.subscription = new MemberSubscription(List.of(), ".*", List.of(), "");
+        first.beat();
+        first.reports = false;
+
+        topics = List.of(new TopicSize("sport", "Q".repeat(22), 1));
+        partition.advance(5_000);
+
+        assertThat(first.beat()).map(MemberPartition::topic).containsExactly("sport");
+    }
+
+    @Test
+    void anUntakenPartitionNeedsAReportOnlyWhileItsTopicIsReachable() {
+        first.beat();
+        first.reports = false;
+        partition.advance(5_000);
+        second.beat();
+        first.beat();
+        first.beat();
+        assertThat(second.beat()).as("a busy member may still take them").isEmpty();
+
+        topics = List.of(TopicSize.unknown("news"));
+        partition.advance(5_000);
+        first.beat();
+
+        assertThat(second.beat()).hasSize(2);
+    }
+
+    @Test
+    void aTakenPartitionOfADeletedTopicNeedsAReportEvenAcrossARestart() {
+        settle(first);
+        first.reports = false;
+        topics = List.of(new TopicSize("news", "Q".repeat(22), 1));
+        partition.advance(5_000);
+
+        assertThat(first.beat()).isEmpty();
+        restart();
+        assertThat(first.beat()).isEmpty();
+        first.reports = true;
+        first.beat();
+        assertThat(first.beat()).hasSize(1);
     }
 
     @Test

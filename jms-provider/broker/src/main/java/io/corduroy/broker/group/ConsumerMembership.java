@@ -117,10 +117,11 @@ final class ConsumerMembership implements Membership {
             shareMatches(member, newMatches);
         }
         assignIfDue();
+        heartbeat.owned().ifPresent(member::onReported);
         if (joins
                 || request.generation()
                         == member.assignment.epoch()) { // otherwise it first gets the response that it missed
-            MemberAssignment next = member.next(heartbeat, joins, topics::isHeld, () -> ++epoch);
+            MemberAssignment next = member.next(heartbeat, joins, topics, () -> ++epoch);
             if (!next.equals(member.assignment)) {
                 update(member, identity, wanted, next);
             }

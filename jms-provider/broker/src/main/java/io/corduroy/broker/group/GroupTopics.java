@@ -30,6 +30,7 @@ final class GroupTopics {
         int mostPartitions;
 
         long lookedUpMs = Long.MIN_VALUE / 2;
+        boolean unreachable;
 
         Entry(String name) {
             size = TopicSize.missing(name);
@@ -82,8 +83,10 @@ final class GroupTopics {
 
     /** Returns whether the topic has changed. A failed look-up changes nothing, or an offline home would revoke healthy partitions. */
     boolean onLookedUp(TopicSize found, long nowMs) {
-        entry(found.name()).lookedUpMs = nowMs;
-        return found.partitions() >= 0 && learn(found);
+        Entry entry = entry(found.name());
+        entry.lookedUpMs = nowMs;
+        entry.unreachable = found.partitions() < 0;
+        return !entry.unreachable && learn(found);
     }
 
     /** Look-ups overtake each other, so under one ID the count only rises. */
@@ -113,6 +116,12 @@ final class GroupTopics {
     /** Whatever its topic ID: clients fetch and commit by name too. */
     boolean isHeld(MemberPartition partition) {
         return entry(partition.topic()).held.get(partition.index());
+    }
+
+    /** Whether the last look-up found its topic ID. */
+    boolean isResolvable(MemberPartition partition) {
+        Entry entry = entry(partition.topic());
+        return !entry.unreachable && entry.size.id().equals(partition.topicId());
     }
 
     void setHeld(Collection<MemberPartition> partitions, boolean held) {

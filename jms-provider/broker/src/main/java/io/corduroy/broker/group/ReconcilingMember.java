@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -45,6 +44,9 @@ final class ReconcilingMember {
     private List<MemberPartition> target = List.of();
     private boolean settled;
 
+    /** Held partitions that it has not reported yet. A new leader knows of none. */
+    private final Set<MemberPartition> untaken = new TreeSet<>();
+
     static long bytesOf(GroupMember identity, MemberSubscription subscription) {
         return FIXED_BYTES
                 + (long) TOPIC_BYTES * subscription.topics().size()
@@ -61,6 +63,7 @@ final class ReconcilingMember {
         List<MemberPartition> aim = newSubscription.equals(subscription) ? target : newAssignment.assigned();
         subscription = newSubscription;
         assignment = newAssignment;
+        untaken.retainAll(assignment.held().keySet());
         info = new ConsumerMember(subscription, assignment, List.of()).into(identity);
         bytes = bytesOf(identity, subscription);
         aimAt(aim.stream().filter(each -> subscription.covers(each.topic())).toList());
@@ -102,20 +105,23 @@ final class ReconcilingMember {
                                 .containsAll(heartbeat.owned().orElse(List.of())));
     }
 
-    /**
-     * Its assignment after a heartbeat that joins, or has the current epoch.
-     *
-     * @param isHeld whether any member holds a partition
-     */
-    MemberAssignment next(
-            ConsumerHeartbeat heartbeat, boolean joins, Predicate<MemberPartition> isHeld, IntSupplier newEpoch) {
-        boolean released = disowns(heartbeat, assignment.revoking());
+    void onReported(List<MemberPartition> owned) {
+        Set<MemberPartition> reported = unnamed(owned);
+        untaken.clear();
+        assignment.held().keySet().stream()
+                .filter(each -> !reported.contains(each.withoutName()))
+                .forEach(untaken::add);
+    }
+
+    /** Its assignment after a heartbeat that joins, or has the current epoch. */
+    MemberAssignment next(ConsumerHeartbeat heartbeat, boolean joins, GroupTopics topics, IntSupplier newEpoch) {
+        boolean released = disowns(heartbeat, assignment.revoking(), topics);
         if (!joins && !released && (settled || !assignment.revoking().isEmpty())) {
             return assignment;
         }
         Set<MemberPartition> wanted = new TreeSet<>(target);
         NavigableMap<MemberPartition, Integer> held = joins ? new TreeMap<>() : assignment.withoutRevoking();
-        if (disowns(heartbeat, outside(wanted, held.keySet()))) {
+        if (!isStarting(heartbeat) && disowns(heartbeat, outside(wanted, held.keySet()), topics)) {
             // It never took them, so it would see no change to confirm.
             held.keySet().retainAll(wanted);
             released = true;
@@ -124,24 +130,37 @@ final class ReconcilingMember {
         List<MemberPartition> gained = target.stream()
                 .filter(each -> lost.isEmpty()
                         && !held.containsKey(each)
-                        && (!isHeld.test(each) || assignment.held().containsKey(each)))
+                        && (!topics.isHeld(each) || assignment.held().containsKey(each)))
                 .toList();
         if (!joins && !released && gained.isEmpty()) {
             return new MemberAssignment(assignment.epoch(), assignment.previousEpoch(), held, lost);
         }
         int epoch = newEpoch.getAsInt();
         gained.forEach(each -> held.put(each, epoch));
+        untaken.addAll(gained);
         return new MemberAssignment(epoch, joins ? ConsumerHeartbeat.JOIN : assignment.epoch(), held, lost);
     }
 
-    /** Whether there are such partitions, and the heartbeat says that the member has none of them. */
-    private static boolean disowns(ConsumerHeartbeat heartbeat, Collection<MemberPartition> partitions) {
-        Set<MemberPartition> asked = unnamed(partitions);
-        return !asked.isEmpty()
-                && heartbeat
-                        .owned()
-                        .filter(owned -> owned.stream().noneMatch(asked::contains))
-                        .isPresent();
+    /**
+     * Whether there are such partitions, and the member has none of them. Without a report it may be about to take them, unless it
+     * cannot resolve their topic IDs; then no report would ever come.
+     */
+    private boolean disowns(ConsumerHeartbeat heartbeat, Collection<MemberPartition> partitions, GroupTopics topics) {
+        return !partitions.isEmpty()
+                && untaken.containsAll(partitions)
+                && (heartbeat.owned().isPresent()
+                        || partitions.stream().noneMatch(each -> topics.isResolvable(each) && !isLostMatch(each)));
+    }
+
+    /** A client that repeats its subscription and has nothing may be taking its first assignment right now. It will report again. */
+    private static boolean isStarting(ConsumerHeartbeat heartbeat) {
+        return (heartbeat.names().isPresent() || heartbeat.pattern().isPresent())
+                && heartbeat.owned().filter(List::isEmpty).isPresent();
+    }
+
+    /** A pattern's look-up omits a deleted topic. */
+    private boolean isLostMatch(MemberPartition partition) {
+        return !subscription.pattern().isEmpty() && !subscription.covers(partition.topic());
     }
 
     private static List<MemberPartition> outside(Set<MemberPartition> wanted, Set<MemberPartition> held) {
