@@ -130,6 +130,9 @@ public interface Link<F> {
     /** Lowers {@link LinkOptions#writeIdleMs()} to at most this, for all links of the socket. Without a meaning in-VM. */
     default void lowerWriteIdle(int idleMs) {}
 
+    /** Raises {@link LinkOptions#lingerMs()} for a later {@link #closeAfter} of a TCP link, unless that follows a fault. */
+    default void raiseLinger(int lingerMs) {}
+
     /**
      * Closes the link now and drops unwritten frames. Idempotent: the first reason counts.
      *

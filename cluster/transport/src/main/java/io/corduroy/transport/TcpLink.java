@@ -66,6 +66,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     private boolean peerGone; // the link ends after the input that the allowance has held back
     private boolean handshakeDone;
     private boolean paused;
+    private int raisedLingerMs;
 
     private TcpLink(
             NettyLoop loop,
@@ -212,6 +213,11 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
                 writeIdle.restart(idleMs);
             }
         });
+    }
+
+    @Override
+    public void raiseLinger(int lingerMs) {
+        loop.runOnLoop(() -> raisedLingerMs = lingerMs);
     }
 
     @Override
@@ -522,7 +528,8 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         if (ctx != null) {
             ctx.channel().config().setAutoRead(true); // to see the peer's end
         }
-        lingerTimer = loop.schedule(options.lingerMs(), () -> end(reported));
+        int lingerMs = Math.max(options.lingerMs(), fault == null ? raisedLingerMs : 0);
+        lingerTimer = loop.schedule(lingerMs, () -> end(reported));
         if (sender.isDrained()) { // another thread closed it, and the loop had written the frame before it came here
             endOurHalf();
         }

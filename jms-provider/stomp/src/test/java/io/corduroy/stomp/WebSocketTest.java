@@ -170,6 +170,32 @@ class WebSocketTest extends StompFixture {
         }
     }
 
+    /** A heartbeat to a closed socket resets it, which discards what {@code ack:auto} has consumed and the client has not read. */
+    @Test
+    void aSlowReaderGetsWhatPrecedesTheEndOfItsConnection() throws Exception {
+        String body = "a".repeat(1_000_000);
+        Map<String, WebSocketClient> byLastFrame = Map.of("RECEIPT", connected(), "ERROR", connected());
+        for (Map.Entry<String, WebSocketClient> each : byLastFrame.entrySet()) {
+            WebSocketClient client = each.getValue();
+            String destination = "destination:" + queue + each.getKey().charAt(0) + "\n\n";
+            client.send(TEXT, "SEND\n" + destination + "first\0SEND\nreceipt:1\n" + destination + body + "\0");
+            assertThat(client.receive().payload()).startsWith("RECEIPT\n");
+            client.send(TEXT, "SUBSCRIBE\nid:1\n" + destination + "\0");
+            assertThat(client.receive().payload()).endsWith("first\0");
+            client.send(TEXT, each.getKey().equals("ERROR") ? "SEND\n\n\0" : "DISCONNECT\nreceipt:2\n\n\0");
+        }
+        for (int beat = 0; beat < 8; beat++) { // for longer than other links linger
+            Thread.sleep(500);
+            for (WebSocketClient client : byLastFrame.values()) {
+                client.send(TEXT, "\n");
+            }
+        }
+
+        for (Map.Entry<String, WebSocketClient> each : byLastFrame.entrySet()) {
+            assertThat(each.getValue().rest().replace(body, "")).contains(each.getKey() + "\n");
+        }
+    }
+
     private static void assertClosed(WebSocketClient client, int status) throws IOException {
         assertThat(client.receive()).isEqualTo(new Received(CLOSE, "" + (char) (status >> 8) + (char) (status & 0xff)));
         assertThat(client.rest()).isEmpty();

@@ -153,6 +153,11 @@ public final class WebSocketLink implements Link<ByteBuffer> {
     }
 
     @Override
+    public void raiseLinger(int lingerMs) {
+        socket.raiseLinger(lingerMs);
+    }
+
+    @Override
     public void close(String reason) {
         socket.close(reason);
     }
