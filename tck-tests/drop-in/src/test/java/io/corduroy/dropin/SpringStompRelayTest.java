@@ -17,6 +17,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,8 +68,12 @@ class SpringStompRelayTest {
                 "login.users",
                 users.toString(),
                 "destinations.defaults.delete-after-idle",
-                "200ms");
-        broker = EmbeddedBroker.inMemory(settings);
+                "200ms",
+                "log.tail-cache",
+                "1MiB",
+                "log.max-pending",
+                "1MiB");
+        broker = EmbeddedBroker.onDirectory(directory.resolve("data"), settings);
         relay.setRelayHost("127.0.0.1");
         relay.setRelayPort(port);
         relay.setSystemLogin(USER);
@@ -116,13 +121,13 @@ class SpringStompRelayTest {
     /** The application's one connection has sent to all of these queues, and stays open. */
     @Test
     @Timeout(900)
-    void endedSessionsLeaveNoQueueAndUnderAKibibyteEach() throws Exception {
+    void endedSessionsLeaveNoQueueAndALevelHeap() throws Exception {
         Await.until("the relay is connected", relay::isBrokerAvailable);
         List<Long> heapKib = new ArrayList<>();
 
         try (AdminConnection admin =
                 (AdminConnection) new CorduroyConnectionFactory(broker.url()).createConnection(USER, PASSWORD)) {
-            for (int ended = 100; ended <= 10_000; ended += 100) {
+            for (int ended = 100; ended <= 20_000; ended += 100) {
                 receiveOneReplyEach(IntStream.range(ended - 100, ended)
                         .mapToObj(n -> "s" + n)
                         .toList());
@@ -141,8 +146,11 @@ class SpringStompRelayTest {
         }
 
         System.out.println("heap in KiB after each 2,000 sessions: " + heapKib);
-        // The log cache, the producer table and the former routes are still filling up to their limits.
-        assertThat(heapKib.get(4) - heapKib.get(1)).as("growth of %s", heapKib).isLessThan(6_000);
+        // The first 10,000 fill the log's caches and the table of producers, which is swept in cycles, so this compares
+        // peaks.
+        assertThat(Collections.max(heapKib.subList(7, 10)))
+                .as("heap of %s", heapKib)
+                .isLessThan(Collections.max(heapKib.subList(0, 7)) + 2_048);
     }
 
     private void receiveOneReplyEach(List<String> sessions) throws InterruptedException {
