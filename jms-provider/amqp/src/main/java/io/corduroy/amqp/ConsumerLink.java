@@ -238,6 +238,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         while (session.takeWindow(this)) {
             if (message.writeFrame(session, message.hasBegun() ? new Transfer().setHandle(handle) : begin(message))) {
                 if (presettles) {
+                    connection.socket.onConsumedByWriting();
                     receiver().settle(List.of(message.held), Outcome.ACCEPTED, Completion.ignored());
                 }
                 return true;

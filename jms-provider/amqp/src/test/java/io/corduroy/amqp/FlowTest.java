@@ -240,4 +240,26 @@ class FlowTest extends ListenerFixture {
 
         assertThat(rest(queue)).containsExactly("a", large, "c");
     }
+
+    /** A heartbeat to a closed socket resets it, which discards what the client has not read. */
+    @Test
+    void onlyAReaderOfPresettledMessagesGetsMoreTimeAtTheEnd() throws Exception {
+        String body = "a".repeat(1_000_000);
+        send(queue, body);
+        AmqpClient reader = attached(receiver(0, queue).setSenderSettleMode(SenderSettleMode.SETTLED));
+        reader.send(reader.flow(0, 1));
+        int firstBytes = reader.nextFrame(Transfer.class).payload().getLength();
+        reader.send(new Close());
+        AmqpClient stranger = raw();
+        stranger.write(AmqpClient.header(0));
+
+        for (int beat = 0; stranger.write(AmqpClient.frame(0)); beat++) {
+            assertThat(beat).as("heartbeats accepted without a login").isLessThan(100);
+            Thread.sleep(300);
+            reader.write(AmqpClient.frame(0));
+        }
+
+        assertThat(firstBytes + reader.receive().bytes().getLength()).isGreaterThan(body.length());
+        assertThat(reader.next(Close.class).getError()).isNull();
+    }
 }

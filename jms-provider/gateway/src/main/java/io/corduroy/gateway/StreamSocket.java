@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayConnection.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(StreamSocket.class);
     private static final int RETRY_MS = 20;
+    private static final int READER_LINGER_MS = 60_000;
     private static final int FREE_LOGIN_BYTES = 512;
     private static final long LAST_INPUT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
@@ -52,6 +53,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     private boolean watching;
     private boolean disconnected;
     private boolean ended;
+    private boolean lingers;
 
     protected StreamSocket(Gateway gateway, Link<ByteBuffer> link) {
         this.gateway = gateway;
@@ -261,6 +263,17 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
             completion.onDone(Nothing.NOTHING);
         } else {
             connection.close(completion);
+        }
+    }
+
+    /**
+     * Gives the client more time to read after {@link #close}. A heartbeat to a closed socket resets it, and the client would lose
+     * the consumed messages that it has not read yet.
+     */
+    public void onConsumedByWriting() {
+        if (!lingers) {
+            lingers = true;
+            link.raiseLinger(READER_LINGER_MS);
         }
     }
 

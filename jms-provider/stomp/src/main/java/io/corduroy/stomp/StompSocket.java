@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 final class StompSocket extends StreamSocket {
     private static final int MIN_HEARTBEAT_MS = 100;
     private static final int MAX_HEARTBEAT_MS = Integer.MAX_VALUE / 2;
-    private static final int READER_LINGER_MS = 60_000;
 
     /** The library stomp-php limits its prefetch and allows durable subscriptions only if it finds "ActiveMQ". */
     private static final String SERVER = "Corduroy (ActiveMQ-compatible)";
@@ -36,7 +35,6 @@ final class StompSocket extends StreamSocket {
     private final ForeignHeaders foreign;
     final boolean forcePersistent;
     Version version = Version.V1_0;
-    boolean consumesOnWrite;
 
     private StompParser parser = new StompParser();
     private @Nullable Commands commands;
@@ -166,15 +164,6 @@ final class StompSocket extends StreamSocket {
     void fail(Failure failure, @Nullable String receipt) {
         writeError(failure.text(), receipt);
         refuse(failure.code(), failure.text());
-    }
-
-    /** A heartbeat to a closed socket resets it, and the client would lose the consumed messages that it has not read yet. */
-    @Override
-    public void close(String reason) {
-        if (consumesOnWrite) {
-            link.raiseLinger(READER_LINGER_MS);
-        }
-        super.close(reason);
     }
 
     @Override

@@ -125,7 +125,7 @@ final class Subscription implements Receiver.Listener {
             grantCredit();
         }
         if (mode == Mode.AUTO) {
-            socket.consumesOnWrite = true;
+            socket.onConsumedByWriting();
             socket.link.whenWritten(() -> {
                 if (socket.link.isOpen()) {
                     receiver().settle(forget(take(written.key())), Outcome.ACCEPTED, Completion.ignored());
