@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
@@ -81,6 +84,32 @@ class ProtocolTest extends SharedBroker {
                     .extracting(PartitionProduceResponse::baseOffset)
                     .containsExactly(0L, 1L, 0L);
             assertThat(client.produced().errorCode()).isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER.code());
+        }
+    }
+
+    @Test
+    void aWaitingMemberReturnsSoonerUnlessTheIntervalIsAlsoItsTimeout() throws Exception {
+        try (TestBroker own = TestBroker.start(Map.of("kafka.group-heartbeat-interval", "5s"));
+                var creator = own.admin()) {
+            Clients.create(creator, "awaited", 3);
+
+            assertThat(intervalOnJoining(own, "owner")).isEqualTo(5_000);
+            assertThat(intervalOnJoining(own, "apache-kafka-java")).isEqualTo(500);
+            assertThat(intervalOnJoining(own, "librdkafka")).isEqualTo(5_000);
+        }
+    }
+
+    private static int intervalOnJoining(TestBroker own, String software) throws Exception {
+        var join = new ConsumerGroupHeartbeatRequestData()
+                .setGroupId("waiting")
+                .setMemberId(software)
+                .setRebalanceTimeoutMs(60_000)
+                .setSubscribedTopicNames(List.of("awaited"))
+                .setTopicPartitions(List.of());
+        try (RawClient client = new RawClient(own.bootstrap()).identifyAs(software)) {
+            return ((ConsumerGroupHeartbeatResponseData)
+                            client.send(join, 1).receive().data())
+                    .heartbeatIntervalMs();
         }
     }
 

@@ -83,7 +83,7 @@ record ConsumerHeartbeatApi(int intervalMs, int sessionTimeoutMs)
                                 .thenApply(heartbeat::withTopics)
                                 .thenCompose(coordinator)
                         : CompletableFuture.completedFuture(first))
-                .thenApply(response -> respond(request, heartbeat, response));
+                .thenApply(response -> respond(call, request, heartbeat, response));
     }
 
     private static void check(Call call, ConsumerGroupHeartbeatRequestData request) {
@@ -152,7 +152,7 @@ record ConsumerHeartbeatApi(int intervalMs, int sessionTimeoutMs)
     }
 
     private ConsumerGroupHeartbeatResponseData respond(
-            ConsumerGroupHeartbeatRequestData request, ConsumerHeartbeat heartbeat, GroupResponse response) {
+            Call call, ConsumerGroupHeartbeatRequestData request, ConsumerHeartbeat heartbeat, GroupResponse response) {
         if (response.error() == GroupError.COORDINATOR_LOAD_IN_PROGRESS) {
             throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception(
                     "waiting until the members with group.protocol=classic have left");
@@ -173,10 +173,12 @@ record ConsumerHeartbeatApi(int intervalMs, int sessionTimeoutMs)
                                     .setTopicId(uuidOf(first))
                                     .setPartitions(indexes))));
         }
-        boolean waits = response.group().state() != GroupState.STABLE;
+        // librdkafka also takes the interval for its timeout, so on a slow link it would never get a response again.
+        boolean hurries = response.group().state() != GroupState.STABLE
+                && !call.connection().isLibrdkafka();
         return data.setMemberId(response.memberId())
                 .setMemberEpoch(own.epoch())
-                .setHeartbeatIntervalMs(waits ? Math.min(intervalMs, WAITING_INTERVAL_MS) : intervalMs);
+                .setHeartbeatIntervalMs(hurries ? Math.min(intervalMs, WAITING_INTERVAL_MS) : intervalMs);
     }
 
     static Uuid uuidOf(MemberPartition partition) {
