@@ -89,6 +89,7 @@ class OpenWireSecurityTest {
                 ActiveMQQueue own = new ActiveMQQueue("own");
                 session.createProducer(own).send(session.createMessage());
                 session.createConsumer(new ActiveMQTopic("own")).close();
+                session.createConsumer(new ActiveMQQueue("other")).close();
 
                 assertThatThrownBy(() -> ann.destroyDestination(new ActiveMQQueue("other")))
                         .isInstanceOf(JMSSecurityException.class);
@@ -101,6 +102,27 @@ class OpenWireSecurityTest {
                 ann.destroyDestination(new ActiveMQTopic("own"));
             }
             server.administer("queue create own", "topic create own"); // fails for those that exist
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"billing", "billing,other", ">"})
+    void destroyingABoundQueueAListOrAPatternIsRefused(String name) throws Exception {
+        try (SecuredNode server = new SecuredNode(LISTENER)) {
+            server.administer(
+                    "topic create orders",
+                    "queue create billing",
+                    "topic bind orders billing",
+                    "acl grant user:admin admin",
+                    "acl grant user:ann manage --on queue:*",
+                    "acl enable");
+            ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(
+                    "tcp://" + server.node.openWireAddress().orElseThrow());
+            try (ActiveMQConnection ann = (ActiveMQConnection) factory.createConnection("ann", SecuredNode.PASSWORD)) {
+                assertThatThrownBy(() -> ann.destroyDestination(new ActiveMQQueue(name)))
+                        .hasMessageContaining(name.equals("billing") ? "corduroy queue delete" : "by its own name");
+            }
+            server.administer("topic unbind orders billing"); // fails without the binding
         }
     }
 

@@ -4,8 +4,6 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.routing.ConsumerTarget;
-import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -15,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -231,22 +228,9 @@ public final class GatewayConnection {
         });
     }
 
-    /** Deletes a queue or topic unless it has messages, consumers or subscriptions. A missing one counts as deleted. */
+    /** Deletes a queue or topic unless it has messages, consumers or subscriptions, or is bound. A missing one counts as deleted. */
     public void delete(DestinationName name, Completion<Nothing> completion) {
-        AdminVerb verb = name.kind().isQueue() ? AdminVerb.QUEUE_DELETE : AdminVerb.TOPIC_DELETE;
-        host.steps.await(
-                () -> mustWait(name),
-                completion,
-                (done, stepAside) -> host.names.administer(
-                        verb,
-                        Map.of(AdminArgument.NAME.key(), name.name()),
-                        Completion.of(rows -> done.onDone(Nothing.NOTHING), failure -> {
-                            if (failure.code() == ErrorCode.DESTINATION_UNKNOWN) {
-                                done.onDone(Nothing.NOTHING);
-                            } else {
-                                done.onFailed(failure);
-                            }
-                        })));
+        host.steps.await(() -> mustWait(name), completion, (done, stepAside) -> new Deletion(host, name, done).start());
     }
 
     /** Finds the durable subscription with this client ID and name, on any topic. */
