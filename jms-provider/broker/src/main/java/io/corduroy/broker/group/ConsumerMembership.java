@@ -118,9 +118,8 @@ final class ConsumerMembership implements Membership {
         }
         assignIfDue();
         heartbeat.owned().ifPresent(member::onReported);
-        if (joins
-                || request.generation()
-                        == member.assignment.epoch()) { // otherwise it first gets the response that it missed
+        // A member with its previous epoch first gets the response that it missed.
+        if (joins || request.generation() == member.assignment.epoch()) {
             MemberAssignment next = member.next(heartbeat, joins, topics, () -> ++epoch);
             if (!next.equals(member.assignment)) {
                 update(member, identity, wanted, next);

@@ -1,5 +1,5 @@
 /**
- * Coordinates consumer groups by Kafka's classic protocol, on the partition's thread. Internal; not a supported API.
+ * Coordinates consumer groups by both of Kafka's protocols, on the partition's thread. Internal; not a supported API.
  */
 @NullMarked
 package io.corduroy.broker.group;

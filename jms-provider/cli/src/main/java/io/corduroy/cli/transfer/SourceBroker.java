@@ -19,8 +19,8 @@ public enum SourceBroker {
     /** Opens a connection, which the caller closes. An empty user name leaves the credentials to the URL. */
     public Connection connect(ClientLibrary library, String url, String user, String password) throws JMSException {
         ConnectionFactory factory = library.factory(factoryClass, url);
-        if (this == ARTEMIS) { // after a hidden reconnect, an acknowledgment seems to succeed, and its messages come
-            // again
+        if (this == ARTEMIS) {
+            // After a hidden reconnect, an acknowledgment seems to succeed, and its messages come again.
             JmsBridge.call(factory, "setReconnectAttempts", 0);
         }
         return user.isEmpty() ? factory.createConnection() : factory.createConnection(user, password);
