@@ -262,7 +262,7 @@
             </dependency>
             <dependency>
                 <groupId>io.corduroy</groupId>
-                <artifactId>corduroy-test-seeds</artifactId>
+                <artifactId>corduroy-property-support</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

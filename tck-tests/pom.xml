@@ -16,7 +16,7 @@
     </properties>
 
     <modules>
-        <module>seeds</module>
+        <module>property-support</module>
         <module>harness</module>
         <!-- The longest suites first, for the parallel build. -->
         <module>compatibility</module>

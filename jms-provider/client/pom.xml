@@ -53,7 +53,7 @@
         </dependency>
         <dependency>
             <groupId>io.corduroy</groupId>
-            <artifactId>corduroy-test-seeds</artifactId>
+            <artifactId>corduroy-property-support</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

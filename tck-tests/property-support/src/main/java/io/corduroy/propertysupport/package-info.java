@@ -1,5 +1,5 @@
 /** Makes property tests repeatable. */
 @NullMarked
-package io.corduroy.seeds;
+package io.corduroy.propertysupport;
 
 import org.jspecify.annotations.NullMarked;

@@ -7,7 +7,7 @@
         <artifactId>corduroy-tck-tests</artifactId>
         <version>0.1.0-SNAPSHOT</version>
     </parent>
-    <artifactId>corduroy-test-seeds</artifactId>
+    <artifactId>corduroy-property-support</artifactId>
     <name>Corduroy: seeds of property tests</name>
     <dependencies>
         <dependency>

@@ -1,4 +1,4 @@
-package io.corduroy.seeds;
+package io.corduroy.propertysupport;
 
 import java.util.List;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
