@@ -18,12 +18,10 @@ import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.DuplicateId;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.OperationState;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Producer;
-import io.corduroy.broker.state.RelayDirection;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.log.LogFullException;
@@ -35,7 +33,6 @@ import io.corduroy.protocol.frame.ClientFrame.OpenProducer;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.message.MessageKey;
@@ -66,6 +63,7 @@ public final class Sends {
     private final Confirmations confirmations;
     private final LargeSends large;
     private final Appends appends;
+    private final DuplicateChecks duplicates;
     private final DuplicateIdLimit duplicateIds;
     private final PatternGroups patternGroups;
     private final BlockedProducers blocked;
@@ -92,6 +90,7 @@ public final class Sends {
         this.blocked = new BlockedProducers(journal, quotas);
         this.traffic = clients.traffic();
         this.appends = new Appends(context, deletions, quotas, limits, traffic);
+        this.duplicates = new DuplicateChecks(state);
         this.duplicateIds = new DuplicateIdLimit(partition, state, journal, limits);
         this.patternGroups = new PatternGroups(partition, state, journal);
         this.large = new LargeSends(partition, config, journal, clients, limits);
@@ -230,42 +229,39 @@ public final class Sends {
             return;
         }
         Destination destination = state.destination(send.destinationId());
-        if (send.sequence() <= progress.highestDecided && !isSkippedSequence(progress, send, destination)) {
+        if (duplicates.isRepeated(progress, send, destination)) {
             onRepeated(client, progress, send);
             return;
         }
+        decide(client, progress, send, foreign, destination);
+    }
+
+    /** Refuses, drops, blocks or accepts a send that has no outcome yet. */
+    private void decide(
+            AttachedClient client,
+            ProducerProgress progress,
+            Send send,
+            @Nullable ForeignHeader foreign,
+            @Nullable Destination destination) {
+        SendKind kind = SendKind.of(send, foreign != null, destination);
         progress.continuesSession |= progress.highestDecided == 0 && send.sequence() > 1;
         long decidedBefore = progress.highestDecided;
         progress.highestDecided = Math.max(decidedBefore, send.sequence());
         large.onSend(progress, send);
-        Refusal refusal = refusal(client, progress, send, destination);
+        Refusal refusal = refusal(client, progress, send, kind, destination);
         if (refusal != null || destination == null) {
             Refusal why = refusal == null ? unknown(send) : refusal;
             refuse(client, progress, send, why.code(), why.text());
             return;
         }
-        boolean relayed = isRelayed(send, destination);
-        String name = destination.settings().duplicateIds() == 0 || (send.isForwarded() && !relayed)
-                ? null
-                : DuplicateDetection.idOf(send.message(), destination.name());
-        // The commit drops a relayed duplicate, without failing the rest of its batch.
-        if (name != null && !relayed && state.isDuplicate(destination, DuplicateId.of(name))) {
-            onDuplicate(client, progress, send, destination, name);
+        String duplicateId = DuplicateChecks.duplicateIdOf(send, kind, destination);
+        boolean hasDuplicateId = duplicateId != null;
+        String id = hasDuplicateId ? duplicateId : DuplicateChecks.resendIdOf(send, foreign);
+        if (id != null && duplicates.isKnown(kind, destination, id, hasDuplicateId)) {
+            onDuplicate(client, progress, send, destination, id);
             return;
         }
-        String resendId = name == null && foreign != null && foreign.detectsResends() && send.transaction() == 0
-                ? foreign.messageId()
-                : null;
-        if (resendId != null && state.isResent(destination, resendId)) {
-            onDuplicate(client, progress, send, destination, resendId);
-            return;
-        }
-        // Like a move within the partition, a forwarded message is not subject to the queue's limits.
-        Overflow overflow =
-                send.isForwarded() ? null : blocked.overflow(progress, destination, large.bytesOf(progress, send));
-        if (relayed) { // it waits in its outbox, whose backlog stops the publishers
-            overflow = quotas.overflowHere(destination, large.bytesOf(progress, send), 0);
-        }
+        Overflow overflow = overflow(progress, send, kind, destination);
         if (overflow != null && overflow.blocks() && canWait(client)) {
             if (send.sequence() > decidedBefore) {
                 progress.highestDecided = decidedBefore;
@@ -274,8 +270,8 @@ public final class Sends {
             }
             overflow = null; // sends after this one are stored, so the client must not take them for skipped
         }
-        Refusal full = noRoom(client, progress, send, destination, overflow, name != null);
-        if (full != null && !(send.fireAndForget() && fitsIntoReserve(progress, send, destination, name != null))) {
+        Refusal full = noRoom(client, progress, send, kind, destination, overflow, hasDuplicateId);
+        if (full != null && !(send.fireAndForget() && fitsIntoReserve(progress, send, destination, hasDuplicateId))) {
             refuse(client, progress, send, full.code(), full.text());
             return;
         }
@@ -286,18 +282,24 @@ public final class Sends {
                         || quotas.rejectsWithin(destination, send.message().remaining(), Producer.MAX_UNCONFIRMED))) {
             client.link.send(new ServerFrame.NearLimit(partition, send.producer(), send.sequence()));
         }
-        if (name != null || resendId != null) {
+        if (id != null) {
             duplicateIds.beforeAppend();
         }
         try {
-            accept(client, progress, send, name != null, destination);
+            accept(client, progress, send, kind, hasDuplicateId, destination);
         } catch (LogFullException e) {
             refuse(client, progress, send, ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(e.getMessage()));
         }
     }
 
-    private static boolean isRelayed(Send send, Destination destination) {
-        return send.isForwarded() && RelayDirection.canRelay(destination);
+    private @Nullable Overflow overflow(ProducerProgress progress, Send send, SendKind kind, Destination destination) {
+        return switch (kind) {
+            case OWN, FOREIGN -> blocked.overflow(progress, destination, large.bytesOf(progress, send));
+            // Like a move within the partition, it is not subject to the queue's limits.
+            case FORWARDED -> null;
+            // It waits in its outbox, whose backlog stops the publishers.
+            case RELAYED -> quotas.overflowHere(destination, large.bytesOf(progress, send), 0);
+        };
     }
 
     private static boolean canWait(AttachedClient client) {
@@ -337,6 +339,7 @@ public final class Sends {
             AttachedClient client,
             ProducerProgress progress,
             Send send,
+            SendKind kind,
             boolean hasDuplicateId,
             Destination destination) {
         long transaction = 0;
@@ -363,7 +366,7 @@ public final class Sends {
         // Relaying a send that began before the topic moved would put it behind its session's later ones.
         boolean overtaken = destination.hasMoved()
                 && Feature.RELAY.isAt(journal.level())
-                && !isRelayed(send, destination)
+                && kind != SendKind.RELAYED
                 && !Placement.isRelayedFor(destination, client.link.protocolVersion());
         if (transaction == 0 && (overtaken || (!listened && !retained))) {
             large.drop(progress);
@@ -431,19 +434,8 @@ public final class Sends {
         return false;
     }
 
-    /**
-     * Whether a sequence that an earlier epoch skipped may be accepted now, without breaking the order of stored
-     * messages.
-     */
-    private boolean isSkippedSequence(ProducerProgress progress, Send send, @Nullable Destination destination) {
-        boolean ordered = destination != null
-                && isStored(send, destination)
-                && (destination.isQueue() || state.routes().any(destination, Destination::keepsPersistentMessages));
-        return send.sequence() <= progress.durableBefore && !progress.producer.has(send.sequence()) && !ordered;
-    }
-
     private void onRepeated(AttachedClient client, ProducerProgress progress, Send send) {
-        boolean skipped = send.sequence() <= progress.durableBefore && !progress.producer.has(send.sequence());
+        boolean skipped = DuplicateChecks.wasSkipped(progress, send);
         ErrorCode refusal = progress.refusalOf(send.sequence());
         if (skipped || refusal != null) {
             reject(client, send, refusal == null ? ErrorCode.RESOURCE_EXHAUSTED : refusal, REFUSED_BEFORE);
@@ -454,12 +446,16 @@ public final class Sends {
     }
 
     /** A stream stores NON_PERSISTENT messages too, because their offsets must survive a restart. */
-    private static boolean isStored(Send send, Destination destination) {
+    static boolean isStored(Send send, Destination destination) {
         return send.persistent() || destination.settings().stream();
     }
 
     private @Nullable Refusal refusal(
-            AttachedClient client, ProducerProgress progress, Send send, @Nullable Destination destination) {
+            AttachedClient client,
+            ProducerProgress progress,
+            Send send,
+            SendKind kind,
+            @Nullable Destination destination) {
         if (destination != null && state.operations().blocks(destination.name())) {
             return new Refusal(ErrorCode.RESOURCE_EXHAUSTED, destination.name() + OperationState.BLOCKED);
         }
@@ -467,13 +463,13 @@ public final class Sends {
             return unknown(send);
         }
         if (Feature.LAYOUTS.isAt(journal.level())
-                && !isRelayed(send, destination)
+                && kind != SendKind.RELAYED
                 && !destination.hasMovedDuring(client.client())
                 && placement.isMisrouted(destination, send.groupId(), client.link.protocolVersion())) {
             return new Refusal(
                     ErrorCode.DESTINATION_UNKNOWN, destination.name() + " has a new partition count; send again");
         }
-        if (destination.name().isOutbox() || (send.isForwarded() && !client.instance.isInternal())) {
+        if (destination.name().isOutbox() || (kind.isFromOutbox() && !client.instance.isInternal())) {
             return new Refusal(ErrorCode.NOT_AUTHORIZED, "only the server can forward messages or fill an outbox");
         }
         if (TopicPattern.isWildcardTopic(destination.name())) {
@@ -483,12 +479,12 @@ public final class Sends {
         if (denial.isPresent()) {
             return new Refusal(ErrorCode.NOT_AUTHORIZED, denial.get());
         }
-        if (send.isForwarded() && !Feature.FORWARDING.isAt(journal.level())) {
+        if (kind.isFromOutbox() && !Feature.FORWARDING.isAt(journal.level())) {
             return new Refusal(ErrorCode.UNSUPPORTED_VERSION, Feature.FORWARDING.required());
         }
         int bytes = send.message().remaining() + 3 * send.groupId().length() + MessageRecord.originBound(send);
         // A forwarded message has grown by its origin; rejecting it would block its outbox for good.
-        long longest = send.isForwarded()
+        long longest = kind.isFromOutbox()
                 ? Math.max(config.maxMessageBytes(), journal.maxRecordBytes() - PartitionSettings.RECORD_HEAD_BYTES)
                 : Math.min(config.maxMessageBytes(), config.maxBodyBytes());
         if (send.pieces() > 0 && destination.settings().stream()) {
@@ -525,6 +521,7 @@ public final class Sends {
             AttachedClient client,
             ProducerProgress progress,
             Send send,
+            SendKind kind,
             Destination destination,
             @Nullable Overflow overflow,
             boolean hasDuplicateId) {
@@ -536,9 +533,8 @@ public final class Sends {
             return new Refusal(ErrorCode.RESOURCE_EXHAUSTED, overflow.text());
         }
         // A relayed message waits for memory only if subscribers can free some.
-        if (send.isForwarded()
-                && !(isRelayed(send, destination)
-                        && state.routes().any(destination, each -> each.waitingCount() > 0))) {
+        if (kind == SendKind.FORWARDED
+                || (kind == SendKind.RELAYED && !state.routes().any(destination, each -> each.waitingCount() > 0))) {
             return null;
         }
         TransactionDraft draft = send.transaction() == 0
