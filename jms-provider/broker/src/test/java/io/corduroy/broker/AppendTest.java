@@ -2,7 +2,7 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.state.ProducerStates;
+import io.corduroy.broker.state.kafka.ProducerStates;
 import io.corduroy.protocol.AppendStatus;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;

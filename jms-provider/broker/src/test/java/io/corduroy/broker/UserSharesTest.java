@@ -3,7 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.state.ProducerStates;
+import io.corduroy.broker.state.kafka.ProducerStates;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.group.GroupOffset;

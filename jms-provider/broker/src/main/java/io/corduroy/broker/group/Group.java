@@ -1,8 +1,8 @@
 package io.corduroy.broker.group;
 
 import io.corduroy.broker.record.GroupRecord;
-import io.corduroy.broker.state.PackedOffsets;
-import io.corduroy.broker.state.StoredGroup;
+import io.corduroy.broker.state.kafka.PackedOffsets;
+import io.corduroy.broker.state.kafka.StoredGroup;
 import io.corduroy.protocol.group.ConsumerHeartbeat;
 import io.corduroy.protocol.group.GroupError;
 import io.corduroy.protocol.group.GroupOffset;

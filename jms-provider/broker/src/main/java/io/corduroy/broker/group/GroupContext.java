@@ -1,6 +1,6 @@
 package io.corduroy.broker.group;
 
-import io.corduroy.broker.state.PackedOffsets;
+import io.corduroy.broker.state.kafka.PackedOffsets;
 import io.corduroy.protocol.group.GroupOffset;
 import java.nio.ByteBuffer;
 import java.util.List;

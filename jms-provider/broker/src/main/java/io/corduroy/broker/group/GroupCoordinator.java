@@ -8,10 +8,11 @@ import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.record.Feature;
-import io.corduroy.broker.state.PackedOffsets;
+import io.corduroy.broker.state.AccessState;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.StoredGroup;
-import io.corduroy.broker.state.UserShares;
+import io.corduroy.broker.state.kafka.PackedOffsets;
+import io.corduroy.broker.state.kafka.StoredGroup;
+import io.corduroy.broker.state.kafka.UserShares;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -143,7 +144,7 @@ public final class GroupCoordinator {
             known.membership.onTimer();
             groups.keep(known);
         }
-        long user = UserShares.ownerOf(client.info.user());
+        long user = AccessState.ownerOf(client.info.user());
         Group group = groupOrNew(request.group(), user);
         GroupError error = check(client, request, group);
         if (error == GroupError.NONE && known == null) {
@@ -197,7 +198,7 @@ public final class GroupCoordinator {
      * @param append appends the record that makes them pending
      */
     public GroupError addPending(GroupRequest commit, String user, Consumer<List<GroupOffset>> append) {
-        long owner = UserShares.ownerOf(user);
+        long owner = AccessState.ownerOf(user);
         Group group = groupOrNew(commit.group(), owner);
         List<GroupOffset> offsets = group.stamped(Group.distinct(commit.offsets()));
         if (!group.admits(offsets)) {

@@ -3,7 +3,7 @@ package io.corduroy.broker.group;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.GroupRecord;
-import io.corduroy.broker.state.UserShares;
+import io.corduroy.broker.state.kafka.UserShares;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,10 @@ package io.corduroy.broker.kafka;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.KafkaRecords;
-import io.corduroy.broker.state.IdleEntries;
+import io.corduroy.broker.state.AccessState;
 import io.corduroy.broker.state.TransactionalIds;
-import io.corduroy.broker.state.UserShares;
+import io.corduroy.broker.state.kafka.IdleEntries;
+import io.corduroy.broker.state.kafka.UserShares;
 import io.corduroy.protocol.transaction.TransactionView;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -63,7 +64,7 @@ final class IdTable {
 
     /** Forgets idle IDs until there is memory for a change. Returns false if too few are idle. */
     boolean makeRoomFor(TransactionView changed) {
-        long owner = UserShares.ownerOf(changed.owner());
+        long owner = AccessState.ownerOf(changed.owner());
         String id = changed.transactionalId();
         boolean isNew = get(id) == null;
         for (int forgotten = 0; !shares.admits(owner, growth(get(id), changed), isNew, maxBytes); forgotten++) {
@@ -89,7 +90,7 @@ final class IdTable {
                     "memory limit for transactional IDs reached; reuse IDs or add heap: partition={} user={} userBytes={} bytes={}/{}",
                     partition,
                     IdCoordinator.printable(user),
-                    shares.bytesOf(UserShares.ownerOf(user)),
+                    shares.bytesOf(AccessState.ownerOf(user)),
                     shares.totalBytes(),
                     maxBytes);
         }
@@ -114,12 +115,12 @@ final class IdTable {
 
     private void account(@Nullable TransactionView old, @Nullable TransactionView changed) {
         if (old != null) {
-            long owner = UserShares.ownerOf(old.owner());
+            long owner = AccessState.ownerOf(old.owner());
             shares.add(owner, -TransactionalIds.bytesOf(old));
             finished.remove(owner, old.transactionalId());
         }
         if (changed != null) {
-            long owner = UserShares.ownerOf(changed.owner());
+            long owner = AccessState.ownerOf(changed.owner());
             shares.add(owner, TransactionalIds.bytesOf(changed));
             if (!changed.state().isUnfinished()) {
                 finished.add(owner, changed.transactionalId(), changed);

@@ -247,7 +247,7 @@ public final class KafkaTransactions {
         Optional<String> denial = client.access.permissions(state).denialToSee(stream.name());
         TransactionError error = audit(client, denial, TransactionError.TOPIC_AUTHORIZATION_FAILED);
         return error == TransactionError.NONE
-                ? TransactionResponse.ofProducers(state.batches().producers().describe(stream))
+                ? TransactionResponse.ofProducers(state.batches().describeProducers(stream))
                 : TransactionResponse.of(error);
     }
 

@@ -14,12 +14,12 @@ import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.BatchRecord;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.KafkaBatchRecord;
+import io.corduroy.broker.state.AccessState;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.JoinedProducer;
 import io.corduroy.broker.state.JoinedProducers;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.ProducerStates;
-import io.corduroy.broker.state.UserShares;
+import io.corduroy.broker.state.kafka.ProducerStates;
 import io.corduroy.log.LogFullException;
 import io.corduroy.protocol.AppendStatus;
 import io.corduroy.protocol.ErrorCode;
@@ -144,7 +144,7 @@ final class Appends {
                 maxProducers,
                 append.resumes(),
                 append.transactional(),
-                UserShares.ownerOf(client.info.user()),
+                AccessState.ownerOf(client.info.user()),
                 Feature.PACKED_KAFKA_STATE.isAt(journal.level()) && append.producerId() >= 0 ? maxProducerBytes : 0);
         Refusal refusal = check(client, stream, batch, contents);
         if (refusal != null) {
@@ -241,7 +241,7 @@ final class Appends {
         if (journal.isFull(LogKind.DURABLE)) {
             return Sends.DISK_FULL;
         }
-        if (!state.batches().producers().hasRoomFor(stream, batch, journal.nowMs())) {
+        if (!state.batches().producers().hasRoomFor(stream.name(), batch, journal.nowMs())) {
             return tooManyProducers();
         }
         Overflow full = quotas.overflow(stream, bytes, 0);
@@ -332,7 +332,7 @@ final class Appends {
     /** A retry of a stored batch is confirmed despite the rejection; the first attempt may still be unapplied. */
     private void refuse(Request request, BatchRecord batch, Runnable rejection) {
         journal.whenApplied(() -> {
-            long offset = state.batches().producers().offsetOf(request.stream, batch);
+            long offset = state.batches().producers().offsetOf(request.stream.name(), batch);
             if (offset >= 0) {
                 respond(request, AppendStatus.DUPLICATE, offset);
             } else {

@@ -6,6 +6,7 @@ import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.state.kafka.UserShares;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.SubscriptionSpec;
 import java.nio.ByteBuffer;
@@ -18,6 +19,11 @@ public final class AccessState {
 
     AccessState(PartitionState state) {
         this.state = state;
+    }
+
+    /** The number by which {@link UserShares} and the log know a user. */
+    public static long ownerOf(String user) {
+        return user.isEmpty() ? UserShares.ANONYMOUS : DuplicateId.of(user).high();
     }
 
     /** The newest applied policy. */

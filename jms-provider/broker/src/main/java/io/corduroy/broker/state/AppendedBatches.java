@@ -5,10 +5,13 @@ import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.state.kafka.ProducerStates;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.AppendStatus;
 import io.corduroy.protocol.stream.Streams;
+import io.corduroy.protocol.transaction.ProducerView;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Applies batches of stream messages. Sequences are checked here, so the leader need not track unapplied batches. */
@@ -29,7 +32,7 @@ public final class AppendedBatches {
     AppendedBatches(PartitionState state) {
         this.state = state;
         this.producers =
-                new ProducerStates(producerId -> state.joinedProducers().open(producerId));
+                new ProducerStates(producerId -> state.joinedProducers().open(producerId) != null);
     }
 
     public void listen(Listener newListener) {
@@ -45,6 +48,14 @@ public final class AppendedBatches {
         return producers;
     }
 
+    /** The most recent producers of a stream partition, those with an open transaction last. */
+    public List<ProducerView> describeProducers(Destination stream) {
+        return producers.describe(stream.name(), producerId -> {
+            JoinedProducer open = state.joinedProducers().open(producerId);
+            return open == null ? -1 : open.firstOffsetIn(stream);
+        });
+    }
+
     /** Applies a BATCH_APPENDED record with its messages, and returns their count. */
     int apply(RecordBatch records, int index, ByteBuffer record) {
         BatchRecord batch = BatchRecord.read(record.position(1));
@@ -52,7 +63,7 @@ public final class AppendedBatches {
             throw new MalformedRecordException(batch.count() + " appended messages do not fit their log batch");
         }
         Destination stream = state.destination(batch.destination());
-        if (stream == null || !producers.hasRoomFor(stream, batch, records.baseTimestampMs())) {
+        if (stream == null || !producers.hasRoomFor(stream.name(), batch, records.baseTimestampMs())) {
             listener.onApplied(null, -1);
             return batch.count();
         }
@@ -61,7 +72,7 @@ public final class AppendedBatches {
                 status,
                 status == AppendStatus.STORED
                         ? store(stream, batch, records, index + 1)
-                        : status == AppendStatus.DUPLICATE ? producers.offsetOf(stream, batch) : -1);
+                        : status == AppendStatus.DUPLICATE ? producers.offsetOf(stream.name(), batch) : -1);
         return batch.count();
     }
 
@@ -69,7 +80,7 @@ public final class AppendedBatches {
         AppendStatus joined = batch.transactional()
                 ? state.joinedProducers().check(batch.producerId(), batch.producerEpoch())
                 : AppendStatus.STORED;
-        return joined == AppendStatus.STORED ? producers.check(stream, batch) : joined;
+        return joined == AppendStatus.STORED ? producers.check(stream.name(), batch) : joined;
     }
 
     private long store(Destination stream, BatchRecord batch, RecordBatch records, int firstIndex) {
@@ -84,7 +95,7 @@ public final class AppendedBatches {
         if (batch.transactional()) {
             state.joinedProducers().onStored(batch.producerId(), stream, baseOffset);
         }
-        producers.onStored(stream, batch, baseOffset, records.baseTimestampMs());
+        producers.onStored(stream.name(), batch, baseOffset, records.baseTimestampMs());
         return baseOffset;
     }
 

@@ -10,6 +10,7 @@ import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.Schedule;
 import io.corduroy.broker.state.checkpoint.ItemType;
+import io.corduroy.broker.state.kafka.StoredGroup;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
@@ -127,7 +128,7 @@ public final class StateReader {
                 destinationOf(Varints.get(in)).streamIndex().read(in);
             case ItemType.GROUP -> state.groups().applyGeneration(in);
             case ItemType.PACKED_GROUP -> state.groups().put(StoredGroup.read(in));
-            case ItemType.PRODUCER_ROW -> state.batches().producers().packed.add(ProducerRow.read(in));
+            case ItemType.PRODUCER_ROW -> state.batches().producers().readRow(in);
             case ItemType.SKIPPED_CLIENTS -> state.attachments.clientNumbers.readSkipped(in);
             case ItemType.SKIPPED_PRODUCERS -> state.attachments.producerNumbers.readSkipped(in);
             case ItemType.DUPLICATE_ID_LIMIT -> state.duplicates.applyLimit(in);

@@ -15,6 +15,8 @@ import io.corduroy.broker.state.checkpoint.LaneWriter;
 import io.corduroy.broker.state.checkpoint.LanesPart;
 import io.corduroy.broker.state.checkpoint.ScheduleWriter;
 import io.corduroy.broker.state.checkpoint.SnapshotPart;
+import io.corduroy.broker.state.kafka.ProducerRow;
+import io.corduroy.broker.state.kafka.StoredGroup;
 import io.corduroy.protocol.BranchId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -81,7 +83,7 @@ final class StateWriter extends ItemWriter {
         state.access().write(this);
         state.batches().producers().write(this);
         if (Feature.PACKED_KAFKA_STATE.isAt(state.level)) {
-            defer(later(state.batches().producers().packed.rows(), ProducerRow::write));
+            defer(later(state.batches().producers().rows(), ProducerRow::write));
             defer(later(state.groups().all(), StoredGroup::write));
         } else {
             state.groups().all().forEach(group -> group.writeUnpacked(this));

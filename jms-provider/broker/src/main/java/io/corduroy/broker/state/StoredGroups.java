@@ -2,6 +2,7 @@ package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.GroupRecord;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.state.kafka.StoredGroup;
 import io.corduroy.protocol.group.GroupMember;
 import io.corduroy.protocol.group.GroupState;
 import io.corduroy.protocol.group.GroupView;

@@ -6,13 +6,15 @@
  * <p>{@link io.corduroy.broker.state.PartitionState} is the entry point. The other types, by job:
  *
  * <ul>
- *   <li>Clients: Attachments, Client, Producer, DispatchHistory, AccessState.
+ *   <li>Clients: ClientTable, Client, Producer, Promises, DispatchHistory, AccessState.
  *   <li>Destinations and routing: Destinations, Destination, Subscription, TopicRoutes, TopicHistory, Traffic.
- *   <li>Storing messages: Arrivals, Lanes, Schedules, LargeMessages, Duplicates and its DuplicateWindow.
- *   <li>Consuming them: Consumption, Moves, Origins, VolatileChanges.
+ *   <li>Storing messages: MessageApplier, Lanes, Schedules, LargeMessages, DuplicateDetector and its DuplicateWindow.
+ *   <li>Consuming them: SettlementApplier, Moves, Origins, VolatileChanges.
  *   <li>Selectors: SelectorView, SelectorProgress, SelectorBudget, FanOutBudget, UnfilteredWatcher.
  *   <li>Transactions: OpenTransactions, Transaction, Preparations, Decision, Branches.
- *   <li>Streams: AppendedBatches, ProducerStates, StreamIndex, StoredGroups.
+ *   <li>Streams: AppendedBatches, StreamIndex, StableOffsets.
+ *   <li>Kafka clients: StoredGroups, TransactionalIds and JoinedProducers, which released methods of PartitionState
+ *       return. Producers' sequences and groups' offsets are in {@link io.corduroy.broker.state.kafka}.
  *   <li>Retention and replay: Retention, RetentionHorizons, Replays, Forks, TraceIndex.
  *   <li>Administrative operations: OperationState.
  *   <li>Disk and heap use: Liveness, RecordReferences, Holders, Footprint.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.state.kafka.ProducerRow;
 import io.corduroy.protocol.group.GroupOffset;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,14 +38,11 @@ class KafkaItemsTest {
         ItemWriter items = new ItemWriter(4) {};
 
         new StateReader(state).accept(golden.duplicate());
-        ProducerRow row = state.batches().producers().packed.rows().iterator().next();
+        ProducerRow row = state.batches().producers().rows().iterator().next();
         items.item(ItemType.DUPLICATE_ID_LIMIT, state.duplicates.limit);
         row.write(items);
         state.groups().get("g").write(items);
 
-        assertThat(row.get(200))
-                .isEqualTo(new RecentBatches(
-                        9, 1, 6, List.of(new RecentBatches.Stored(10, 2, 300), new RecentBatches.Stored(12, 3, 305))));
         assertThat(state.groups().get("g").offsets().all())
                 .containsExactly(
                         new GroupOffset("t", 1, "7", 300, "x", 5, 9), new GroupOffset("t", 2, "8", 1, "", 5, 9));

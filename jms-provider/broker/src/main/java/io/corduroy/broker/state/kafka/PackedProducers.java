@@ -1,6 +1,7 @@
-package io.corduroy.broker.state;
+package io.corduroy.broker.state.kafka;
 
 import io.corduroy.broker.record.BatchRecord;
+import io.corduroy.protocol.DestinationName;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,22 +26,22 @@ final class PackedProducers {
         this.isInTransaction = isInTransaction;
     }
 
-    private static long hashOf(Destination stream) {
-        return ProducerStates.hashOf(stream.name().name(), 0);
+    private static long hashOf(DestinationName stream) {
+        return ProducerStates.hashOf(stream.name(), 0);
     }
 
-    private static ProducerRow.Key keyOf(Destination stream, BatchRecord batch) {
+    private static ProducerRow.Key keyOf(DestinationName stream, BatchRecord batch) {
         return new ProducerRow.Key(batch.producerId(), hashOf(stream));
     }
 
     @Nullable
-    RecentBatches get(Destination stream, BatchRecord batch) {
+    RecentBatches get(DestinationName stream, BatchRecord batch) {
         ProducerRow row = rows.get(keyOf(stream, batch));
-        return row == null ? null : row.get(stream.name().share());
+        return row == null ? null : row.get(stream.share());
     }
 
     /** Whether the batch's producer may take more memory, if need be that of an idle one. */
-    boolean hasRoomFor(Destination stream, BatchRecord batch, long nowMs) {
+    boolean hasRoomFor(DestinationName stream, BatchRecord batch, long nowMs) {
         ProducerRow row = rows.get(keyOf(stream, batch));
         long owner = row == null ? batch.owner() : row.owner;
         return fits(owner, row == null, batch) || idle.displacedBy(owner, nowMs) != null;
@@ -50,11 +51,11 @@ final class PackedProducers {
         return shares.admits(owner, ProducerRow.FIXED_BYTES, isNew, batch.maxProducerBytes());
     }
 
-    void store(Destination stream, BatchRecord batch, RecentBatches state) {
+    void store(DestinationName stream, BatchRecord batch, RecentBatches state) {
         ProducerRow.Key key = keyOf(stream, batch);
         ProducerRow old = rows.get(key);
         ProducerRow row = old == null ? ProducerRow.empty(key, batch.owner(), state.usedMs()) : remove(old);
-        add(row.with(stream.name().share(), state));
+        add(row.with(stream.share(), state));
         for (int i = 0; i < FORGOTTEN_PER_BATCH && !fits(row.owner, old == null, batch); i++) {
             ProducerRow displaced = idle.displacedBy(row.owner, state.usedMs());
             if (displaced == null) {
@@ -97,11 +98,10 @@ final class PackedProducers {
     }
 
     /** Visits the producers of a stream partition with their IDs. */
-    void forEachIn(Destination stream, ObjLongConsumer<RecentBatches> visitor) {
+    void forEachIn(DestinationName stream, ObjLongConsumer<RecentBatches> visitor) {
         long hash = hashOf(stream);
         for (ProducerRow row : rows.values()) {
-            RecentBatches state =
-                    row.key.stream() == hash ? row.get(stream.name().share()) : null;
+            RecentBatches state = row.key.stream() == hash ? row.get(stream.share()) : null;
             if (state != null) {
                 visitor.accept(state, row.key.producerId());
             }

@@ -1,4 +1,4 @@
-package io.corduroy.broker.state;
+package io.corduroy.broker.state.kafka;
 
 import io.corduroy.broker.record.Varints;
 import io.corduroy.protocol.group.GroupOffset;

@@ -1,11 +1,11 @@
-package io.corduroy.broker.state;
+package io.corduroy.broker.state.kafka;
 
 import java.util.HashMap;
 import java.util.Map;
 
 /**
  * The memory that each user's clients hold in one table, and the rule by which users share its limit. A user is known by
- * the number that {@link #ownerOf} gives. Replicas apply batches by this rule, so changing it needs a cluster level.
+ * a hash of the name, the <i>owner</i>. Replicas apply batches by this rule, so changing it needs a cluster level.
  */
 public final class UserShares {
     /** Clients without a login, and state from before owners were recorded. */
@@ -17,10 +17,6 @@ public final class UserShares {
     private long totalBytes;
 
     public UserShares() {}
-
-    public static long ownerOf(String user) {
-        return user.isEmpty() ? ANONYMOUS : DuplicateId.of(user).high();
-    }
 
     /** Charges an owner; a negative amount releases memory. */
     public void add(long owner, long bytes) {

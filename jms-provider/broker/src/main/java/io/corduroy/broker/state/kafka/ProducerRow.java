@@ -1,4 +1,4 @@
-package io.corduroy.broker.state;
+package io.corduroy.broker.state.kafka;
 
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * partition:1 length:1 destination epoch time:z firstSequence { count, base offset delta:z }
  * </pre>
  */
-final class ProducerRow {
+public final class ProducerRow {
     /** With its places in the maps of {@link PackedProducers}. Replicas evict by it, so it is part of the format. */
     static final int FIXED_BYTES = 200;
 
@@ -112,7 +112,7 @@ final class ProducerRow {
         return at + HEAD_BYTES + entries[at + 1];
     }
 
-    void write(ItemWriter items) {
+    public void write(ItemWriter items) {
         items.begin(ItemType.PRODUCER_ROW, entries.length);
         items.out.putLong(key.producerId).putLong(key.stream).putLong(owner);
         Varints.put(items.out, usedMs);

@@ -1,18 +1,21 @@
-package io.corduroy.broker.state;
+package io.corduroy.broker.state.kafka;
 
 import io.corduroy.broker.record.BatchRecord;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.protocol.AppendStatus;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.transaction.ProducerView;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,28 +40,28 @@ public final class ProducerStates {
     /** The unpacked states, the least recently used first. */
     private final Map<Key, RecentBatches> states = new LinkedHashMap<>();
 
-    final PackedProducers packed;
+    private final PackedProducers packed;
 
     /**
      * {@code share} is an FNV-1a hash of the stream partition's name, which outlives its ID: a producer continues its
      * sequence when the stream is recreated. Only keys of the same producer can collide.
      */
     private record Key(long share, long producerId) {
-        static Key of(Destination stream, BatchRecord batch) {
+        static Key of(DestinationName stream, BatchRecord batch) {
             return new Key(hashOf(stream), batch.producerId());
         }
 
-        static long hashOf(Destination stream) {
-            return ProducerStates.hashOf(stream.name().name(), stream.name().share());
+        static long hashOf(DestinationName stream) {
+            return ProducerStates.hashOf(stream.name(), stream.share());
         }
     }
 
-    /** The open Kafka transaction of a producer ID. */
-    private final LongFunction<@Nullable JoinedProducer> joined;
+    /** Whether a producer ID has an open Kafka transaction. */
+    private final LongPredicate isInTransaction;
 
-    ProducerStates(LongFunction<@Nullable JoinedProducer> joined) {
-        this.joined = joined;
-        this.packed = new PackedProducers(producerId -> joined.apply(producerId) != null);
+    public ProducerStates(LongPredicate isInTransaction) {
+        this.isInTransaction = isInTransaction;
+        this.packed = new PackedProducers(isInTransaction);
     }
 
     static long hashOf(String name, int share) {
@@ -74,19 +77,19 @@ public final class ProducerStates {
         return states.size() + packed.rows().size();
     }
 
-    private @Nullable RecentBatches get(Destination stream, BatchRecord batch) {
+    private @Nullable RecentBatches get(DestinationName stream, BatchRecord batch) {
         RecentBatches state = packed.get(stream, batch);
         return state != null ? state : states.get(Key.of(stream, batch));
     }
 
     /** The base offset of the stored batch that a batch repeats, or -1. */
-    public long offsetOf(Destination stream, BatchRecord batch) {
+    public long offsetOf(DestinationName stream, BatchRecord batch) {
         RecentBatches state = get(stream, batch);
         return state == null ? -1 : state.offsetOf(batch);
     }
 
     /** Whether a batch needs no more memory for its producer's state, or there is some. */
-    public boolean hasRoomFor(Destination stream, BatchRecord batch, long nowMs) {
+    public boolean hasRoomFor(DestinationName stream, BatchRecord batch, long nowMs) {
         if (!batch.isIdempotent() || states.containsKey(Key.of(stream, batch))) {
             return true;
         }
@@ -101,7 +104,7 @@ public final class ProducerStates {
         return state != null && (state.isFull() || state.offsetOf(batch) >= 0);
     }
 
-    AppendStatus check(Destination stream, BatchRecord batch) {
+    public AppendStatus check(DestinationName stream, BatchRecord batch) {
         if (!batch.isIdempotent()) {
             return AppendStatus.STORED;
         }
@@ -117,7 +120,7 @@ public final class ProducerStates {
             return AppendStatus.DUPLICATE;
         }
         int expected = batch.producerEpoch() > state.epoch() ? 0 : state.nextSequence();
-        boolean recreated = state.destination() != 0 && state.destination() != stream.id();
+        boolean recreated = state.destination() != 0 && state.destination() != batch.destination();
         if (recreated && batch.transactional() && batch.baseSequence() > expected) {
             // The missing batches may have gone to a stream of this name on another log partition.
             return batch.resumes() ? AppendStatus.STORED : AppendStatus.UNKNOWN_PRODUCER;
@@ -125,7 +128,7 @@ public final class ProducerStates {
         return batch.baseSequence() == expected ? AppendStatus.STORED : AppendStatus.OUT_OF_ORDER;
     }
 
-    void onStored(Destination stream, BatchRecord batch, long baseOffset, long timeMs) {
+    public void onStored(DestinationName stream, BatchRecord batch, long baseOffset, long timeMs) {
         if (batch.isIdempotent()) {
             Key key = Key.of(stream, batch);
             RecentBatches state = RecentBatches.after(get(stream, batch), batch, baseOffset, timeMs);
@@ -150,38 +153,50 @@ public final class ProducerStates {
                 return;
             }
             states.remove(key);
-            if (joined.apply(key.producerId) != null) {
+            if (isInTransaction.test(key.producerId)) {
                 states.put(key, new RecentBatches(0, state.epoch(), timeMs, state.batches()));
             }
         }
     }
 
-    /** The most recent producers of a stream partition, those with an open transaction last. */
-    public List<ProducerView> describe(Destination stream) {
+    /**
+     * The most recent producers of a stream partition, those with an open transaction last.
+     *
+     * @param firstUndecidedOffset by producer ID; -1 for none
+     */
+    public List<ProducerView> describe(DestinationName stream, LongUnaryOperator firstUndecidedOffset) {
         long share = Key.hashOf(stream);
         List<ProducerView> found = new ArrayList<>();
         states.forEach((key, state) -> {
             if (key.share == share) {
-                found.add(view(stream, key.producerId, state));
+                found.add(view(firstUndecidedOffset, key.producerId, state));
             }
         });
-        packed.forEachIn(stream, (state, producerId) -> found.add(view(stream, producerId, state)));
+        packed.forEachIn(stream, (state, producerId) -> found.add(view(firstUndecidedOffset, producerId, state)));
         found.sort(Comparator.comparing(producer -> producer.firstUndecidedOffset() >= 0));
         return found.subList(Math.max(0, found.size() - MAX_DESCRIBED), found.size());
     }
 
-    private ProducerView view(Destination stream, long producerId, RecentBatches state) {
-        JoinedProducer open = joined.apply(producerId);
+    private static ProducerView view(LongUnaryOperator firstUndecidedOffset, long producerId, RecentBatches state) {
         return new ProducerView(
                 producerId,
                 state.epoch(),
                 (state.nextSequence() - 1) & Integer.MAX_VALUE,
                 state.usedMs(),
-                open == null ? -1 : open.firstOffsetIn(stream));
+                firstUndecidedOffset.applyAsLong(producerId));
+    }
+
+    /** The packed states, the least recently used first. */
+    public Collection<ProducerRow> rows() {
+        return packed.rows();
+    }
+
+    public void readRow(ByteBuffer in) {
+        packed.add(ProducerRow.read(in));
     }
 
     /** Writes the unpacked states. */
-    void write(ItemWriter items) {
+    public void write(ItemWriter items) {
         states.forEach((key, state) -> {
             items.begin(ItemType.PRODUCER_STATE, 3 * Varints.MAX_BYTES * RecentBatches.KEPT);
             ByteBuffer out = items.out;
@@ -198,7 +213,7 @@ public final class ProducerStates {
         });
     }
 
-    void read(ByteBuffer in) {
+    public void read(ByteBuffer in) {
         Key key = new Key(Varints.get(in), Varints.get(in));
         RecentBatches state =
                 new RecentBatches(0, Varints.getInt(in), Varints.get(in), new ArrayList<>(RecentBatches.KEPT));

@@ -1,4 +1,4 @@
-package io.corduroy.broker.state;
+package io.corduroy.broker.state.kafka;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

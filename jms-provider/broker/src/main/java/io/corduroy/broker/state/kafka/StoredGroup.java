@@ -1,4 +1,4 @@
-package io.corduroy.broker.state;
+package io.corduroy.broker.state.kafka;
 
 import io.corduroy.broker.record.GroupRecord;
 import io.corduroy.broker.state.checkpoint.ItemType;
@@ -19,26 +19,26 @@ public record StoredGroup(GroupView generation, long owner, PackedOffsets offset
         return new StoredGroup(GroupView.empty(name), UserShares.ANONYMOUS, PackedOffsets.NONE);
     }
 
-    StoredGroup with(GroupView newGeneration) {
+    public StoredGroup with(GroupView newGeneration) {
         return new StoredGroup(newGeneration, owner, offsets);
     }
 
-    StoredGroup with(PackedOffsets newOffsets) {
+    public StoredGroup with(PackedOffsets newOffsets) {
         return new StoredGroup(generation, owner, newOffsets);
     }
 
-    void write(ItemWriter items) {
+    public void write(ItemWriter items) {
         ByteBuffer head = GroupWriter.encode(generation);
         items.begin(ItemType.PACKED_GROUP, head.remaining() + offsets.heapBytes());
         offsets.write(items.out.put(head).putLong(owner));
     }
 
-    static StoredGroup read(ByteBuffer in) {
+    public static StoredGroup read(ByteBuffer in) {
         return new StoredGroup(GroupRecord.read(in), in.getLong(), PackedOffsets.read(in));
     }
 
     /** Below state version 4. */
-    void writeUnpacked(ItemWriter items) {
+    public void writeUnpacked(ItemWriter items) {
         ByteBuffer body = GroupWriter.encode(generation.withOffsets(offsets.all()));
         items.begin(ItemType.GROUP, body.remaining());
         items.out.put(body);

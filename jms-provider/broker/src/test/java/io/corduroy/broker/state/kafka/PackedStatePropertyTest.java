@@ -1,4 +1,4 @@
-package io.corduroy.broker.state;
+package io.corduroy.broker.state.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
