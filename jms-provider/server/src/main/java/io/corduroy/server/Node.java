@@ -428,7 +428,7 @@ public final class Node implements AutoCloseable {
                         certificates,
                         List.of(),
                         acceptor.connectionsByProtocol(),
-                        stalls.snapshot(System.nanoTime())));
+                        new NodeSnapshot.Extras(stalls.snapshot(System.nanoTime()))));
     }
 
     /** A partition without a local replica has no snapshot. */

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param certificates when the certificate chain of each TLS listener expires
  * @param problems of all nodes, as this node knows them
  * @param protocols open links by protocol
- * @param stalls the delays of each stage
+ * @param extras all later values
  */
 public record NodeSnapshot(
         int connections,
@@ -36,9 +36,25 @@ public record NodeSnapshot(
         Map<String, Instant> certificates,
         List<Problem> problems,
         Map<String, Integer> protocols,
-        List<StallSnapshot> stalls) {
+        Extras extras) {
 
-    /** A node without stalls. */
+    /**
+     * The values from release 0.5.0 on. Another one needs no further constructor of the snapshot.
+     *
+     * @param stalls the delays of each stage
+     */
+    public record Extras(List<StallSnapshot> stalls) {
+
+        /** Nothing measured. */
+        public static final Extras NONE = new Extras(List.of());
+
+        /** Copies the list. */
+        public Extras {
+            stalls = List.copyOf(stalls);
+        }
+    }
+
+    /** A node without extras. */
     public NodeSnapshot(
             int connections,
             long accepted,
@@ -65,7 +81,7 @@ public record NodeSnapshot(
                 certificates,
                 problems,
                 protocols,
-                List.of());
+                Extras.NONE);
     }
 
     /** A node without problems. */
@@ -149,7 +165,6 @@ public record NodeSnapshot(
         certificates = Map.copyOf(certificates);
         problems = List.copyOf(problems);
         protocols = Map.copyOf(protocols);
-        stalls = List.copyOf(stalls);
     }
 
     /** One partition; empty if this node currently has no replica of it. */
@@ -174,7 +189,7 @@ public record NodeSnapshot(
                 certificates,
                 problems,
                 protocols,
-                stalls);
+                extras);
     }
 
     /** The same with consumer groups. */
@@ -192,7 +207,7 @@ public record NodeSnapshot(
                 certificates,
                 problems,
                 protocols,
-                stalls);
+                extras);
     }
 
     /** The same with certificates. */
@@ -210,7 +225,7 @@ public record NodeSnapshot(
                 expiry,
                 problems,
                 protocols,
-                stalls);
+                extras);
     }
 
     NodeSnapshot withProblems(List<Problem> current) {
@@ -227,6 +242,6 @@ public record NodeSnapshot(
                 certificates,
                 current,
                 protocols,
-                stalls);
+                extras);
     }
 }

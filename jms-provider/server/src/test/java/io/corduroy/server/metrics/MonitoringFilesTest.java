@@ -61,7 +61,7 @@ class MonitoringFilesTest {
                 Map.of("client", Instant.EPOCH),
                 List.of(),
                 Map.of(),
-                new Stalls().snapshot(0));
+                new NodeSnapshot.Extras(new Stalls().snapshot(0)));
         StringJoiner page = new StringJoiner("\n");
 
         PrometheusText.page(node.withProblems(List.of(new Problem(1, ProblemKind.FENCED, ""))), page::add);
