@@ -4,7 +4,7 @@
     <modelVersion>4.0.0</modelVersion>
     <groupId>io.corduroy</groupId>
     <artifactId>corduroy</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <packaging>pom</packaging>
     <name>Corduroy</name>
     <description>A Jakarta Messaging provider whose queues and topics live on replicated partitioned logs.</description>
@@ -25,6 +25,10 @@
     </modules>
 
     <properties>
+        <!-- The version of all modules, and the date of all entries in archives, which makes builds reproducible. -->
+        <revision>0.5.0</revision>
+        <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
+
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 
@@ -425,6 +429,9 @@
                     <version>3.4.2</version>
                     <configuration>
                         <archive>
+                            <manifest>
+                                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+                            </manifest>
                             <manifestEntries>
                                 <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
                             </manifestEntries>
@@ -670,6 +677,26 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-javadoc-plugin</artifactId>
+            </plugin>
+            <plugin>
+                <!-- Installed and deployed POMs need the version in place of its property. -->
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>flatten-maven-plugin</artifactId>
+                <version>1.8.0</version>
+                <configuration>
+                    <flattenMode>resolveCiFriendliesOnly</flattenMode>
+                    <updatePomFile>true</updatePomFile>
+                    <outputDirectory>${project.build.directory}</outputDirectory>
+                </configuration>
+                <executions>
+                    <execution>
+                        <id>flatten</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>flatten</goal>
+                        </goals>
+                    </execution>
+                </executions>
             </plugin>
             <plugin>
                 <!-- A default execution runs first in its phase, which would be before the Javadoc jar exists. -->

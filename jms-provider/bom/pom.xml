@@ -2,10 +2,12 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
     <modelVersion>4.0.0</modelVersion>
-    <!-- No parent: importing this BOM must not change the version of any other library. -->
-    <groupId>io.corduroy</groupId>
+    <parent>
+        <groupId>io.corduroy</groupId>
+        <artifactId>corduroy-jms-provider</artifactId>
+        <version>${revision}</version>
+    </parent>
     <artifactId>corduroy-bom</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
     <packaging>pom</packaging>
     <name>Corduroy: bill of materials</name>
     <dependencyManagement>
@@ -115,24 +117,20 @@
         </dependencies>
     </dependencyManagement>
     <build>
-        <pluginManagement>
-            <plugins>
-                <plugin>
-                    <groupId>org.apache.maven.plugins</groupId>
-                    <artifactId>maven-clean-plugin</artifactId>
-                    <version>3.5.0</version>
-                </plugin>
-                <plugin>
-                    <groupId>org.apache.maven.plugins</groupId>
-                    <artifactId>maven-install-plugin</artifactId>
-                    <version>3.1.4</version>
-                </plugin>
-                <plugin>
-                    <groupId>com.diffplug.spotless</groupId>
-                    <artifactId>spotless-maven-plugin</artifactId>
-                    <version>3.10.4</version>
-                </plugin>
-            </plugins>
-        </pluginManagement>
+        <plugins>
+            <plugin>
+                <!-- Installed without its parent: importing this BOM must not change the version of any other library. -->
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>flatten-maven-plugin</artifactId>
+                <configuration>
+                    <flattenMode>bom</flattenMode>
+                    <pomElements>
+                        <dependencies>remove</dependencies>
+                        <profiles>remove</profiles>
+                        <properties>remove</properties>
+                    </pomElements>
+                </configuration>
+            </plugin>
+        </plugins>
     </build>
 </project>

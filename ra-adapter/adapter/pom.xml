@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.corduroy</groupId>
         <artifactId>corduroy-ra-adapter</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
     <artifactId>corduroy-ra</artifactId>
     <name>Corduroy: resource adapter, classes</name>

@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.corduroy</groupId>
         <artifactId>corduroy-ra-adapter</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
     <artifactId>corduroy-ra-archive-javax</artifactId>
     <packaging>rar</packaging>
@@ -156,6 +156,7 @@
                 <extensions>true</extensions>
                 <configuration>
                     <rarSourceDirectory>${descriptors}</rarSourceDirectory>
+                    <filterRarSourceDirectory>true</filterRarSourceDirectory>
                 </configuration>
             </plugin>
             <plugin>

@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.corduroy</groupId>
         <artifactId>corduroy-ra-adapter</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
     <artifactId>corduroy-ra-archive</artifactId>
     <packaging>rar</packaging>
@@ -43,6 +43,7 @@
                 <extensions>true</extensions>
                 <configuration>
                     <includeJar>false</includeJar>
+                    <filterRarSourceDirectory>true</filterRarSourceDirectory>
                 </configuration>
             </plugin>
         </plugins>

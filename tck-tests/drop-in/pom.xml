@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.corduroy</groupId>
         <artifactId>corduroy-tck-tests</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
     <artifactId>corduroy-drop-in</artifactId>
     <name>Corduroy: applications of others</name>

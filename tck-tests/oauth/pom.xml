@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.corduroy</groupId>
         <artifactId>corduroy-tck-tests</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
     <artifactId>corduroy-oauth-tests</artifactId>
     <name>Corduroy: tests of OAuth</name>

@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.corduroy</groupId>
         <artifactId>corduroy-kafka-tests</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
     <artifactId>corduroy-kafka-connect-tests</artifactId>
     <name>Corduroy: tests with Kafka Connect, Debezium and MirrorMaker</name>

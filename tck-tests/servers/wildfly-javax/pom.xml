@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.corduroy</groupId>
         <artifactId>corduroy-servers</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
     <artifactId>corduroy-servers-wildfly-javax</artifactId>
     <name>Corduroy: on a WildFly of Jakarta EE 8</name>

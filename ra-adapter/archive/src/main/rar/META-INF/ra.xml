@@ -6,7 +6,7 @@
     <display-name>Corduroy</display-name>
     <vendor-name>Corduroy</vendor-name>
     <eis-type>Jakarta Messaging 3.1 provider</eis-type>
-    <resourceadapter-version>0.1</resourceadapter-version>
+    <resourceadapter-version>${project.version}</resourceadapter-version>
     <resourceadapter>
         <resourceadapter-class>io.corduroy.ra.CorduroyResourceAdapter</resourceadapter-class>
         <config-property>

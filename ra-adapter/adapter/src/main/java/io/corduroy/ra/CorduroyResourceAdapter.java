@@ -40,7 +40,6 @@ import org.slf4j.LoggerFactory;
         displayName = "Corduroy",
         vendorName = "Corduroy",
         eisType = "Jakarta Messaging 3.1 provider",
-        version = "0.1",
         authMechanisms = @AuthenticationMechanism,
         transactionSupport = TransactionSupportLevel.XATransaction)
 public final class CorduroyResourceAdapter extends BrokerProperties implements ResourceAdapter {

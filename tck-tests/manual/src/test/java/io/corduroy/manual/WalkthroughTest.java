@@ -61,6 +61,13 @@ class WalkthroughTest {
     }
 
     @Test
+    void theCommandPrintsThisVersion() throws Exception {
+        List<String> expected = List.of("corduroy " + System.getProperty("corduroy.version"));
+
+        run(new Step("corduroy --version | sed -n 1p", expected), Map.of());
+    }
+
+    @Test
     void theReadmeSnippetRunsInAnEmptyFolder() throws Exception {
         run(saveSnippet(), Map.of());
 

@@ -1,6 +1,9 @@
 package io.corduroy.client.config;
 
 import jakarta.jms.ConnectionMetaData;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -9,6 +12,9 @@ import java.util.List;
 
 /** The provider metadata of a connection. */
 public final class CorduroyMetaData implements ConnectionMetaData {
+
+    private static final String UNKNOWN_VERSION = "0.0";
+    private static final String VERSION = readVersion();
 
     private final List<String> jmsxProperties;
 
@@ -26,17 +32,21 @@ public final class CorduroyMetaData implements ConnectionMetaData {
         jmsxProperties = List.copyOf(names);
     }
 
-    private static String version() {
-        String built = CorduroyMetaData.class.getPackage().getImplementationVersion();
-        return built == null ? "0.1" : built;
+    /** The manifest is of no use on the module path, and is the application's in a merged jar. */
+    private static String readVersion() {
+        try (InputStream in = CorduroyMetaData.class.getResourceAsStream("version.txt")) {
+            return in == null ? UNKNOWN_VERSION : new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
+        } catch (IOException e) {
+            return UNKNOWN_VERSION;
+        }
     }
 
     public static String product() {
-        return "Corduroy client " + version();
+        return "Corduroy client " + VERSION;
     }
 
     private static int part(int index) {
-        String[] parts = version().split("[.-]", -1);
+        String[] parts = VERSION.split("[.-]", -1);
         return parts.length > index && parts[index].matches("\\d{1,6}") ? Integer.parseInt(parts[index]) : 0;
     }
 
@@ -62,7 +72,7 @@ public final class CorduroyMetaData implements ConnectionMetaData {
 
     @Override
     public String getProviderVersion() {
-        return version();
+        return VERSION;
     }
 
     @Override
