@@ -39,27 +39,27 @@
         <javax.resource-api.version>1.7.4</javax.resource-api.version>
         <transaction-api.version>2.0.1</transaction-api.version>
         <javax.transaction-api.version>1.3.3</javax.transaction-api.version>
-        <lz4-java.version>1.14.1</lz4-java.version>
-        <zstd-jni.version>1.6.0-1</zstd-jni.version>
-        <netty.version>4.2.21.Final</netty.version>
+        <lz4-java.version>1.17.1</lz4-java.version>
+        <zstd-jni.version>1.6.0-3</zstd-jni.version>
+        <netty.version>4.2.22.Final</netty.version>
         <!-- The oldest supported Netty, which Spring Boot 2.7 manages; the transport is tested on it too. -->
         <netty41.version>4.1.101.Final</netty41.version>
         <jgroups.version>5.5.7.Final</jgroups.version>
         <slf4j.version>2.0.20</slf4j.version>
-        <logback.version>1.6.8</logback.version>
+        <logback.version>1.6.10</logback.version>
         <jspecify.version>1.0.1</jspecify.version>
         <picocli.version>4.7.7</picocli.version>
         <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
-        <micrometer.version>1.18.0</micrometer.version>
-        <jackson.version>2.23.0</jackson.version>
+        <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
+        <micrometer.version>1.18.1</micrometer.version>
+        <jackson.version>2.23.1</jackson.version>
         <!-- The listener uses internal classes of kafka-clients, which move between releases. -->
         <kafka.version>4.4.0</kafka.version>
-        <re2j.version>1.8</re2j.version>
+        <re2j.version>1.9</re2j.version>
         <spring-boot3.version>3.5.16</spring-boot3.version>
         <!-- The ActiveMQ Classic that this Spring Boot manages. -->
         <spring-boot3-activemq.version>6.1.8</spring-boot3-activemq.version>
-        <spring-boot4.version>4.2.0</spring-boot4.version>
+        <spring-boot4.version>4.2.1</spring-boot4.version>
         <jsr305.version>3.0.2</jsr305.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <jmh.version>1.37</jmh.version>
@@ -77,9 +77,9 @@
         <japicmp.version>0.27.0</japicmp.version>
         <narayana.version>7.3.4.Final</narayana.version>
         <jboss-logging.version>3.6.3.Final</jboss-logging.version>
-        <unboundid.version>7.0.6</unboundid.version>
-    <mock-oauth2-server.version>3.0.1</mock-oauth2-server.version>
-    <jose4j.version>0.9.7</jose4j.version>
+        <unboundid.version>7.0.7</unboundid.version>
+        <mock-oauth2-server.version>3.0.3</mock-oauth2-server.version>
+        <jose4j.version>0.9.7</jose4j.version>
         <jazzer.version>0.30.0</jazzer.version>
         <artemis.version>2.56.0</artemis.version>
         <artemis-amqp.version>2.57.0</artemis-amqp.version>
@@ -90,9 +90,9 @@
         <protonj2.version>1.5.0</protonj2.version>
         <qpid-jms.version>2.10.0</qpid-jms.version>
         <joram-tests.version>6.2.8</joram-tests.version>
-        <opentelemetry-agent.version>2.25.0</opentelemetry-agent.version>
-        <selenium.version>4.53.0</selenium.version>
-        <h2.version>2.5.252</h2.version>
+        <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
+        <selenium.version>4.55.0</selenium.version>
+        <h2.version>2.6.260</h2.version>
         <kafka3.version>3.9.1</kafka3.version>
         <!-- Debezium uses internal classes of kafka-clients that 4.4 has moved. -->
         <kafka-connect.version>4.3.1</kafka-connect.version>
@@ -337,9 +337,9 @@
                 <version>${snakeyaml-engine.version}</version>
             </dependency>
             <dependency>
-              <groupId>com.nimbusds</groupId>
-              <artifactId>nimbus-jose-jwt</artifactId>
-              <version>${nimbus-jose-jwt.version}</version>
+                <groupId>com.nimbusds</groupId>
+                <artifactId>nimbus-jose-jwt</artifactId>
+                <version>${nimbus-jose-jwt.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.micrometer</groupId>
@@ -411,6 +411,7 @@
     </dependencies>
 
     <build>
+        <!-- Newer versions of the enforcer, flatten, license, source and Surefire plugins need Maven 3.9. -->
         <pluginManagement>
             <plugins>
                 <plugin>
@@ -421,12 +422,12 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-resources-plugin</artifactId>
-                    <version>3.3.1</version>
+                    <version>3.5.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-jar-plugin</artifactId>
-                    <version>3.4.2</version>
+                    <version>3.5.1</version>
                     <configuration>
                         <archive>
                             <manifest>
@@ -504,32 +505,32 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-rar-plugin</artifactId>
-                    <version>3.0.0</version>
+                    <version>3.1.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-install-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-deploy-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-site-plugin</artifactId>
-                    <version>3.21.0</version>
+                    <version>3.22.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-dependency-plugin</artifactId>
-                    <version>3.8.1</version>
+                    <version>3.11.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-assembly-plugin</artifactId>
-                    <version>3.7.1</version>
+                    <version>3.8.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
@@ -544,12 +545,12 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-antrun-plugin</artifactId>
-                    <version>3.1.0</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-compiler-plugin</artifactId>
-                    <version>3.14.1</version>
+                    <version>3.16.0</version>
                     <configuration>
                         <showWarnings>true</showWarnings>
                         <compilerArgs>
@@ -570,7 +571,7 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-surefire-plugin</artifactId>
-                    <version>3.5.6</version>
+                    <version>3.6.1</version>
                     <configuration>
                         <argLine>-XX:+EnableDynamicAgentLoading ${test.jvm.args}</argLine>
                         <trimStackTrace>false</trimStackTrace>
