@@ -44,6 +44,8 @@
                 <configuration>
                     <includeJar>false</includeJar>
                     <filterRarSourceDirectory>true</filterRarSourceDirectory>
+                    <!-- By default, the source would overwrite the filtered copy. -->
+                    <raXmlFile>${project.build.directory}/${project.build.finalName}/META-INF/ra.xml</raXmlFile>
                 </configuration>
             </plugin>
         </plugins>
