@@ -145,12 +145,6 @@
             </dependency>
             <dependency>
                 <groupId>io.corduroy</groupId>
-                <artifactId>corduroy-log-engine</artifactId>
-                <version>${project.version}</version>
-                <type>test-jar</type>
-            </dependency>
-            <dependency>
-                <groupId>io.corduroy</groupId>
                 <artifactId>corduroy-transport</artifactId>
                 <version>${project.version}</version>
             </dependency>
@@ -550,7 +544,8 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-compiler-plugin</artifactId>
-                    <version>3.16.0</version>
+                    <!-- 3.16.0 warns of an I/O error in each module that has only tests. -->
+                    <version>3.15.0</version>
                     <configuration>
                         <showWarnings>true</showWarnings>
                         <compilerArgs>

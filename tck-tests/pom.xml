@@ -13,6 +13,7 @@
 
     <properties>
         <unshipped>true</unshipped>
+        <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
 
     <modules>

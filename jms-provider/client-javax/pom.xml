@@ -108,7 +108,7 @@
                 <executions>
                     <execution>
                         <id>sources</id>
-                        <phase>package</phase>
+                        <phase>prepare-package</phase>
                         <goals>
                             <goal>run</goal>
                         </goals>
@@ -120,9 +120,24 @@
                                     <fileset dir="${project.basedir}/../client/src/main/java"/>
                                 </copy>
                                 <replace dir="${renamed.sources}" token="jakarta.jms" value="javax.jms" encoding="UTF-8"/>
-                                <jar destfile="${project.build.directory}/${project.build.finalName}-sources.jar" basedir="${renamed.sources}"/>
-                                <attachartifact file="${project.build.directory}/${project.build.finalName}-sources.jar" classifier="sources" type="jar"/>
                             </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>sources</id>
+                        <goals>
+                            <goal>jar</goal>
+                        </goals>
+                        <configuration>
+                            <classesDirectory>${renamed.sources}</classesDirectory>
+                            <classifier>sources</classifier>
+                            <skipIfEmpty>true</skipIfEmpty>
                         </configuration>
                     </execution>
                 </executions>
