@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -124,6 +126,47 @@ class WalkthroughTest {
         assertThat(home.resolve("THIRD-PARTY.txt")).content().contains("org.jgroups:jgroups");
     }
 
+    /** A folder stands in for the image, and this test's user for the image's. */
+    @Test
+    void theDockerfileInstallsAndStartsAServer(@TempDir(factory = OutsideCheckout.class) Path image) throws Exception {
+        String name = "corduroy-" + System.getProperty("corduroy.version");
+        shell("tar --strip-components=1 -xzf \"$CHECKOUT\"/jms-provider/distribution/target/" + name + ".tar.gz");
+        bin = Files.createDirectories(image.resolve("usr/local/bin"));
+        Files.createDirectories(image.resolve("opt/corduroy"));
+        String dockerfile = Files.readString(folder.resolve("Dockerfile"))
+                .replace("\\\n", "")
+                .replaceAll(" -[og] \\d+", "")
+                .replaceAll("(?<=[ =])/\\S+", "\"" + image + "$0\"");
+        Map<String, String> variables = new HashMap<>();
+        List<String> command = new ArrayList<>();
+
+        for (String line : dockerfile.lines().toList()) {
+            String instruction = line.split(" ", 2)[0];
+            String rest = line.substring(instruction.length()).strip();
+            switch (instruction) {
+                case "COPY" -> shell("cp -R " + rest);
+                case "RUN" -> shell("sh -c '" + rest + "'");
+                case "ENV" -> addAssignments(rest, variables);
+                case "WORKDIR" -> folder = Path.of(rest.replace("\"", ""));
+                case "ENTRYPOINT", "CMD" -> command.add(rest.replaceAll("[\\[\\],]", ""));
+                default -> assertThat(instruction).isIn("", "#", "FROM", "USER", "VOLUME", "EXPOSE");
+            }
+        }
+        Step entryPoint = new Step(String.join(" ", command), List.of("ready corduroy://127.0.0.1:9750"));
+        Map<String, String> client = Map.of("CORDUROY_URL", startServer(entryPoint, variables));
+
+        run(new Step("corduroy message send orders --text tea", List.of()), client);
+        run(new Step("corduroy message consume orders --count 1 --body-only", List.of("tea")), client);
+        assertThat(image.resolve("var/lib/corduroy/data")).isNotEmptyDirectory();
+    }
+
+    private static void addAssignments(String text, Map<String, String> variables) {
+        Pattern.compile("(\\w+)=(\"[^\"]*\"|\\S+)")
+                .matcher(text)
+                .results()
+                .forEach(found -> variables.put(found.group(1), found.group(2).replace("\"", "")));
+    }
+
     /** The build points java.io.tmpdir into the checkout, which another user may be unable to enter. */
     static final class OutsideCheckout implements TempDirFactory {
         @Override
@@ -140,7 +183,7 @@ class WalkthroughTest {
         String url = "";
         for (Step step : steps) {
             if (step.command().startsWith("corduroy server start")) {
-                url = startServer(step);
+                url = startServer(step, Map.of());
             } else {
                 String command = step.command().replaceAll("corduroy(\\+ssl)?://127.0.0.1:9750", url);
                 run(new Step(command, step.output()), Map.of("CORDUROY_URL", url));
@@ -176,8 +219,10 @@ class WalkthroughTest {
         return steps;
     }
 
-    private String startServer(Step step) throws IOException, InterruptedException {
-        Running server = start(step, Map.of("CORDUROY_LISTEN_ADDRESS", "127.0.0.1:0"));
+    private String startServer(Step step, Map<String, String> variables) throws IOException, InterruptedException {
+        Map<String, String> onFreePort = new HashMap<>(variables);
+        onFreePort.put("CORDUROY_LISTEN_ADDRESS", "127.0.0.1:0");
+        Running server = start(step, onFreePort);
         while (!Files.readString(server.output()).endsWith("\n")) {
             assertThat(server.process().waitFor(20, TimeUnit.MILLISECONDS))
                     .as("the server exited: %s", Files.readString(server.errors()))
@@ -212,7 +257,7 @@ class WalkthroughTest {
         environment.putAll(variables);
         environment.put("CHECKOUT", Checkout.ROOT.toString());
         environment.put("JAVA_HOME", javaHome);
-        environment.put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        environment.put("JAVA_OPTS", "-XX:TieredStopAtLevel=1 " + variables.getOrDefault("JAVA_OPTS", ""));
         environment.put(
                 "PATH",
                 String.join(
