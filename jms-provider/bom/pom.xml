@@ -114,11 +114,6 @@
             </dependency>
             <dependency>
                 <groupId>io.corduroy</groupId>
-                <artifactId>corduroy-ra-tomee</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.corduroy</groupId>
                 <artifactId>corduroy-ra-archive</artifactId>
                 <version>${project.version}</version>
                 <type>rar</type>

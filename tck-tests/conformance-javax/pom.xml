@@ -126,6 +126,7 @@
                             <goal>transform</goal>
                         </goals>
                         <configuration>
+                            <skip>${maven.test.skip}</skip>
                             <transformDirectory>${project.build.testOutputDirectory}</transformDirectory>
                             <rules>
                                 <renames>
