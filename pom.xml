@@ -912,6 +912,7 @@
             <build>
                 <plugins>
                     <plugin>
+                        <!-- Writes local times into the jar, so .mvn/jvm.config sets the time zone. -->
                         <groupId>org.moditect</groupId>
                         <artifactId>moditect-maven-plugin</artifactId>
                         <version>1.3.0.Final</version>
