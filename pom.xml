@@ -130,8 +130,6 @@
         <maven.javadoc.skip>${unshipped}</maven.javadoc.skip>
         <!-- Only installed artifacts need Javadoc jars. -->
         <javadoc.phase>install</javadoc.phase>
-        <!-- The phase that makes corduroy.jar and its launcher. -->
-        <command.phase>package</command.phase>
         <!-- The name of a jar on the module path; each shipped module sets its own. -->
         <module.name>io.corduroy.unshipped</module.name>
     </properties>
@@ -811,32 +809,6 @@
             </activation>
             <properties>
                 <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-            </properties>
-        </profile>
-        <profile>
-            <!-- For .ci/release, in a packaged tree: only modules with a file target/selected run their tests. -->
-            <id>built</id>
-            <activation>
-                <property>
-                    <name>built</name>
-                </property>
-            </activation>
-            <properties>
-                <skipTests>true</skipTests>
-                <command.phase>none</command.phase>
-                <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
-                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-            </properties>
-        </profile>
-        <profile>
-            <id>selected-module</id>
-            <activation>
-                <file>
-                    <exists>target/selected</exists>
-                </file>
-            </activation>
-            <properties>
-                <skipTests>false</skipTests>
             </properties>
         </profile>
         <profile>

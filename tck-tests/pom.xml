@@ -33,6 +33,7 @@
         <module>drop-in</module>
         <module>examples</module>
         <module>transfer</module>
+        <module>peers</module>
         <module>oauth</module>
         <module>fuzz</module>
         <module>global-transactions</module>

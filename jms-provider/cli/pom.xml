@@ -101,7 +101,7 @@
                 <executions>
                     <execution>
                         <id>all-in-one</id>
-                        <phase>${command.phase}</phase>
+                        <phase>package</phase>
                         <goals>
                             <goal>shade</goal>
                         </goals>
@@ -155,7 +155,7 @@
                 <executions>
                     <execution>
                         <id>launcher</id>
-                        <phase>${command.phase}</phase>
+                        <phase>package</phase>
                         <goals>
                             <goal>run</goal>
                         </goals>
