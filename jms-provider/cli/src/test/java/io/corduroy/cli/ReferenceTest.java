@@ -67,7 +67,7 @@ class ReferenceTest {
     void metrics() throws Exception {
         ReferencePage page = new ReferencePage(
                 "Metrics",
-                "Metrics are published through JMX (`metrics.jmx`), in Prometheus format (`metrics.http-port`),"
+                "Metrics are published through JMX (`metrics.jmx`), in Prometheus format (`metrics.http-port` or `http.address`),"
                         + " and to the Micrometer registry of an application that embeds the broker.");
         addMetrics(page, "Node", "none");
         addMetrics(page, "Partition", "`partition`");

@@ -264,7 +264,7 @@ public final class Settings {
             ValueType.path(),
             Optional.empty(),
             "File with user names and password hashes, written by \"corduroy user add\". Changes apply without a restart.",
-            "Without it, login.jaas or login.certificate, authentication is off and any credentials are accepted.");
+            "Without it, login.jaas, login.certificate or login.oauth.issuer, authentication is off and any credentials are accepted.");
 
     public static final Setting<Boolean> LOGIN_ANONYMOUS = Setting.of(
             "login.anonymous",
