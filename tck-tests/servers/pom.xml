@@ -79,6 +79,12 @@
                         <reuseForks>false</reuseForks>
                         <!-- Brokers are started with this class path. -->
                         <useManifestOnlyJar>false</useManifestOnlyJar>
+                        <environmentVariables>
+                            <JAVA_TOOL_OPTIONS>-XX:TieredStopAtLevel=1</JAVA_TOOL_OPTIONS>
+                            <!-- GlassFish's default of one minute is too short on a busy machine. -->
+                            <AS_START_TIMEOUT>600000</AS_START_TIMEOUT>
+                            <AS_STOP_TIMEOUT>600000</AS_STOP_TIMEOUT>
+                        </environmentVariables>
                         <systemPropertyVariables>
                             <kills>${kills}</kills>
                             <redeployments>${redeployments}</redeployments>

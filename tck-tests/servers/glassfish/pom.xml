@@ -152,6 +152,9 @@
                                     <text name="arguments"/>
                                     <sequential>
                                         <exec executable="${server.home}/bin/asadmin" failonerror="true">
+                                            <env key="JAVA_TOOL_OPTIONS" value="-XX:TieredStopAtLevel=1"/>
+                                            <env key="AS_START_TIMEOUT" value="600000"/>
+                                            <env key="AS_STOP_TIMEOUT" value="600000"/>
                                             <arg line="--port ${admin.port} @{arguments}"/>
                                         </exec>
                                     </sequential>

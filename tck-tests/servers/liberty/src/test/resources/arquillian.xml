@@ -4,8 +4,8 @@
         <configuration>
             <property name="wlpHome">${server.home}</property>
             <property name="httpPort">${http.port}</property>
-            <property name="serverStartTimeout">120</property>
-            <property name="appDeployTimeout">60</property>
+            <property name="serverStartTimeout">300</property>
+            <property name="appDeployTimeout">300</property>
         </configuration>
     </container>
 </arquillian>
