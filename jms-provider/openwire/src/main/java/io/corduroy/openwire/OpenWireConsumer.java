@@ -138,7 +138,7 @@ final class OpenWireConsumer implements Receiver.Listener {
                 sequence,
                 replies.negotiation().version());
         replies.requireFits(
-                new Command.MessageDispatch(id, message.destination(), message, true, true)); // its largest form
+                new Command.MessageDispatch(id, message.destination(), message, true)); // its largest form
         dispatches.add(message.messageId(), message.priority(), message.expirationMs(), handle);
         handle.whenSettled(() -> dispatches.onSettled(sequence));
         pulled = pulling ? sequence : -1;
@@ -147,7 +147,6 @@ final class OpenWireConsumer implements Receiver.Listener {
                 id,
                 message.destination(),
                 message,
-                inbound.delivery().presumed(),
                 dispatches.settles && groups.isFirst(message));
         Destination replyTo = message.replyTo();
         if (replyTo != null && browses) {

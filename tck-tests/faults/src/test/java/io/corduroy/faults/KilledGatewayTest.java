@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A crash flags what Classic's client had prefetched. A client that allows no redelivery must not bury it for that. */
+/** A crash flags what Classic's client had received or prefetched. A client that allows no redelivery must not bury it for that. */
 @Timeout(300)
 class KilledGatewayTest {
     private static final int QUEUES = 6;
@@ -71,11 +71,18 @@ class KilledGatewayTest {
                 consumers.add(session.createConsumer(session.createQueue("orders-" + queue)));
                 take(session, consumers.get(queue));
             }
+            Session manual = connection.createSession(false, Session.CLIENT_ACKNOWLEDGE);
+            manual.createProducer(manual.createQueue("seen")).send(manual.createMessage());
+            MessageConsumer unacknowledged = manual.createConsumer(manual.createQueue("seen"));
+            assertThat(unacknowledged.receive().getJMSRedelivered()).isFalse();
 
             crash.happen();
             Session other = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
             other.createProducer(other.createQueue("ping")).send(other.createMessage()); // waits for the reconnect
 
+            assertThat(unacknowledged.receive().getJMSRedelivered())
+                    .as("the flag of a message that the application has seen")
+                    .isTrue();
             for (MessageConsumer consumer : consumers) {
                 Set<String> rest = new HashSet<>();
                 while (rest.size() < ORDERS - 1) {

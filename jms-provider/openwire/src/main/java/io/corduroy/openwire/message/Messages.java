@@ -32,6 +32,12 @@ public final class Messages {
     /** The most entries that a client may send in a map body. */
     public static final int MAX_MAP_ENTRIES = 100_000;
 
+    /**
+     * The property of a message whose count includes a delivery that may never have happened. Classic's client does not
+     * dead-letter a message that has it before the application sees it, whatever the count.
+     */
+    public static final String REDELIVERY_DELAY = "redeliveryDelay";
+
     private static final String GROUP_ID = "JMSXGroupID";
     private static final String GROUP_SEQ = "JMSXGroupSeq";
     private static final String FAILURE_CAUSE = "dlqDeliveryFailureCause";
@@ -158,6 +164,9 @@ public final class Messages {
             }
             Origin origin = message.origin();
             failureCause(origin).ifPresent(cause -> properties.put(FAILURE_CAUSE, cause));
+            if (delivery.presumed()) {
+                properties.putIfAbsent(REDELIVERY_DELAY, 0L);
+            }
             Optional<DestinationName> replyTo = head.replyTo();
             return new WireMessage(
                     Bodies.kindOf(head.bodyType()),

@@ -258,22 +258,16 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * Delivers a message. Without one, it ends a pull or a browser.
-     *
-     * @param presumed whether the message's counter includes a delivery that may never have happened. It is left out of the dispatch's
-     *     own counter, by which the client dead-letters a message before the application sees it
-     */
+    /** Delivers a message. Without one, it ends a pull or a browser. */
     record MessageDispatch(
             ConsumerId consumerId,
             @Nullable Destination destination,
             @Nullable WireMessage message,
-            boolean presumed,
             boolean firstOfGroup)
             implements Command {
         public MessageDispatch(
                 ConsumerId consumerId, @Nullable Destination destination, @Nullable WireMessage message) {
-            this(consumerId, destination, message, false, false);
+            this(consumerId, destination, message, false);
         }
     }
 

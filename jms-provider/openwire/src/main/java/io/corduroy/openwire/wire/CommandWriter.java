@@ -111,7 +111,7 @@ final class CommandWriter {
             message(message, advisory);
             flag(dispatch.firstOfGroup()); // the last field of the message
         }
-        out.writeInt(message == null ? 0 : message.redeliveryCounter() - (dispatch.presumed() ? 1 : 0));
+        out.writeInt(message == null ? 0 : message.redeliveryCounter());
     }
 
     private void message(WireMessage message, Command.@Nullable TemporaryAdvisory advisory) {

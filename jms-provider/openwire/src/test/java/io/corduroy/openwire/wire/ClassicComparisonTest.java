@@ -189,7 +189,6 @@ class ClassicComparisonTest {
                 bean instanceof RemoveSubscriptionInfo ? Objects.toString(get(bean, name), "") : get(bean, name);
             case "userId" -> null; // a client cannot set these two
             case "redeliveryCounter" -> 0;
-            case "presumed" -> false;
             case "firstOfGroup" -> false;
             case "network" ->
                 (get(bean, "brokerPath") instanceof Object[] path && path.length > 0)

@@ -1,6 +1,10 @@
 package io.corduroy.simulation.gateway;
 
+import io.corduroy.openwire.message.Messages;
 import io.corduroy.openwire.wire.Command;
+import io.corduroy.openwire.wire.Primitives;
+import io.corduroy.transport.MalformedFrameException;
+import java.nio.ByteBuffer;
 import io.corduroy.openwire.wire.WireMessage;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
@@ -74,13 +78,24 @@ final class Jobs {
         job.freeSinceUs = Math.min(job.freeSinceUs, world.nowUs());
     }
 
+    static boolean isPresumed(WireMessage message) {
+        ByteBuffer properties = message.properties();
+        try {
+            return properties != null
+                    && Primitives.readMap(properties.duplicate(), Messages.MAX_PROPERTIES)
+                            .containsKey(Messages.REDELIVERY_DELAY);
+        } catch (MalformedFrameException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     void onDispatched(Command.MessageDispatch dispatch, Object connection) {
         WireMessage message = Objects.requireNonNull(dispatch.message());
         Job job = of(message);
-        int counted = message.redeliveryCounter() - (dispatch.presumed() ? 1 : 0);
+        int counted = message.redeliveryCounter() - (isPresumed(message) ? 1 : 0);
         if (job.consumed) {
             world.violated(job + " is delivered after its confirmed acknowledgment");
-        } else if (!job.seen && !job.mayBeCounted && (counted > 0 || (dispatch.presumed() && !job.mayBeFlagged))) {
+        } else if (!job.seen && !job.mayBeCounted && (counted > 0 || (isPresumed(message) && !job.mayBeFlagged))) {
             world.violated("invariant 15: no application has seen " + job + ", but it was charged a delivery");
         }
         job.dispatches++;

@@ -140,7 +140,7 @@ final class Worker extends ClassicClient {
         buffer.subList(0, buffer.indexOf(next)).forEach(each -> run.jobs.of(messageOf(each)).mayBeCounted = true);
         buffer.remove(next);
         WireMessage message = messageOf(next);
-        if (!allowsRedelivery && message.redeliveryCounter() > (next.presumed() ? 1 : 0)) {
+        if (!allowsRedelivery && message.redeliveryCounter() > 0 && !Jobs.isPresumed(message)) {
             write(ack(0, MessageAck.Kind.POISON, List.of(message), null));
             run.jobs.of(message).named = true;
             receive();
