@@ -17,12 +17,14 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 
 /**
  * A log is copied while it runs. The receiver gets the applied state of that moment or, after a crash, keeps its old
  * log.
  */
+@Tag("slow")
 class LogCopyPropertyTest {
     private static final LogConfig CONFIG = LogConfig.durable()
             .withMaxBatchBytes(1024, 3000)

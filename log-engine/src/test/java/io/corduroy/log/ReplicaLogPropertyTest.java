@@ -16,6 +16,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * A replica's log appends other leaders' batches and truncates them. What was fsynced and not truncated survives any
  * crash.
  */
+@Tag("slow")
 class ReplicaLogPropertyTest {
     private static final LogConfig CONFIG = LogConfig.durable()
             .withMaxBatchBytes(1024, 3000)

@@ -7,11 +7,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Nodes that say no farewell. */
 @Timeout(120)
+@Tag("slow")
 class KilledNodeTest {
     private final LoopbackNodes nodes = new LoopbackNodes();
     private final BlockingQueue<List<Integer>> views = new LinkedBlockingQueue<>();

@@ -18,6 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -30,6 +31,7 @@ import org.slf4j.LoggerFactory;
 
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT) // they mostly wait, each on its own ports
+@Tag("slow")
 class NodeWatchTest {
     private final LoopbackNodes nodes = new LoopbackNodes();
     private final BlockingQueue<List<Integer>> views = new LinkedBlockingQueue<>();

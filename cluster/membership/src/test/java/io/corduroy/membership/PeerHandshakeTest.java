@@ -30,6 +30,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /** Who sees whom where nodes have to show who they are. */
 @Timeout(120)
+@Tag("slow")
 class PeerHandshakeTest {
     private static final LinkOptions OPEN = LinkOptions.defaults();
     private static final LinkOptions SECRET = OPEN.withSecret(new SharedSecret("known to nodes 1 and 2"));

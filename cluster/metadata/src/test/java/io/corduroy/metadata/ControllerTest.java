@@ -14,8 +14,10 @@ import io.corduroy.metadata.Fact.Upgraded;
 import io.corduroy.metadata.Report.OfReplica;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ControllerTest {
 
     @Test

@@ -9,9 +9,11 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 
 /** Nodes come, die, are told to leave and may stay after all, in any order and several at once, whether or not it makes sense. */
+@Tag("slow")
 class RelocationPropertyTest {
     private static final int WISHES = 15;
     private static final int MOST_ROUNDS = 120;

@@ -18,10 +18,12 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** Clusters of 3 to 10 nodes in one to five zones of any size, among them the nodes without a zone. */
 @PropertyDefaults(tries = 100, shrinking = ShrinkingMode.OFF)
+@Tag("slow")
 class ZonePlacementPropertyTest {
     private static final List<String> NAMES = List.of("a", "b", "c", "", "d");
     private static final int MOST_STEPS = 500;

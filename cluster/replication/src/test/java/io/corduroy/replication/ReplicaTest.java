@@ -6,9 +6,11 @@ import io.corduroy.replication.PeerMessage.AppendAnswer;
 import io.corduroy.replication.PeerMessage.AppendRequest;
 import io.corduroy.replication.PeerMessage.VoteAnswer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What replicas do when one thing happens at a time. */
+@Tag("slow")
 class ReplicaTest extends ThreeReplicas {
     @Test
     void noReplicaLeadsWithoutANomination() {

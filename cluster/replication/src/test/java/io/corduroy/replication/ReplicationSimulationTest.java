@@ -3,6 +3,7 @@ package io.corduroy.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@code -Dseeds=20000} runs more of them, {@code -Dseed=N} one.
  */
+@Tag("slow")
 class ReplicationSimulationTest {
     private static final long SEEDS = Long.getLong("seeds", 250L * Integer.getInteger("test.scale", 1));
     private static final int MUTANT_SEEDS = 3_000;

@@ -12,9 +12,11 @@ import java.util.function.Consumer;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 
 /** What {@link FrameOutput} writes, {@link FrameInput} reads; and what is cut or hostile is refused. */
+@Tag("slow")
 class FieldsPropertyTest {
 
     @Property

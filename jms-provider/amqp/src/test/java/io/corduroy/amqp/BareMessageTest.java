@@ -31,9 +31,11 @@ import org.apache.qpid.protonj2.types.messaging.Header;
 import org.apache.qpid.protonj2.types.messaging.MessageAnnotations;
 import org.apache.qpid.protonj2.types.messaging.Properties;
 import org.apache.qpid.protonj2.types.messaging.Rejected;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bare message keeps its bytes on every way through the broker. */
+@Tag("slow")
 class BareMessageTest extends ListenerFixture {
     private static final MessageAnnotations OWN =
             new MessageAnnotations(Map.of(Symbol.valueOf("x-opt-own"), List.of(1)));

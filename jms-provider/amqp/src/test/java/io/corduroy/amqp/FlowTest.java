@@ -22,12 +22,14 @@ import org.apache.qpid.protonj2.types.transport.Flow;
 import org.apache.qpid.protonj2.types.transport.Open;
 import org.apache.qpid.protonj2.types.transport.SenderSettleMode;
 import org.apache.qpid.protonj2.types.transport.Transfer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Link credit and session windows. */
+@Tag("slow")
 class FlowTest extends ListenerFixture {
     /** Earlier frames have arrived when this returns. */
     private static Flow echo(AmqpClient client, Flow flow) throws IOException {

@@ -27,12 +27,14 @@ import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.jms.JmsQueue;
 import org.apache.qpid.jms.JmsTopic;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The main features through Qpid JMS. A star marks a redelivery. */
+@Tag("slow")
 class QpidJmsTest extends ListenerFixture {
     private static final Queue DEAD = new JmsQueue("DLQ");
     private static final Queue EXPIRED = new JmsQueue("expired");

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Collections;
 import java.util.LongSummaryStatistics;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A few bytes of log can change every index page of a compacted stream, and a changed page stays in memory until a checkpoint. */
+@Tag("slow")
 class CompactedMemoryTest {
     private static final int PAGE_ENTRIES = 4_096;
     private static final int PAGE_BYTES = 16 * PAGE_ENTRIES;

@@ -12,12 +12,14 @@ import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The compaction settings, and everything but compaction that could remove a message from a compacted stream. */
+@Tag("slow")
 class CompactedRetentionTest {
     private static final long MONTH_MS = 30L * 86_400_000;
 

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compaction against a map of the newest values. The test runs single turns and disk tasks, so that sends, trims, crashes
  * and failovers fall into every phase of a pass. The keys do not fit in memory.
  */
+@Tag("slow")
 class CompactionPropertyTest {
     private static final long LAG_MS = 8_000;
     private static final long TOMBSTONE_MS = 20_000;

@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What compaction removes from one stream partition, and when. */
+@Tag("slow")
 class CompactionTest {
     /** Long enough for a new message to become eligible and for a pass to follow. */
     private static final int PASS_S = 12;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A backlog fills the disk, with a few parked, delayed and unread messages in each segment. Clients then write several
  * times the reserve, between power cuts. Removing the backlog must let sends resume, with everything else still there.
  */
+@Tag("slow")
 class DiskFullWayOutTest {
     /** The proportions of the defaults. */
     private static final LogConfig LOG = LogConfig.durable()

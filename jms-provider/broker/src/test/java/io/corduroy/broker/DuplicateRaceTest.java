@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Senders reuse duplicate IDs, with and without transactions, during power failures and checkpoints. Every confirmed
  * message is stored exactly once.
  */
+@Tag("slow")
 class DuplicateRaceTest {
     private static final int IDS = 40;
 

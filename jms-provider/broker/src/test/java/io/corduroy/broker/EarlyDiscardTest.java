@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which retained messages a full disk removes before their time. */
+@Tag("slow")
 class EarlyDiscardTest {
     private static final LogConfig LOG =
             LogConfig.durable().withMaxBatchBytes(1 << 10, 8 << 10).withSegmentBytes(128 << 10, 16 << 10);

@@ -10,9 +10,11 @@ import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What messages and destinations cost, on the heap and on the disk. */
+@Tag("slow")
 class FootprintTest {
     @Test
     void aMillionMessagesOnALaneCostLessThanTenBytesEach() {

@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Consumers join, commit, leave, restart and stall while the coordinator crashes and fails over. */
+@Tag("slow")
 class GroupCoordinatorPropertyTest {
     private static final int CONSUMERS = 4;
 

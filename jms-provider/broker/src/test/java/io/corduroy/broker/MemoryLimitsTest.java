@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each memory limit refuses before the append, leaves room for other clients, and admits again once memory is free. */
+@Tag("slow")
 class MemoryLimitsTest {
     private final TestPartition partition = new TestPartition(BrokerConfig.builder()
             .memoryBytes(1 << 20)

@@ -12,12 +12,14 @@ import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** First deliveries keep send order across restarts. The sender never reconnects, and is never waited for. */
+@Tag("slow")
 class OrderAcrossEpochsTest {
     private final TestPartition partition = new TestPartition();
     private final TestClient sender = TestClient.attached(partition);

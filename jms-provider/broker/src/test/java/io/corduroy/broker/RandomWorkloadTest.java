@@ -3,6 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random clients against one partition, with power cuts at any moment; {@link History} judges what they see. A seed
  * replays a run.
  */
+@Tag("slow")
 class RandomWorkloadTest {
     private static final int STEPS = 400;
     private static final int RUNS = 10;

@@ -30,12 +30,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each side of a gathered topic's relay. The test plays the transfers, and passes on the calls when it chooses to. */
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class RelayTest {
     private static final DestinationName TOPIC = TestClient.NEWS;
     private static final DestinationName PATTERN =

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * resume whenever the partition lets them. The queue must end with exactly the messages of the last history that were
  * not acknowledged, and an ID must name one message in all histories.
  */
+@Tag("slow")
 class RestorePropertyTest {
     private static final int STEPS = 120;
 

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class SelectorIndexTest {
     private final TestPartition partition =
             new TestPartition(BrokerConfig.defaults(), TestPartition.SMALL.withCacheBytes(128 << 10, 512 << 10), 1);

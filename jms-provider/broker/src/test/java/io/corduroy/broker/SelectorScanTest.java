@@ -13,11 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backlog that matches no consumer's selector is read once and blocks no other consumer. */
+@Tag("slow")
 class SelectorScanTest {
     private static final int BACKLOG = 3_000;
     private static final int CONSUMERS = 20;

@@ -14,11 +14,13 @@ import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What users could take from each other without a right: bindings, wildcard patterns and the names of temporary queues. */
+@Tag("slow")
 class SharedNamesTest {
     private static final VirtualQueue INBOX =
             VirtualQueue.of("Consumer.guest.VirtualTopic.pay").orElseThrow();

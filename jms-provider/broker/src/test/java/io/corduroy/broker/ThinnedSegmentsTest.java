@@ -7,10 +7,12 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.stream.Streams;
 import java.util.NavigableMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Relocation keeps the log of a compacted stream in proportion to its live bytes. */
+@Tag("slow")
 class ThinnedSegmentsTest {
     private static final int SEGMENT_BYTES = 32 << 10;
 

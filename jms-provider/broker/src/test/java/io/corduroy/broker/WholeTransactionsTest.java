@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * vanish, and messages between partitions are lost, duplicated and reordered. In the end every transaction is on all
  * partitions or on none, as reported to the client, and no transaction state remains.
  */
+@Tag("slow")
 class WholeTransactionsTest {
     private static final int PARTITIONS = 3;
     private static final BrokerConfig CONFIG =

@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /** Access rules as an operator uses them. */
 @Timeout(90)
+@Tag("slow")
 class AclCommandTest {
     private static final String DENIED = "is not authorized";
     private static final String SEND = "message send orders --text hello";

@@ -42,6 +42,7 @@ import org.apache.qpid.protonj2.types.transport.Detach;
 import org.apache.qpid.protonj2.types.transport.Open;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,7 @@ import org.slf4j.LoggerFactory;
 
 /** Logins and ownership over AMQP and STOMP. {@link AuthorizationMatrixTest} has the rights and the tokens. */
 @Timeout(120)
+@Tag("slow")
 class AmqpAndStompSecurityTest {
     private static final String AMQP = "amqp.address=127.0.0.1:0";
     private static final String STOMP = "stomp.address=127.0.0.1:0";

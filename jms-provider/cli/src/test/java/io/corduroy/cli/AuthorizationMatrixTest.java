@@ -64,6 +64,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every operation, with every right, through every entry point. Each user is named after the rights that they have. */
 @Timeout(90)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class AuthorizationMatrixTest {
     private static final Path MATRIX = Path.of("src/test/resources/io/corduroy/cli/authorization-matrix.txt");
     private static final String DENIED = "is not authorized";
@@ -181,7 +182,6 @@ class AuthorizationMatrixTest {
     /** A permitted verb may still fail, for example because this is no cluster. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "HTTP_WITH_TOKEN")
-    @Tag("slow")
     void administration(EntryPoint entry) throws Exception {
         for (Row row : rows()) {
             check(row.request().toString(), row.sufficient(), user -> {

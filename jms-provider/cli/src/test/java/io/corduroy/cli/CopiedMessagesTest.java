@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The copies that forks, virtual topics and wildcards make, with dead letters, limits and added partitions. */
 @Timeout(40)
+@Tag("slow")
 class CopiedMessagesTest {
     private static final String TOPIC = "VirtualTopic.t";
     private static final int PARTITIONS = 2;

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Templates, bindings and automatic deletion, with destinations on all of four log partitions. */
 @Timeout(120)
+@Tag("slow")
 class DestinationRulesTest {
 
     private static final long WAIT_MS = 60_000;

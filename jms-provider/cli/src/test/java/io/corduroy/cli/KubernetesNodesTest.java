@@ -38,6 +38,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** Starts nodes from the manifest's environment. Only hosts, ports and the root of paths are replaced. */
 @Timeout(180)
+@Tag("slow")
 class KubernetesNodesTest {
     private static final Path MANIFEST = Path.of("../distribution/src/main/dist/kubernetes/corduroy.yaml");
     private static final Pattern ADDRESS = Pattern.compile("(?:0\\.0\\.0\\.0|corduroy-(\\d)\\.[\\w.-]+):(\\d+)");

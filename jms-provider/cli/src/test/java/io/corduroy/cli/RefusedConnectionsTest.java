@@ -28,11 +28,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** What the server's log, the metrics and the client say about connections and certificates. */
+@Tag("slow")
 class RefusedConnectionsTest {
 
     private static final Path KEYS = Path.of("../../cluster/transport/src/test/resources/tls/formats");

@@ -16,12 +16,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** What scripts pipe into and out of the commands. */
 @Isolated("replaces System.in and System.out")
+@Tag("slow")
 class StandardStreamsTest {
 
     private static final byte[] BINARY = {0, -1, '\n', -128, 7};

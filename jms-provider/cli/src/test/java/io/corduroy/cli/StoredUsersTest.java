@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /** An operator's routine work with users, as the applications see it. */
 @Timeout(600)
+@Tag("slow")
 class StoredUsersTest {
     @TempDir
     @SuppressWarnings("NullAway.Init")

@@ -16,11 +16,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Mistakes with streams and replays are reported and leave nothing behind. */
 @Timeout(120)
+@Tag("slow")
 class StreamMistakesTest {
     private final EmbeddedBroker broker = EmbeddedBroker.inMemory(Map.of("node.partitions", "2"));
     private final Connection connection =

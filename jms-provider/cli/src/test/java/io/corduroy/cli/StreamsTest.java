@@ -36,11 +36,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Streams as JMS applications and operators use them. */
 @Timeout(120)
+@Tag("slow")
 class StreamsTest {
     private final EmbeddedBroker broker = EmbeddedBroker.inMemory(Map.of("node.partitions", "2"));
     private final Connection connection = new CorduroyConnectionFactory(broker.url()).createConnection();

@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends, counts and pages through destinations that have several partitions on one log. */
+@Tag("slow")
 class PartitionedBrowsingTest {
     @Test
     void aQueueShowsEachMessageOnce() throws IOException {

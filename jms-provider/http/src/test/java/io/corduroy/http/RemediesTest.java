@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Following a problem's remedy ends it. The kinds that need a mirror, a stalled loop or a file limit are in those tests. */
 @Timeout(300)
+@Tag("slow")
 class RemediesTest {
     private static final Path KEY_STORES = Path.of("../../cluster/transport/src/test/resources/tls");
     private static final int MIB = 1 << 20;

@@ -7,10 +7,12 @@ import jakarta.jms.JMSContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(CorduroyExtension.class)
+@Tag("slow")
 class BrokerPerClassTest {
 
     @BeforeAll

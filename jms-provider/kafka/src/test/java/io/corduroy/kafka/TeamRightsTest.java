@@ -28,6 +28,7 @@ import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Users who share topics, but not their groups and transactional IDs. Each test has names of its own. */
 @Timeout(60)
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class TeamRightsTest {
     private static Node node;
     private static Admin shop;

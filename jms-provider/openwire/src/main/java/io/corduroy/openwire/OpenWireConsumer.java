@@ -137,17 +137,13 @@ final class OpenWireConsumer implements Receiver.Listener {
                 Destinations.toWire(inbound.destination()),
                 sequence,
                 replies.negotiation().version());
-        replies.requireFits(
-                new Command.MessageDispatch(id, message.destination(), message, true)); // its largest form
+        replies.requireFits(new Command.MessageDispatch(id, message.destination(), message, true)); // its largest form
         dispatches.add(message.messageId(), message.priority(), message.expirationMs(), handle);
         handle.whenSettled(() -> dispatches.onSettled(sequence));
         pulled = pulling ? sequence : -1;
         cancelPull();
         Command dispatch = new Command.MessageDispatch(
-                id,
-                message.destination(),
-                message,
-                dispatches.settles && groups.isFirst(message));
+                id, message.destination(), message, dispatches.settles && groups.isFirst(message));
         Destination replyTo = message.replyTo();
         if (replyTo != null && browses) {
             announcements.announce(replyTo);

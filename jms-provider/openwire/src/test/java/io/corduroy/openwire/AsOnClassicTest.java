@@ -26,11 +26,13 @@ import org.apache.activemq.command.ConsumerInfo;
 import org.apache.activemq.command.KeepAliveInfo;
 import org.apache.activemq.command.MessageDispatch;
 import org.apache.activemq.transport.failover.FailoverTransport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Quick cases from the long comparisons with Classic. */
+@Tag("slow")
 class AsOnClassicTest extends ListenerFixture {
     @Test
     void theConnectionsOfAProcessKnowEachOthersTemporaries() throws Exception {

@@ -18,10 +18,12 @@ import org.apache.activemq.command.RemoveInfo;
 import org.apache.activemq.command.SessionId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Bad input harms only its own connection. {@code -Dseeds} and {@code -Dfirst} choose the random sequences. */
+@Tag("slow")
 class BadInputTest extends ListenerFixture {
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.corduroy");

@@ -10,6 +10,7 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.StringLength;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
@@ -19,6 +20,7 @@ import net.jqwik.api.statistics.StatisticsReport;
  *
  * <p>{@code mvn -pl jms-provider/selector test -Djqwik.tries.default=100000} tries 100,000 instead of the usual 20,000.
  */
+@Tag("slow")
 class SelectorPropertyTest {
     private static final int MESSAGES_PER_SELECTOR = 5;
 

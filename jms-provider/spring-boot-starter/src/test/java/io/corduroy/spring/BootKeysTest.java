@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.env.PropertySource;
 
 /** The outcome of the rules, without a broker. */
+@Tag("slow")
 class BootKeysTest {
 
     private static final String REMOTE = "corduroy.url=corduroy://localhost:9750";

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -23,6 +24,7 @@ import org.springframework.core.env.PropertySource;
 import org.yaml.snakeyaml.Yaml;
 
 /** Every Artemis and ActiveMQ key in the configuration metadata of Boot 2.7, 3 and 4 has a rule. */
+@Tag("slow")
 class BootMetadataTest {
 
     private static final String UNKNOWN = "is not a key that the Corduroy starter knows";

@@ -7,11 +7,13 @@ import io.corduroy.harness.StompClient;
 import io.corduroy.harness.StompClient.Frame;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Acknowledgment modes and transactions. */
+@Tag("slow")
 class AcknowledgmentTest extends EveryVersion {
     @Test
     void autoConsumesWhatIsWritten() throws IOException {

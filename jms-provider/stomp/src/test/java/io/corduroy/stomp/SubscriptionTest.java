@@ -8,10 +8,12 @@ import io.corduroy.protocol.AdminVerb;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class SubscriptionTest extends EveryVersion {
     @ParameterizedTest
     @ValueSource(strings = {"price > 10", "price = 12", "price BETWEEN 10 AND 20", "price = '12'", "urgent = TRUE"})

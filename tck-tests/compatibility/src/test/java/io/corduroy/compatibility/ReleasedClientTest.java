@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Connections that stay open through a restore or a silence, with a release on one side. */
 @Timeout(900)
+@Tag("slow")
 final class ReleasedClientTest {
     private static final long WAIT_MS = 60_000;
 

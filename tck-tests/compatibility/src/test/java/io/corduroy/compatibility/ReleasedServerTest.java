@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A standalone server, its files and its clients, from each release and from this build. */
 @Timeout(900)
+@Tag("slow")
 final class ReleasedServerTest {
 
     private static final Pattern JSON_FIELD = Pattern.compile("\"[\\w.-]+\"(?=\\s*:)");
@@ -97,7 +98,6 @@ final class ReleasedServerTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
     void acceptsReleasedSettingsAndUsers(Release release) throws Exception {
         Build released = release.build();
         Path config = Files.writeString(

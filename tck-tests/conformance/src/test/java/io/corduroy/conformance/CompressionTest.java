@@ -15,6 +15,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Messages whose sender compresses their bodies are messages like others, to consumers that know nothing of it. */
 @Timeout(120)
+@Tag("slow")
 class CompressionTest {
 
     private static final String TEXT = "Knüppeldamm, corduroy road. ".repeat(200);

@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Dead letters, expired messages and moves reach the named queue from every partition. */
 @Timeout(60)
+@Tag("slow")
 class DeadLettersAcrossPartitionsTest {
     private static final int PARTITIONS = 4;
     private static final int WAIT_MS = 15_000;

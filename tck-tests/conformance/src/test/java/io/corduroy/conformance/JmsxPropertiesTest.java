@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The properties that the provider sets if it is asked to (3.5.9), in the same process and over TCP. */
 @Timeout(60)
+@Tag("slow")
 class JmsxPropertiesTest {
     private static final long WAIT_MS = 20_000;
     private static final AtomicInteger QUEUES = new AtomicInteger();

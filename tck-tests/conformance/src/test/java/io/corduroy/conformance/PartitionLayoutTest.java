@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Queues and streams with more partitions than there are logs. */
 @Timeout(120)
 @SuppressWarnings("NullAway.Init") // each test starts the broker that it needs
+@Tag("slow")
 class PartitionLayoutTest {
 
     private static final int MESSAGES = 60;

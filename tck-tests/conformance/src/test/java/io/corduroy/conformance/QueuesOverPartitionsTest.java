@@ -1,6 +1,9 @@
 package io.corduroy.conformance;
 
+import org.junit.jupiter.api.Tag;
+
 /** The same on a node with three partitions. */
+@Tag("slow")
 class QueuesOverPartitionsTest extends QueuesTest {
 
     @Override

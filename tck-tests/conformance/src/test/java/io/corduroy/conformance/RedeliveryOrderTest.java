@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sole consumer gets its released messages before any later one, with a backlog beyond its prefetch (6.2.10). */
 @Timeout(60)
+@Tag("slow")
 class RedeliveryOrderTest {
     private static final int BACKLOG = 1_000;
     private static final long WAIT_MS = 20_000;

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replies and their acknowledgments may wait for a shared socket write, but never for the application. */
 @Timeout(60)
+@Tag("slow")
 class RequestReplyTest {
     private static final int REQUESTS = 100;
     private static final int REPLIES = 5;

@@ -26,11 +26,13 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What an application does with destinations that live on different partitions of one node. */
 @Timeout(30)
+@Tag("slow")
 class SeveralPartitionsTest {
 
     private static final int PARTITIONS = 3;

@@ -14,10 +14,12 @@ import org.apache.camel.builder.NotifyBuilder;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.component.jms.JmsComponent;
 import org.apache.camel.impl.DefaultCamelContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Camel routes with its JMS component; only the connection factory names Corduroy. */
+@Tag("slow")
 class CamelRouteTest {
 
     private static final int LINES = 250 * Integer.getInteger("test.scale", 1);

@@ -16,6 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.messaginghub.pooled.jms.JmsPoolConnectionFactory;
@@ -26,6 +27,7 @@ import org.springframework.jms.listener.SimpleMessageListenerContainer;
 
 /** Spring and pooled-jms close a connection that reports missed messages. Their subscribers must come back. */
 @Timeout(120)
+@Tag("slow")
 class MissedMessagesTest {
     private final String address = "127.0.0.1:" + LocalPorts.reserve();
     private final NodeConfig config = NodeConfig.defaults().withAssignment("listen.address=" + address);

@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The overflow policy {@code block} as applications see it. Producers and consumers share one connection. */
 @Timeout(120)
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class BlockedProducerTest {
     private static final int LIMIT = 20;
     private static final ExecutorService THREADS = Executors.newCachedThreadPool();

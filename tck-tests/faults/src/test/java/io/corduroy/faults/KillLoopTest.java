@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>The long run: {@code mvn -pl tck-tests/faults -am verify -Dkills=200 -Dtest=KillLoopTest
  * -Dsurefire.failIfNoSpecifiedTests=false}. {@code -Dserver.jar=FILE} runs the checkers against another build of the server.
  */
+@Tag("slow")
 class KillLoopTest {
 
     private static final int KILLS = Integer.getInteger("kills", 8);

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>The long run: {@code mvn -pl tck-tests/faults -am verify -DleaderKills=200 -Dtest=LeaderKillLoopTest
  * -Dsurefire.failIfNoSpecifiedTests=false}.
  */
+@Tag("slow")
 class LeaderKillLoopTest {
 
     private static final int KILLS = Integer.getInteger("leaderKills", 4);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>The long run: {@code mvn -pl tck-tests/faults -am verify -Dkills=200 -Dtest=PartitionsKillLoopTest
  * -Dsurefire.failIfNoSpecifiedTests=false}.
  */
+@Tag("slow")
 class PartitionsKillLoopTest {
 
     private static final int KILLS = Integer.getInteger("kills", 8);

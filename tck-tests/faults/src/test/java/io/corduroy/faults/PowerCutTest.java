@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>The long run: {@code mvn -pl tck-tests/faults -am verify -Dcuts=200 -Dtest=PowerCutTest
  * -Dsurefire.failIfNoSpecifiedTests=false}.
  */
+@Tag("slow")
 class PowerCutTest {
 
     private static final int CUTS = Integer.getInteger("cuts", 6);

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A NON_PERSISTENT send at a limit either throws or is delivered, although it does not normally wait for its result. */
 @Timeout(120)
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class RejectedProducerTest {
     private static final int WINDOW = 8_192;
 

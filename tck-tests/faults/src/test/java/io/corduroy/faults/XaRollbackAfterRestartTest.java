@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** On each of its log partitions, a branch's messages return as redelivered and ahead of a full prefetch. */
 @Timeout(300)
+@Tag("slow")
 class XaRollbackAfterRestartTest {
     private static final int PARTITIONS = 2;
     private static final int MESSAGES = 4;

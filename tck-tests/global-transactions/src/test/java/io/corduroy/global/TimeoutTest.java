@@ -19,12 +19,14 @@ import jakarta.transaction.Status;
 import jakarta.transaction.TransactionManager;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Narayana rolls back on its reaper thread while the application still works. */
 @Timeout(60)
+@Tag("slow")
 class TimeoutTest {
     @Test
     void workAfterTheTimeoutIsRefusedUntilTheNextTransaction(@TempDir Path log) throws Exception {

@@ -1,8 +1,10 @@
 package io.corduroy.model;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** Compares Qpid JMS on Corduroy with the model. */
+@Tag("slow")
 class AmqpModelTest extends ListenerModel {
     @Override
     String setting() {

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares Corduroy with the model. The deployments share {@code model.histories}, and each has seeds of its own. */
+@Tag("slow")
 class CorduroyModelTest {
     private static final int HISTORIES =
             Integer.getInteger("model.histories", Integer.getInteger("test.scale", 1) > 1 ? 600 : 300);

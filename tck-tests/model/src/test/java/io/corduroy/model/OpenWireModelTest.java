@@ -2,9 +2,11 @@ package io.corduroy.model;
 
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares Classic's client on Corduroy with the model. */
+@Tag("slow")
 class OpenWireModelTest extends ListenerModel {
     /** Groups during a commit, and rollbacks of prepared branches: with competitors, before a close, and of non-durable subscribers. */
     @Test

@@ -29,10 +29,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same tokens at every entry point. */
+@Tag("slow")
 class EntryPointsTest extends OAuthFixture {
     private static final String ACCEPTED = "accepted";
     private static final String REFUSED = "refused: ";

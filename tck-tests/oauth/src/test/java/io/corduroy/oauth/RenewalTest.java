@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients renew a token of one second after 500 ms, while the servers' clock skew keeps it valid. */
+@Tag("slow")
 class RenewalTest extends OAuthFixture {
     private static final String RENEWED = "access token renewed";
 

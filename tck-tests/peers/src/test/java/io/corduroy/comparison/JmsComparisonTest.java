@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class JmsComparisonTest {
     static final Path PAGE = Path.of("../../docs/reference/jms-differences.md");
     private static final Path RESULTS = Path.of("target/jms-comparison.txt");

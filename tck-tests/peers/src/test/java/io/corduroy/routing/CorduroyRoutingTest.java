@@ -33,9 +33,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.transaction.xa.XAResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cases of both brokers, and Corduroy's own, through a {@code tcp://} URL. {@code -Drouting.url} names a running server instead. */
+@Tag("slow")
 class CorduroyRoutingTest extends BrokerFixture implements ClassicCases, ArtemisCases {
     private static final List<String> RECEIVERS =
             List.of("t:VirtualTopic.$.*", "q:Consumer.A.VirtualTopic.$.a", "q:Consumer.B.VirtualTopic.$.*", "q:$");

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Where topics are placed, and what that means for groups, beyond the {@link GroupCases} that Classic shares. */
 @Timeout(120)
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class GatheredTopicsTest {
     private static final int PARTITIONS = 4;
     private static final String WARNING = "message groups can be reordered";

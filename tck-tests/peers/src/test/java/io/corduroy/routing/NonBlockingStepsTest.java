@@ -36,9 +36,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Names and XA as the gateway uses them: each step continues inside the engine's callback of the one before. */
+@Tag("slow")
 class NonBlockingStepsTest extends BrokerFixture {
     private final AtomicInteger ids = new AtomicInteger(1_000);
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Delayed messages on a 256 MiB heap survive a kill, and arrive once each, by due time and not before it. */
 @Timeout(value = 2, unit = TimeUnit.HOURS)
+@Tag("slow")
 class DelayedBacklogTest {
     private static final int COUNT = size("delayed", 40_000);
     /** At full size, long enough for none to be due before the restart. */

@@ -26,12 +26,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The index of a billion waiting messages takes some tens of megabytes of heap. Writing the messages would take hours
  * and a terabyte, so the test appends only their positions to a lane, on a log that checkpoints the lane.
  */
+@Tag("slow")
 class EndlessBacklogTest {
     private static final int BACKLOG = size("places", 10_000_000);
     private static final int SAMPLE = Math.min(BACKLOG / 2, 5_000_000);

@@ -20,6 +20,7 @@ import jakarta.jms.TransactionRolledBackException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
  * Loads that grow the broker's state, piled up on one server with a 128 MiB heap. Each is carried or refused with its
  * reason, another client is served meanwhile, and the server restarts on the same heap.
  */
+@Tag("slow")
 class GrowthTest {
     /** At full size 1,000,000. */
     private static final int UNIT = size("growth", 2_000);

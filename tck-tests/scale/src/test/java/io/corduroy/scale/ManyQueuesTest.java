@@ -11,10 +11,12 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Many queues with a few messages each: the server starts at once after a kill, in little memory and few files. */
+@Tag("slow")
 class ManyQueuesTest {
     private static final int QUEUES = size("queues", 300);
     private static final int MESSAGES = 5;

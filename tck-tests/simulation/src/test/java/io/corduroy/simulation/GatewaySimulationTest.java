@@ -10,11 +10,13 @@ import io.corduroy.simulation.gateway.GatewayMutant;
 import io.corduroy.simulation.script.Mix;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** The gateway keeps invariants 14 to 16, and the checks notice when it does not. */
 @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
+@Tag("slow")
 class GatewaySimulationTest {
     @Test
     void keepsItsInvariants() {

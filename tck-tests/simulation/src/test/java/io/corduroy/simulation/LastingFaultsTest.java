@@ -6,6 +6,7 @@ import io.corduroy.simulation.cluster.ClusterMutant;
 import io.corduroy.simulation.cluster.LastingFault.Kind;
 import io.corduroy.simulation.script.Mix;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A healthy majority serves while a partial fault lasts. */
 @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
+@Tag("slow")
 class LastingFaultsTest {
     private static final int KINDS = Kind.values().length;
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A few seeds of the mix {@code mirror}, those that found faults, and its mutants. {@link LongRunTest} runs any number. */
 @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
+@Tag("slow")
 class MirrorSimulationTest {
 
     private static final int MUTANT_SEEDS = 100;

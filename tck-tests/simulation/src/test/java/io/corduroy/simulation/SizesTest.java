@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** The seeds reach both sides of the thresholds in {@link Sizes}. */
 @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
+@Tag("slow")
 class SizesTest {
     /** Only about one burst in 50 lets a receive window grow to the default prefetch. */
     private static final long FULL_WINDOW_SEED = 871;
@@ -29,7 +30,6 @@ class SizesTest {
     }
 
     @Test
-    @Tag("slow")
     void burstsExceedTheSmallThresholds() {
         Totals totals = totalsOf(Sizes.PREFETCH, 15 * SimulationTest.SCALE, FULL_WINDOW_SEED);
 

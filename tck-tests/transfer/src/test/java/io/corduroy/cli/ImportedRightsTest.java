@@ -27,9 +27,11 @@ import org.apache.activemq.command.ActiveMQQueue;
 import org.apache.activemq.command.ActiveMQTopic;
 import org.apache.activemq.security.AuthorizationEntry;
 import org.apache.activemq.security.DefaultAuthorizationMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the rights from generated configurations with the decisions of the brokers' own matchers. */
+@Tag("slow")
 class ImportedRightsTest {
     private static final int SEEDS = Integer.getInteger("seeds", 100);
     private static final Pattern GRANT = Pattern.compile("\"role:r\",\\s+\"rights\": \"(.*)\",\\s+\"on\": \"(.*)\"");

@@ -35,7 +35,9 @@ import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
+@Tag("slow")
 class PeerCodecPropertyTest {
     private static final PeerCodec CODEC = new PeerCodec(1 << 20);
 

@@ -12,10 +12,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.jspecify.annotations.Nullable;
 
 /** A retaining lane against a map, through discards, merges, rewinds, paging and recovery. */
+@Tag("slow")
 class LaneGapsPropertyTest {
     private static final int SUBSCRIPTIONS = 2;
 

@@ -11,9 +11,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** Lanes and progress against maps that do the same slowly. */
+@Tag("slow")
 class LaneModelPropertyTest {
     private enum Mark {
         FREE,

@@ -7,9 +7,11 @@ import java.util.Arrays;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** Blocks come back as they were, and nothing but an exception comes of damaged ones. */
+@Tag("slow")
 class Lz4BlockPropertyTest {
     private static final int TRIES = 500;
 

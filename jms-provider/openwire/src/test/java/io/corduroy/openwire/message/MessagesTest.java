@@ -52,11 +52,13 @@ import org.apache.activemq.command.MessageDispatch;
 import org.apache.activemq.command.MessageId;
 import org.apache.activemq.util.ByteSequence;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Classic's message classes write what is converted; they and our client's classes read the result. */
+@Tag("slow")
 class MessagesTest {
     private static final int MAX_BYTES = 256 << 10;
     private static final long NOW_MS = 5_000;

@@ -30,11 +30,13 @@ import org.apache.activemq.command.TransactionInfo;
 import org.apache.activemq.util.ByteSequence;
 import org.apache.activemq.util.JMSExceptionSupport;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the codec with Classic's on generated commands. {@code -Dseed} chooses other ones. */
+@Tag("slow")
 class ClassicComparisonTest {
     @ParameterizedTest
     @ValueSource(ints = {10, 11, 12})

@@ -19,9 +19,11 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 
 /** Whatever the bytes: a frame or a {@link MalformedFrameException}, nothing else, and nothing large is allocated. */
+@Tag("slow")
 class HostileFramePropertyTest {
 
     private static final FrameCodec<Frame> SERVER = ProtocolCodec.ofServer(1 << 20);

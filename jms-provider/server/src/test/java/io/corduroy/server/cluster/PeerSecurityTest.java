@@ -28,10 +28,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
+@Tag("slow")
 class PeerSecurityTest {
     private static final String KEY_STORES = "../../cluster/transport/src/test/resources/tls/";
     private static final String SECRET = "cluster.secret=known to nodes 1 and 2";

@@ -13,9 +13,11 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ScramLoginsTest {
 
     private static final ScramAlgorithm SHA = ScramAlgorithm.SHA_256;

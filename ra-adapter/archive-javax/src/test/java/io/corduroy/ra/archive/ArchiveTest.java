@@ -21,6 +21,7 @@ import javax.resource.spi.ManagedConnectionFactory;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
@@ -29,6 +30,7 @@ import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
 /** That nothing in the archive was left as it is for newer servers, and that it needs nothing else. */
+@Tag("slow")
 class ArchiveTest {
 
     @TempDir

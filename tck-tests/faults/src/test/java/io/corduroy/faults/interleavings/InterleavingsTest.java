@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dsurefire.failIfNoSpecifiedTests=false -Dinterleavings=1000}; one again: {@code -Dinterleaving=…}.
  */
 @SuppressWarnings("NullAway") // the node is started before it is used
+@Tag("slow")
 class InterleavingsTest {
 
     private static final int INTERLEAVINGS = Integer.getInteger("interleavings", 40);

@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +42,7 @@ import org.slf4j.LoggerFactory;
  * Runs {@code -Dhistories} histories, from seed {@code -Dmodel.seed} on, concurrently against in-memory brokers with four
  * partitions. One in four connects over TCP, through a relay that stalls and drops the connection.
  */
+@Tag("slow")
 class JmsModelTest {
     private static final int HISTORIES = Integer.getInteger("histories", 120);
     private static final long FIRST_SEED = Long.getLong("model.seed", 1);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cuts a failover client's connection at each frame of an exchange. What it replays must take effect once. */
+@Tag("slow")
 class LostFramesTest {
     private interface Application {
         void run(Exchange exchange) throws Exception;

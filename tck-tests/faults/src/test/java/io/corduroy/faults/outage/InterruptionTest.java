@@ -30,6 +30,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the ExceptionListener and the connection listener learn of an outage. */
 @Timeout(120)
+@Tag("slow")
 class InterruptionTest implements CorduroyConnectionListener {
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final List<Connection> opened = new ArrayList<>();

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A receive with a timeout returns without the broker, and every message still arrives once and in order. */
 @Timeout(90)
+@Tag("slow")
 class ReceiveDuringOutageTest extends OutageFixture {
     private final List<Integer> received = new ArrayList<>();
     private @Nullable Message last;

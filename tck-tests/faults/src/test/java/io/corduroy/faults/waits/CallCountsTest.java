@@ -19,12 +19,14 @@ import java.util.Enumeration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What one step of each call pattern costs. Counts are rounded averages, which hides an occasional dispatch mark. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class CallCountsTest {
     private static final int WARM_UP = 4;
     private static final int STEPS = 20;

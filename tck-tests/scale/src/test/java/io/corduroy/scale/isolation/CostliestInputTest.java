@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** No input stops the server or harms another client. {@code -Dinputs=REGEX} selects inputs by name. */
+@Tag("slow")
 class CostliestInputTest {
     private static final Trials TRIALS = new Trials(false, false, Runnable::run);
 

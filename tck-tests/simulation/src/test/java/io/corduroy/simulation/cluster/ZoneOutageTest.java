@@ -13,9 +13,11 @@ import io.corduroy.simulation.world.World;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Six nodes in three zones, without other faults and without a rebalance that could hide a bad placement. */
+@Tag("slow")
 class ZoneOutageTest {
     private final World world = new World(1, false);
     private final SimulatedCluster cluster = new SimulatedCluster(

@@ -9,12 +9,14 @@ import io.corduroy.simulation.world.World;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What consumers hold, by counts in simulated time. {@code -Dmixes=N} runs more seeds, from {@code -Dfirst}. */
+@Tag("slow")
 class PrefetchSimulationTest {
     private static final long MS = 1_000;
     private static final long NEAR_US = 200;
