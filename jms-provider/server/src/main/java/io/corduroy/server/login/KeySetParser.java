@@ -1,5 +1,6 @@
 package io.corduroy.server.login;
 
+import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import io.corduroy.server.text.Printable;
@@ -57,6 +58,9 @@ final class KeySetParser {
         JWK key = JWK.parse(members).toPublicJWK();
         if (key == null) {
             throw new ParseException("it is a symmetric key", 0);
+        }
+        if (key instanceof ECKey elliptic && elliptic.getCurve().toECParameterSpec() == null) {
+            throw new ParseException("its curve is not supported", 0);
         }
         return key;
     }
