@@ -18,7 +18,7 @@ import net.jqwik.api.statistics.StatisticsReport;
 /**
  * The compiled selector against its naive twin and against arbitrary texts.
  *
- * <p>{@code mvn -pl jms-provider/selector test -Djqwik.tries.default=100000} tries 100,000 instead of the usual 20,000.
+ * <p>{@code mvn -Pslow -pl jms-provider/selector test -Djqwik.tries.default=100000} tries 100,000 instead of the usual 20,000.
  */
 @Tag("slow")
 class SelectorPropertyTest {

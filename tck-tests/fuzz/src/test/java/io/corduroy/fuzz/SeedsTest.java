@@ -2,13 +2,11 @@ package io.corduroy.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Replays the seeds, which include past findings, without the fuzzer. */
-@Tag("slow")
 class SeedsTest {
     @ParameterizedTest
     @EnumSource
