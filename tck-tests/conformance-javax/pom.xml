@@ -14,7 +14,7 @@
 
     <properties>
         <conformance.providers>CorduroyOverTcp</conformance.providers>
-        <!-- By default the specification's sections and the exchange with jakarta.jms run; -Pfull repeats all the others too. -->
+        <!-- -Pslow runs the specification's sections and the exchange with jakarta.jms; -Pfull repeats all the others too. -->
         <conformance.left.out>io/corduroy/conformance/*Test.class</conformance.left.out>
     </properties>
 
@@ -140,6 +140,12 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default-test</id>
+                        <phase>${slow.test.phase}</phase>
+                    </execution>
+                </executions>
                 <configuration>
                     <excludes>
                         <exclude>**/*$*</exclude>

@@ -77,6 +77,8 @@
             <id>simulate</id>
             <properties>
                 <skipTests>false</skipTests>
+                <test>SimulationTest,ClusterSimulationTest</test>
+                <excludedGroups>full</excludedGroups>
             </properties>
         </profile>
     </profiles>

@@ -7,9 +7,11 @@ import jakarta.jms.Connection;
 import jakarta.jms.Session;
 import java.util.Map;
 import org.apache.qpid.jms.JmsConnectionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Qpid JMS authenticates at once, but sends Open only at the first use, because the application may still set a client ID. */
+@Tag("slow")
 class UnusedConnectionTest extends ListenerFixture {
     UnusedConnectionTest() {
         super(Map.of("listen.handshake-timeout", "3s", "listen.max-connections", "200"));

@@ -14,9 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scans yield by the work that selectors do. The tests count turns of the event loop, not time. */
+@Tag("slow")
 class CostlySelectorTest {
     /** About eight steps for each message: it searches the property 200 times. */
     private static final String COSTLY = "s LIKE '%x%' OR ".repeat(200) + "keep";

@@ -10,9 +10,11 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import jakarta.jms.JMSContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
+@Tag("slow")
 class CappedPartitionsTest {
     @Test
     void theServerWarnsWhenAQueueGetsFewerPartitionsThanConfigured() throws Exception {

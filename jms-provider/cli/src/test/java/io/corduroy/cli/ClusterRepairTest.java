@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes in this process, with real files and sockets, report and repair damage without an operator. */
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class ClusterRepairTest {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     /** Three for each node, and three for a duplicate. */

@@ -8,6 +8,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.corduroy.harness.Await;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class LogLevelTest {
     private static final Logger LOG = (Logger) LoggerFactory.getLogger(LogLevelTest.class);
     private static final String OF_TEST = " --logger " + LOG.getName();

@@ -16,9 +16,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keeps docs/reference equal to the code. Reflection reads the tables that are not public API. */
+@Tag("slow")
 class ReferenceTest {
     private static final Path ROOT = Path.of("..", "..");
 

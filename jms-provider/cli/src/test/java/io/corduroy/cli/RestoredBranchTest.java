@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Map;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A restored copy has an XA branch over two partitions whole or not at all. */
+@Tag("slow")
 class RestoredBranchTest {
     private static final List<String> QUEUES = List.of("1", "2");
 

@@ -9,10 +9,12 @@ import io.corduroy.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server with {@code node.definitions}. */
+@Tag("slow")
 class StartupDefinitionsTest {
     private static NodeConfig config(Path directory, String sections) throws IOException {
         Path file =

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compaction and DeleteRecords as Kafka's clients see them. */
+@Tag("slow")
 class CompactedTopicTest extends SharedBroker {
 
     private static void create(String topic, int partitions, String policy) throws Exception {
@@ -100,7 +101,6 @@ class CompactedTopicTest extends SharedBroker {
 
     /** kafka-python 2.0 passes a control record to the application, and fails on an empty batch. */
     @Test
-    @Tag("slow")
     void anExpiredTombstoneLeavesNoControlRecord() throws Exception {
         admin.createTopics(List.of(new NewTopic("ended", 1, (short) 1)
                         .configs(Map.of("cleanup.policy", "compact", "delete.retention.ms", "0"))))

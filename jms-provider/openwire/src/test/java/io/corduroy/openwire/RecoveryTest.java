@@ -30,11 +30,13 @@ import org.apache.activemq.command.MessagePull;
 import org.apache.activemq.command.RemoveInfo;
 import org.apache.activemq.command.TransactionInfo;
 import org.apache.activemq.command.XATransactionId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients that crash, reconnect or disagree with the broker. */
+@Tag("slow")
 class RecoveryTest extends ListenerFixture {
     private MessageDispatch first(OpenWireClient client, int prefetch) throws IOException {
         client.must(client.consumer(wireQueue(), prefetch));

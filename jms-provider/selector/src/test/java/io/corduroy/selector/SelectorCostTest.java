@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // a quadratic LIKE needs far longer
+@Tag("slow")
 class SelectorCostTest {
     private static final String EMOJI = "\uD83D\uDE00";
 

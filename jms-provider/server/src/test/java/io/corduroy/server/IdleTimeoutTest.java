@@ -21,11 +21,13 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a server with an idle timeout of one second does with silent clients. */
 @Timeout(60)
+@Tag("slow")
 class IdleTimeoutTest {
     private static final NodeConfig CONFIG = NodeConfig.defaults()
             .withAssignment("listen.address=127.0.0.1:0")

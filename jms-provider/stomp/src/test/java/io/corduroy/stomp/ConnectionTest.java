@@ -9,11 +9,13 @@ import io.corduroy.harness.StompClient.Frame;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Negotiation, heartbeats, receipts, and scripts that do not wait. */
+@Tag("slow")
 class ConnectionTest extends EveryVersion {
     @Test
     void theNewestCommonVersionIsAgreed() throws IOException {

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nothing waits for a worker, subscription or connection that it does not depend on. */
+@Tag("slow")
 class WaitsTest extends StompFixture {
     private static final int JOBS = 24;
 

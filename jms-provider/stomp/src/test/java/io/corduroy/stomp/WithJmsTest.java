@@ -9,11 +9,13 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a JMS application sees and sends, with {@code stomp.force-persistent}. */
+@Tag("slow")
 class WithJmsTest extends StompFixture {
     WithJmsTest() {
         super(Map.of("stomp.force-persistent", "true"));

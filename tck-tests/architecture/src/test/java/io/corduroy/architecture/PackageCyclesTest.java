@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.corduroy.protocol.EmbeddedNodes;
@@ -14,6 +15,7 @@ import io.corduroy.protocol.frame.Frame;
 
 /** Checks every shipped package for cycles; a subpackage counts as separate from its parent. */
 @AnalyzeClasses(packages = "io.corduroy", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("slow")
 class PackageCyclesTest {
 
     /**

@@ -27,11 +27,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a consumer buffers. */
 @Timeout(60)
+@Tag("slow")
 class PrefetchTest {
     private static final int LIMIT = 40_000;
     private static final int CONSUMER_ID = 1;

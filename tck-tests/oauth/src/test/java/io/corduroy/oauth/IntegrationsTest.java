@@ -12,11 +12,13 @@ import jakarta.jms.ConnectionFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 
 /** Client credentials and callbacks in the starter, the adapter and the command. */
+@Tag("slow")
 public class IntegrationsTest extends OAuthFixture {
     private static final AtomicReference<String> TOKEN = new AtomicReference<>();
 

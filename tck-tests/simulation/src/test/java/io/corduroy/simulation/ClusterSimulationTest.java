@@ -6,6 +6,7 @@ import io.corduroy.simulation.cluster.ClusterMutant;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.script.Mix;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * Runs of a cluster whose nodes die, stop, are cut off and are taken for dead. With the system property {@code nodes} the others, {@code seeds}, {@code seed}, {@code partitions} and
  * {@code trace}, are for this and not for {@link SimulationTest}; {@code first} is the first of the seeds.
  */
+@Tag("slow")
 class ClusterSimulationTest {
 
     private static final int NODES = 3;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * one of them with its trace, {@code partitions} how many partitions, {@code trace} how many of its last events are printed.
  */
 @DisabledIfSystemProperty(named = "nodes", matches = SimulationTest.ANY_NUMBER)
+@Tag("slow")
 class SimulationTest {
 
     static final String ANY_NUMBER = "[0-9]+";

@@ -17,12 +17,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Conversions of files in memory. */
+@Tag("slow")
 class ConfigImportTest {
     private static final Path ETC = Path.of("/broker/etc").toAbsolutePath();
     private static final String USERS =

@@ -35,6 +35,7 @@ import org.apache.qpid.protonj2.types.messaging.ApplicationProperties;
 import org.apache.qpid.protonj2.types.messaging.Data;
 import org.apache.qpid.protonj2.types.messaging.Properties;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Timeout;
 /** Every protocol to every other, against the table in docs/protocols.md. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class MixedProtocolsTest {
     private static final Pattern FIELD = Pattern.compile("(no |send |)`([^`:]+)(?:: )?([^`]*)`");
     private static final String ANY_PORT = "127.0.0.1:0";

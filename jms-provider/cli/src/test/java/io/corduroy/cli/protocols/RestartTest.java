@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An orderly restart does not charge the messages that a gateway client has only prefetched. */
 @Timeout(120)
+@Tag("slow")
 class RestartTest {
     private static final int ORDERS = 8;
 

@@ -9,9 +9,11 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.Queue;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XAJMSContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** "The same authentication options as normal connection factory objects", for all kinds of XA connections. */
+@Tag("slow")
 class Section11_3_1XAConnectionFactoryTest extends SectionTest {
 
     @Test

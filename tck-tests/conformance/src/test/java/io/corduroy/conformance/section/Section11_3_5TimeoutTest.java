@@ -8,9 +8,11 @@ import jakarta.jms.Queue;
 import jakarta.jms.XASession;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The time-out of branches: a transaction manager that goes away keeps no message for ever. */
+@Tag("slow")
 class Section11_3_5TimeoutTest extends XASectionTest {
 
     private final BranchName branch = BranchName.next();

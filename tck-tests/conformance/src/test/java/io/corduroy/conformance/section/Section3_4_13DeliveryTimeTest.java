@@ -8,9 +8,11 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Jakarta Messaging 3.1, 3.4.13: JMSDeliveryTime. */
+@Tag("slow")
 class Section3_4_13DeliveryTimeTest extends SectionTest {
 
     private static final long DELAY_MS = 200;

@@ -12,11 +12,13 @@ import jakarta.jms.Queue;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jakarta Messaging 3.1, 3.8.1.1: what selectors say, and what is none. */
+@Tag("slow")
 class Section3_8_1_1SelectorSyntaxTest extends SectionTest {
 
     /** Whether a message with these values matches, as a browser sees it. */

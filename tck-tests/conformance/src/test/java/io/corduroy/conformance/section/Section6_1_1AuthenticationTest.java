@@ -8,9 +8,11 @@ import jakarta.jms.JMSSecurityException;
 import jakarta.jms.JMSSecurityRuntimeException;
 import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.TopicConnectionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Jakarta Messaging 3.1, 6.1.1 and 10.3: a user and a password are checked when a connection is created. */
+@Tag("slow")
 class Section6_1_1AuthenticationTest extends SectionTest {
 
     @Test

@@ -13,9 +13,11 @@ import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Jakarta Messaging 3.1, 7.9: messages that are delivered later. */
+@Tag("slow")
 class Section7_9DeliveryDelayTest extends SectionTest {
 
     private static final long DELAY_MS = 150;

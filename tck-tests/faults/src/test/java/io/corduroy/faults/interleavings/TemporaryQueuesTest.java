@@ -11,10 +11,12 @@ import jakarta.jms.Connection;
 import jakarta.jms.Session;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Temporary queues come and go while the link is lost again and again. */
+@Tag("slow")
 class TemporaryQueuesTest {
     /** Limited, because on a busy machine no request may complete between two cuts. */
     private static final int CUTS_PER_QUEUE = 6;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Backlogs fill three disks of different sizes, which never grow. Clients keep connecting, and all nodes lose power. New
  * consumers must then get every confirmed message, and sends must resume, while a few messages stay in each segment.
  */
+@Tag("slow")
 class AllDisksFullTest {
     private static final int SEGMENT_BYTES = 128 << 10;
     private static final long SECOND_US = 1_000_000;

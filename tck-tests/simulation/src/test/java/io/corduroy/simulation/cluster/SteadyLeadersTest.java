@@ -14,11 +14,13 @@ import io.corduroy.simulation.world.World;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the leader changes of three nodes while their processes pause. {@code -Dsteady.seconds} sets the duration. */
+@Tag("slow")
 class SteadyLeadersTest {
     private static final long SECOND_US = 1_000_000;
     private static final int PARTITIONS = 3;
