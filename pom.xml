@@ -549,7 +549,6 @@
                         <compilerArgs>
                             <arg>-Xlint:all,-path,-processing,-serial</arg>
                             <arg>-Xdoclint:all/protected,-missing</arg>
-                            <arg>-Werror</arg>
                             <!-- Texts are put together by plain code: the other way each place makes classes when it is first used. -->
                             <arg>-XDstringConcat=inline</arg>
                         </compilerArgs>
@@ -838,6 +837,8 @@
                             <artifactId>maven-compiler-plugin</artifactId>
                             <configuration>
                                 <compilerArgs combine.children="append">
+                                    <!-- Only here: the new warnings of a later JDK must not fail a user's build. -->
+                                    <arg>-Werror</arg>
                                     <arg>-XDcompilePolicy=simple</arg>
                                     <arg>--should-stop=ifError=FLOW</arg>
                                     <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>

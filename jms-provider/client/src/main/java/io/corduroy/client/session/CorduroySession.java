@@ -68,6 +68,7 @@ public class CorduroySession extends SessionOverloads {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final CloseLatch ending = new CloseLatch();
 
+    @SuppressWarnings("this-escape") // its parts only keep the reference
     public CorduroySession(
             CorduroyConnection connection,
             ConnectionCore core,

@@ -13,6 +13,7 @@ public class CorduroyOverTcp extends CorduroyUnderTest {
     private final String url;
 
     /** Starts it on a free port of the loopback interface. */
+    @SuppressWarnings("this-escape") // it reads only the constant user name and password
     public CorduroyOverTcp() throws IOException {
         this(Map.of("node.id", "2")); // differs from the embedded node's ID, so that both can register MBeans
     }

@@ -273,7 +273,6 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         return settings.chunkBytes();
     }
 
-    /** Only the founding nodes; clients discover the others. */
     /** The wall clock of the node at an address. */
     public long clockOf(String address) {
         return machines.stream()
@@ -283,6 +282,7 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
                 .nowMs();
     }
 
+    /** Only the founding nodes; clients discover the others. */
     @Override
     public List<String> addresses() {
         return addresses;
