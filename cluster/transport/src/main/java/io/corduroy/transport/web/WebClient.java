@@ -19,8 +19,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
@@ -124,8 +124,12 @@ public final class WebClient {
     }
 
     private Response exchange(HttpClient client, HttpRequest request) throws IOException {
-        CompletableFuture<HttpResponse<String>> pending =
-                client.sendAsync(request, head -> new LimitedBody(MAX_BODY_BYTES));
+        // sendAsync would complete in the common pool, which the application may have blocked.
+        FutureTask<HttpResponse<String>> pending =
+                new FutureTask<>(() -> client.send(request, head -> new LimitedBody(MAX_BODY_BYTES)));
+        Thread sender = new Thread(pending, "corduroy-web-request");
+        sender.setDaemon(true);
+        sender.start();
         try {
             HttpResponse<String> response = pending.get(timeoutMs, TimeUnit.MILLISECONDS);
             return new Response(response.statusCode(), response.body());
