@@ -125,6 +125,21 @@ class NodeTest {
     }
 
     @Test
+    void aByeRightBehindHelloFreesTheClientIdBeforeTheLinkEnds() throws Exception {
+        try (Node node = Node.start(inMemory())) {
+            String url = node.listen();
+            for (int instance = 1; instance <= 12; instance++) {
+                RawClient client = overTcp(url);
+                client.say(RawClient.hello(instance, "shop"));
+                client.say(new ClientFrame.Bye());
+
+                client.expect(ServerFrame.Welcome.class);
+                client.expectEndWithoutRefusal();
+            }
+        }
+    }
+
+    @Test
     void aSecondNodeOnTheSameDirectoryIsRefused() throws Exception {
         try (Node first = Node.start(onDisk())) {
             assertThatThrownBy(() -> Node.start(onDisk()))

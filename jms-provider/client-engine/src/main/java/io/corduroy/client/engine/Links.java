@@ -88,6 +88,9 @@ final class Links {
         /** The expected node, until the link is open. */
         int node;
 
+        /** Set for links other than the first. The node may hold the client identifier from then on. */
+        boolean helloSent;
+
         boolean open;
         int version = ProtocolVersion.OLDEST;
 
@@ -186,7 +189,7 @@ final class Links {
     /** Sends a last frame on every link and closes it. */
     void closeAfter(ClientFrame lastFrame) {
         for (NodeLink link : links.values()) {
-            if (link.open) {
+            if (link.open || link.helloSent) {
                 outbox.closeAfter(link.number, lastFrame);
             } else {
                 outbox.close(link.number, "the connection is closed");
@@ -225,6 +228,7 @@ final class Links {
     boolean onOpened(int number) {
         NodeLink link = links.get(number);
         if (link != null && link != first && hello != null) {
+            link.helloSent = true;
             outbox.send(number, hello.withProof(proof));
         }
         return link != null && link == first;

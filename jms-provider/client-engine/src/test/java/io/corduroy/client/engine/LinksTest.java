@@ -462,6 +462,20 @@ class LinksTest {
         assertThat(network.said).containsExactly("1: Bye, closed", "2: Bye, closed");
     }
 
+    /** The close of a connection waits for such links, so the next connection finds its client identifier free. */
+    @Test
+    void saysGoodbyeToANodeThatHasNotRespondedToHelloYet() {
+        connect("", 1, 2, 3);
+        attach(2);
+        attach(3);
+        links.onOpened(2);
+        network.said.clear();
+
+        links.closeAfter(new Bye());
+
+        assertThat(network.said).containsExactly("1: Bye, closed", "2: Bye, closed", "3: closed");
+    }
+
     /** Writes down what happens on which link. */
     private static final class Network implements EngineOutbox {
         final List<String> said = new ArrayList<>();

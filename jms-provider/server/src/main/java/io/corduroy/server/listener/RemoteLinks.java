@@ -152,6 +152,10 @@ public final class RemoteLinks {
 
         @Override
         public void closeAfter(Frame lastFrame, String reason) {
+            if (link.filter(Link::isOpen).isEmpty()) { // a node that is still being dialed has not seen Hello
+                close(reason);
+                return;
+            }
             send(lastFrame);
             byeTimer = link.map(open -> open.loop().schedule(BYE_TIMEOUT_MS, () -> close(reason)));
         }
