@@ -115,6 +115,8 @@
         <test.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.args>
         <!-- For modules with seeded runs, which are long enough for both only in the profiles that enlarge them. -->
         <seeded.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</seeded.jvm.args>
+        <!-- Tests block in runAsync. Before JDK 25, a common pool of size 1 gives each such task its own thread. -->
+        <test.common-pool>1</test.common-pool>
         <!-- Multiplies the repetitions of tests that have no size option of their own. -->
         <test.scale>1</test.scale>
         <!-- What tests print goes to target/surefire-reports/CLASS-output.txt. -->
@@ -565,7 +567,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.6.1</version>
                     <configuration>
-                        <argLine>-XX:+EnableDynamicAgentLoading ${test.jvm.args}</argLine>
+                        <argLine>-XX:+EnableDynamicAgentLoading -Djava.util.concurrent.ForkJoinPool.common.parallelism=${test.common-pool} ${test.jvm.args}</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <forkedProcessExitTimeoutInSeconds>30</forkedProcessExitTimeoutInSeconds>
                         <systemPropertyVariables>
@@ -907,6 +909,15 @@
                     </plugin>
                 </plugins>
             </build>
+        </profile>
+        <profile>
+            <id>jdk-25</id>
+            <activation>
+                <jdk>[25,)</jdk>
+            </activation>
+            <properties>
+                <test.common-pool>64</test.common-pool>
+            </properties>
         </profile>
     </profiles>
 </project>

@@ -122,8 +122,11 @@ final class ArbitraryFrames {
                 .toList());
     }
 
-    /** The stable and next offsets of a Fetched are not encoded. */
+    /** The stable and next offsets of a Fetched are not encoded, and credit is withdrawn only with a byte limit. */
     private static Object asOnASocket(Object value) {
+        if (value instanceof ClientFrame.Credit credit && credit.byteLimit() == 0) {
+            return new ClientFrame.Credit(credit.partition(), credit.consumerId(), credit.add());
+        }
         return value instanceof ServerFrame.Fetched read
                 ? new ServerFrame.Fetched(
                         read.partition(),
