@@ -32,6 +32,7 @@ final class BranchMessages {
     private final LaneRangeSet deciding = new LaneRangeSet();
     private final LaneRangeSet prepared = new LaneRangeSet();
     private final LaneRangeSet backEarly = new LaneRangeSet();
+    private final LaneRangeSet vanished = new LaneRangeSet();
 
     Arrival onDelivered(LaneRange one) {
         Unsettled again = lost.isEmpty() ? null : lost.remove(one);
@@ -43,6 +44,15 @@ final class BranchMessages {
             return Arrival.COPY;
         }
         return prepared.contains(one.lane(), one.firstSequence()) ? Arrival.VOID : Arrival.NEW;
+    }
+
+    /** A new leader does not have this message, so the client's copy is the only one, and stays valid after a rollback. */
+    void onVanished(LaneRange one) {
+        vanished.add(one);
+        Unsettled awaited = lost.remove(one);
+        if (awaited != null) {
+            awaited.state = State.HELD;
+        }
     }
 
     /** How many messages of rolled-back branches are still on their way back. */
@@ -82,7 +92,8 @@ final class BranchMessages {
         for (Unsettled message : messages) {
             LaneRange range = message.delivery.range();
             message.counted |= !held.containsAll(range);
-            message.state = held.containsAll(range) || backEarly.containsAll(range) ? State.HELD : State.LOST;
+            boolean valid = held.containsAll(range) || backEarly.containsAll(range) || vanished.containsAll(range);
+            message.state = valid ? State.HELD : State.LOST;
             if (message.state == State.LOST) {
                 lost.put(range, message);
             }
@@ -92,6 +103,9 @@ final class BranchMessages {
     }
 
     void forget(Unsettled message) {
+        if (!vanished.isEmpty()) {
+            vanished.remove(message.delivery.range());
+        }
         if (message.state == State.LOST) {
             lost.remove(message.delivery.range());
         }

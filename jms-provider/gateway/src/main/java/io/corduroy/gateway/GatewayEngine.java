@@ -198,6 +198,14 @@ final class GatewayEngine extends EngineHost {
     }
 
     @Override
+    public void onVanished(int consumerId, Predicate<Delivery> which) {
+        Receiver receiver = receivers.get(consumerId);
+        if (receiver != null) {
+            receiver.deliveries().filter(which).forEach(each -> receiver.inBranches.onVanished(each.range()));
+        }
+    }
+
+    @Override
     public long bufferedBytes(int consumerId) {
         Receiver receiver = receivers.get(consumerId);
         return receiver == null ? 0 : receiver.bufferedBytes();

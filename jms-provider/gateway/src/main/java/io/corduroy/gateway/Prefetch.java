@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A receiver's messages that are not written yet. Fetches and inflates the body of the first. */
@@ -86,6 +87,10 @@ final class Prefetch {
 
     int size() {
         return waiting.size();
+    }
+
+    Stream<Delivery> stream() {
+        return waiting.stream();
     }
 
     long bytes() {

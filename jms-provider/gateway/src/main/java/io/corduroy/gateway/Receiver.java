@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -508,6 +509,11 @@ public final class Receiver {
 
     int id() {
         return id;
+    }
+
+    /** Those that the client holds, and those that are not written yet. */
+    Stream<Delivery> deliveries() {
+        return Stream.concat(unsettled.stream().map(each -> each.delivery), prefetch.stream());
     }
 
     boolean holdsAny(Predicate<Delivery> which) {

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BranchMessagesTest {
     @ParameterizedTest
@@ -22,5 +23,25 @@ class BranchMessagesTest {
 
         assertThat(messages.awaitsAny(100)).isEqualTo(awaited);
         assertThat(messages.onDelivered(delivery.range())).isEqualTo(BranchMessages.Arrival.COPY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @SuppressWarnings("NullAway") // the message needs no receiver here
+    void aCopyStaysValidIfItsMessageVanishesBeforeOrAfterTheRollback(boolean before) {
+        Delivery delivery = new Delivery(1, 1, 14, 1, 1, 1, 1, 1, 0, 0, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
+        Unsettled copy = new Unsettled(null, delivery);
+        BranchMessages messages = new BranchMessages();
+
+        if (before) {
+            messages.onVanished(delivery.range());
+        }
+        messages.onRolledBack(List.of(copy), List.of());
+        if (!before) {
+            messages.onVanished(delivery.range());
+        }
+
+        assertThat(copy.state).isEqualTo(Unsettled.State.HELD);
+        assertThat(messages.lostCount()).isZero();
     }
 }

@@ -11,8 +11,12 @@ import io.corduroy.harness.Tools;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.transport.LocalPorts;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XASession;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -29,7 +33,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.apache.activemq.ActiveMQXAConnectionFactory;
 import org.apache.activemq.command.ConnectionInfo;
+import org.apache.activemq.command.XATransactionId;
 import org.apache.qpid.jms.JmsConnection;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionListener;
@@ -216,6 +224,53 @@ class MissedMessagesTest {
             assertThat(other.ask(sameClientId)).contains("in use");
             third.must(first.producer(0));
         }
+    }
+
+    /** The next leader does not have that message, so it cannot return it after the rollback. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRolledBackBranchWithANonPersistentMessageOfTheOldLeaderCanBeRepeated(
+            boolean preparedBefore, @TempDir Path directory) throws Exception {
+        startCluster(directory);
+        Node leader = nodes.get(leader() - 1);
+        int port = portOf(nodes.get(leader() % nodes.size()).openWireAddress());
+        String url = "tcp://127.0.0.1:" + port + "?jms.redeliveryPolicy.initialRedeliveryDelay=0";
+        ActiveMQXAConnectionFactory factory = new ActiveMQXAConnectionFactory(url);
+        factory.setXaAckMode(Session.AUTO_ACKNOWLEDGE); // outside a branch
+        try (XAConnection connection = factory.createXAConnection()) {
+            XASession session = connection.createXASession();
+            XAResource resource = session.getXAResource();
+            MessageProducer producer = session.createProducer(session.createQueue("orders"));
+            producer.send(session.createMessage(), DeliveryMode.NON_PERSISTENT, 4, 0);
+            producer.send(session.createMessage());
+            MessageConsumer consumer = session.createConsumer(producer.getDestination());
+            connection.start();
+
+            Xid first = receiveTwo(resource, consumer, 1);
+            if (preparedBefore) {
+                resource.prepare(first);
+                leader.close();
+            } else {
+                leader.close();
+                resource.prepare(first);
+            }
+            resource.rollback(first);
+            resource.commit(receiveTwo(resource, consumer, 2), true);
+
+            producer.send(session.createTextMessage("after"));
+            assertThat(consumer.receive(60_000).getBody(String.class)).isEqualTo("after");
+        }
+    }
+
+    private static Xid receiveTwo(XAResource resource, MessageConsumer consumer, int branch) throws Exception {
+        XATransactionId xid = new XATransactionId();
+        xid.setGlobalTransactionId(new byte[] {(byte) branch});
+        xid.setBranchQualifier(new byte[] {1});
+        resource.start(xid, XAResource.TMNOFLAGS);
+        assertThat(consumer.receive(60_000)).isNotNull();
+        assertThat(consumer.receive(60_000)).isNotNull();
+        resource.end(xid, XAResource.TMSUCCESS);
+        return xid;
     }
 
     private OpenWireClient openWire(int index) throws IOException {

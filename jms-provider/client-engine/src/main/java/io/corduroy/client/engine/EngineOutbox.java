@@ -115,6 +115,11 @@ public interface EngineOutbox {
     /** Everything that was lost is resumed. */
     default void onServiceResumed() {}
 
+    /**
+     * The broker has lost these of a consumer's deliveries so far with its epoch. They can be acknowledged, but are never redelivered.
+     */
+    default void onVanished(int consumerId, Predicate<Delivery> which) {}
+
     /** A subscriber's next deliveries follow a gap. Unless it closes first, {@link #onGap} will name it. */
     default void onGapAhead(int consumerId) {}
 

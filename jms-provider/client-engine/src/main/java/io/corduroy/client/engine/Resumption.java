@@ -95,6 +95,10 @@ final class Resumption {
             registry.onEpochChanged(attachment.partition);
             interruptions.onEpochChanged(attachment.partition);
             dropOvertaken(attachment.partition);
+            for (ConsumerState consumer : registry.consumersOn(attachment.partition)) {
+                outbox.onVanished(
+                        consumer.id(), each -> consumer.isFromHere(each) && consumer.isTransient(each.lane()));
+            }
         }
         if (forgotten) {
             LOG.debug("attached as a new client: partition={}", attachment.partition);
