@@ -42,6 +42,13 @@
             <artifactId>activemq-spring</artifactId>
             <version>${activemq.version}</version>
             <scope>test</scope>
+            <exclusions>
+                <!-- Beside Artemis's commons-logging it prints a warning to standard output. -->
+                <exclusion>
+                    <groupId>org.springframework</groupId>
+                    <artifactId>spring-jcl</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <dependency>
             <groupId>org.apache.activemq</groupId>
@@ -54,6 +61,12 @@
             <artifactId>spring-context</artifactId>
             <version>${spring-context.version}</version>
             <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>org.springframework</groupId>
+                    <artifactId>spring-jcl</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <dependency>
             <groupId>org.apache.activemq</groupId>

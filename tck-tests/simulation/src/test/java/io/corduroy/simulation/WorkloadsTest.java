@@ -73,7 +73,7 @@ class WorkloadsTest {
                 Arguments.of(
                         Feature.OPERATIONS,
                         CLUSTER,
-                        6,
+                        10,
                         List.of("operations CONFIRMED", "operations UNKNOWN", "operations judged")));
     }
 
