@@ -41,8 +41,7 @@ class StalledLoopTest {
                 released.complete(true);
             }
 
-            client.exceptionally(timeout -> null).join(); // on a busy machine the stall outlasts its handshake
-            connect(node.brokerUrl);
+            client.join();
             TestNode.await(() -> "200", () -> node.get("/health/live").status() == 200);
             TestNode.await(
                     () -> "its end",
