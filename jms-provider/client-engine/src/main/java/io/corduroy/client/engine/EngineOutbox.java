@@ -116,7 +116,9 @@ public interface EngineOutbox {
     default void onServiceResumed() {}
 
     /**
-     * The broker has lost these of a consumer's deliveries so far with its epoch. They can be acknowledged, but are never redelivered.
+     * A restart or leader change has lost messages that were delivered. They can be acknowledged, but are never redelivered.
+     *
+     * @param which selects them only during this call, because it also matches later deliveries
      */
     default void onVanished(int consumerId, Predicate<Delivery> which) {}
 
