@@ -38,8 +38,13 @@ record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSE
     private static final List<String> TEXTS = List.of("a", "b", "c");
     private static final String END = "end";
     private static final List<String> WITH_END = List.of("a", "b", "c", END);
-    private static final String OPTIONS =
-            "&jms.redeliveryPolicy.initialRedeliveryDelay=0&jms.redeliveryPolicy.redeliveryDelay=0";
+
+    /**
+     * The socket's thread dispatches. A message that a session's thread holds during the cut would stay in the client, which then
+     * dead-letters its redelivery as a duplicate, also on Classic.
+     */
+    private static final String OPTIONS = "&jms.alwaysSessionAsync=false"
+            + "&jms.redeliveryPolicy.initialRedeliveryDelay=0&jms.redeliveryPolicy.redeliveryDelay=0";
 
     /** Sends to one queue, or to a composite of several. */
     void send(String... queues) throws JMSException {
