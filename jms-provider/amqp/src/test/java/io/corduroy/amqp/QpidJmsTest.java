@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.Await;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidClientIDRuntimeException;
 import jakarta.jms.InvalidDestinationRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSProducer;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
@@ -82,6 +84,24 @@ class QpidJmsTest extends ListenerFixture {
 
         assertThat(next(consumer)).isEqualTo("good");
         assertThat(next(context.createConsumer(DEAD))).isEqualTo("bad");
+    }
+
+    /** The TCK relies on this. An empty receive drains the link, and the next send closely follows the new credit. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCompetitorKeepsItsTurnAfterAnEmptyReceive(boolean shared) throws JMSException {
+        List<JMSConsumer> consumers = IntStream.range(0, 2)
+                .mapToObj(
+                        i -> shared ? context.createSharedConsumer(topic(), "turns") : context.createConsumer(queue()))
+                .toList();
+        JMSProducer producer = context.createProducer().setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+
+        for (int i = 0; i < 1_000; i++) {
+            JMSConsumer due = consumers.get(i % 2);
+            assertThat(due.receiveNoWait()).isNull();
+            producer.send(shared ? topic() : queue(), "m" + i);
+            assertThat(next(due)).isEqualTo("m" + i);
+        }
     }
 
     /** As JmsTemplate.receive does. Each consumer prefetches all the other messages. */

@@ -319,8 +319,10 @@ public final class Receiver {
             reportedBrowsed = true;
             listener.onBrowsed();
         }
-        if (drain.isRequested() && (credit == 0 || exhausted)) {
-            endDrain();
+        // Credit that follows a drain must not wait for returns: the client's next send would overtake it.
+        if (drain.isRequested() && (credit == 0 || exhausted) && !returns.arePending()) {
+            credit = 0;
+            drain.end().run();
         } else if (!browses && prefetch.size() == 0 && wanted > 0 && drain.ask()) {
             host.steps.start(
                     Completion.<Nothing>ignored().precededBy(this::onDrainResponse),
@@ -330,15 +332,10 @@ public final class Receiver {
 
     private void onDrainResponse() {
         if (drain.onResponse() && !closed && !returns.arePending()) {
+            credit = 0;
             withdraw();
-            endDrain();
         }
         wake();
-    }
-
-    private void endDrain() {
-        credit = 0;
-        drain.end().run();
     }
 
     /** Only one that has expired while it waited here: the leader's clock may be behind, and would send any other again. */
