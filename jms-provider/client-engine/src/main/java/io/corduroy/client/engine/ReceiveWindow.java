@@ -177,7 +177,8 @@ final class ReceiveWindow {
     }
 
     void onRecalled() {
-        size = Math.min(size, 1);
+        // With less, exact credit leaves every share watching, and a competitor with credit gets all messages.
+        size = Math.min(size, exact ? shares : 1);
         pace.restart(nowMs);
         paused = true;
     }
