@@ -20,11 +20,14 @@ public final class ProtocolVersion {
     /** Version 4. */
     public static final int V4 = 4;
 
-    /** Version 5, not yet released: new frames, fields and settings go here. */
+    /** Version 5. */
     public static final int V5 = 5;
 
+    /** Version 6, not yet released: new frames, fields and settings go here. */
+    public static final int V6 = 6;
+
     /** The newest supported version. */
-    public static final int NEWEST = V5;
+    public static final int NEWEST = V6;
 
     private static final int LAST_V1_CLIENT_TYPE = 32;
     private static final int FIRST_SERVER_TYPE = 64;
@@ -57,10 +60,11 @@ public final class ProtocolVersion {
     private static final Set<String> V4_SETTINGS = Set.of("discard-when-full");
     private static final Set<String> V5_SETTINGS =
             Set.of("dead-letter-non-persistent", "delete-after-idle", "subscription-idle-time", "bound");
+    private static final Set<String> V6_SETTINGS = Set.of();
 
     /** The keys of the destination settings that each version added, oldest version first. */
     static final List<Set<String>> ADDED_SETTINGS =
-            List.of(V1_SETTINGS, V2_SETTINGS, V3_SETTINGS, V4_SETTINGS, V5_SETTINGS);
+            List.of(V1_SETTINGS, V2_SETTINGS, V3_SETTINGS, V4_SETTINGS, V5_SETTINGS, V6_SETTINGS);
 
     private ProtocolVersion() {}
 
@@ -90,6 +94,7 @@ public final class ProtocolVersion {
             case 36, 37, 44, 45, 46, 47, 83, 89, 100, 101, 102, 103 -> V2;
             case 4, 5, 38, 39, 40, 41, 42, 48, 84, 85, 110, 111, 112, 113 -> V3;
             case 6, 7, 8, 9 -> V4;
+            case 86, 88 -> V5;
             default -> type <= (type < FIRST_SERVER_TYPE ? LAST_V1_CLIENT_TYPE : LAST_V1_SERVER_TYPE) ? OLDEST : NEWEST;
         };
     }

@@ -22,11 +22,14 @@ public final class ClusterLevel {
     /** Adds the owners of Kafka groups, the limit of duplicate IDs, and checkpoint state version 4. */
     public static final int L4 = 4;
 
-    /** Not yet released: new record types and settings go here. Has checkpoint state version 5. */
+    /** Adds stored users, bindings, idle times, the members of Kafka groups, and checkpoint state version 5. */
     public static final int L5 = 5;
 
+    /** Not yet released: new record types and settings go here. Has checkpoint state version 6. */
+    public static final int L6 = 6;
+
     /** The highest level that this build reads and writes. */
-    public static final int NEWEST = L5;
+    public static final int NEWEST = L6;
 
     private ClusterLevel() {}
 

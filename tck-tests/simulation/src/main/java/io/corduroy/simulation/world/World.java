@@ -38,9 +38,12 @@ public final class World {
         } else if (upgrade.oneIn(6)) {
             upgradeAtUs = upgrade.between(1L, 5_000_000L);
             firstLevel = ClusterLevel.L3;
-        } else {
-            upgradeAtUs = upgrade.oneIn(5) ? upgrade.between(1L, 5_000_000L) : 0;
+        } else if (upgrade.oneIn(5)) {
+            upgradeAtUs = upgrade.between(1L, 5_000_000L);
             firstLevel = ClusterLevel.L4;
+        } else {
+            upgradeAtUs = upgrade.oneIn(4) ? upgrade.between(1L, 5_000_000L) : 0;
+            firstLevel = ClusterLevel.L5;
         }
         this.trace = new Trace(keepsTrace);
     }
