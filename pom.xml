@@ -591,6 +591,7 @@
                                 <version>${palantir-java-format.version}</version>
                                 <formatJavadoc>false</formatJavadoc>
                             </palantirJavaFormat>
+                            <toggleOffOn/>
                             <removeUnusedImports/>
                             <trimTrailingWhitespace/>
                             <endWithNewline/>

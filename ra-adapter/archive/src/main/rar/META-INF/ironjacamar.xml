@@ -3,13 +3,15 @@
 <ironjacamar xmlns="http://www.jboss.org/ironjacamar/schema">
     <transaction-support>XATransaction</transaction-support>
     <connection-definitions>
+        <!-- With tracking, WildFly destroys a connection that is still open when its transaction ends. -->
         <connection-definition class-name="io.corduroy.ra.outbound.CorduroyManagedConnectionFactory"
-                               jndi-name="java:/jms/corduroy" pool-name="corduroy" enabled="true" use-java-context="true">
+                               jndi-name="java:/jms/corduroy" pool-name="corduroy" enabled="true" use-java-context="true"
+                               tracking="false">
             <xa-pool>
                 <min-pool-size>0</min-pool-size>
-                <max-pool-size>50</max-pool-size>
+                <max-pool-size>${corduroy.pool-size:50}</max-pool-size>
             </xa-pool>
-            <!-- WildFly recovers nothing without somebody to do it as; a broker without users takes anybody. -->
+            <!-- WildFly recovers only with credentials. For the defaults here, the adapter uses its configured login. -->
             <recovery>
                 <recover-credential>
                     <user-name>${corduroy.user:recovery}</user-name>

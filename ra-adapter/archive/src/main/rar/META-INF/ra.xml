@@ -157,6 +157,11 @@
             <adminobject-interface>jakarta.jms.Queue</adminobject-interface>
             <adminobject-class>io.corduroy.ra.AdministeredQueue</adminobject-class>
             <config-property>
+                <description>Alias of Name</description>
+                <config-property-name>QueueName</config-property-name>
+                <config-property-type>java.lang.String</config-property-type>
+            </config-property>
+            <config-property>
                 <description>The name of the queue on the broker</description>
                 <config-property-name>Name</config-property-name>
                 <config-property-type>java.lang.String</config-property-type>
@@ -170,6 +175,11 @@
         <adminobject>
             <adminobject-interface>jakarta.jms.Topic</adminobject-interface>
             <adminobject-class>io.corduroy.ra.AdministeredTopic</adminobject-class>
+            <config-property>
+                <description>Alias of Name</description>
+                <config-property-name>TopicName</config-property-name>
+                <config-property-type>java.lang.String</config-property-type>
+            </config-property>
             <config-property>
                 <description>The name of the topic on the broker</description>
                 <config-property-name>Name</config-property-name>

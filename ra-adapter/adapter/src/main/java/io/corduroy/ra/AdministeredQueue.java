@@ -3,6 +3,8 @@ package io.corduroy.ra;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.CorduroyQueue;
 import jakarta.jms.Queue;
+import jakarta.resource.spi.ConfigProperty;
+import org.jspecify.annotations.Nullable;
 
 /** A queue that an administrator binds in JNDI. */
 @jakarta.resource.spi.AdministeredObject(adminObjectInterfaces = Queue.class)
@@ -15,6 +17,14 @@ public final class AdministeredQueue extends AdministeredObject implements Queue
     @Override
     public String getQueueName() {
         return getName();
+    }
+
+    /** Alias of {@link #setName}, as Liberty's own provider calls it. An empty value, which servers pass for an unset alias, is ignored. */
+    @ConfigProperty
+    public void setQueueName(@Nullable String newName) {
+        if (newName != null && !newName.isEmpty()) {
+            setName(newName);
+        }
     }
 
     @Override

@@ -17,6 +17,7 @@ import jakarta.resource.spi.TransactionSupport.TransactionSupportLevel;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.resource.spi.work.WorkManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -47,14 +48,14 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
 
     private static final Logger LOG = LoggerFactory.getLogger(CorduroyResourceAdapter.class);
 
-    private transient @Nullable Server server;
+    private transient volatile @Nullable Server server;
     private transient Optional<EmbeddedNodes.Share> embedded = Optional.empty();
     private final transient Map<Key, EndpointSpec.Endpoint> activations = new LinkedHashMap<>(); // guarded by itself
     private final transient Map<BrokerAccess, RecoveryResource> recovering = new LinkedHashMap<>(); // guarded by itself
     private final transient List<Shown> shown = new ArrayList<>(); // guarded by itself
 
     /** The server's services, available between start and stop. */
-    private record Server(WorkManager threads, Timer timer) {}
+    private record Server(BootstrapContext context, WorkManager threads, Timer timer) {}
 
     /** Identifies an activation by identity, because servers need not implement {@code equals} on their factories. */
     private record Key(MessageEndpointFactory endpoints, ActivationSpec spec) {
@@ -85,7 +86,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
     @Override
     public void start(BootstrapContext context) throws ResourceAdapterInternalException {
         try {
-            server = new Server(context.getWorkManager(), context.createTimer());
+            server = new Server(context, context.getWorkManager(), context.createTimer());
             embedded = access().factory().shareEmbedded();
         } catch (UnavailableException | IllegalArgumentException | JMSException e) {
             stop();
@@ -141,6 +142,11 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
         }
     }
 
+    /** The server's transaction registry, if it has one and the adapter is started. */
+    public Optional<TransactionSynchronizationRegistry> transactions() {
+        return Optional.ofNullable(server).map(present -> present.context().getTransactionSynchronizationRegistry());
+    }
+
     // JMX
 
     /** Registers an MXBean until the adapter stops. Does nothing unless it is started. */
@@ -186,7 +192,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
         if (!(spec instanceof EndpointSpec ours)) {
             throw new NotSupportedException("the activation spec belongs to another resource adapter: " + spec);
         }
-        ours.validate();
+        ours.validate(endpoints);
         EndpointSpec.Endpoint activation = ours.createEndpoint(access(), endpoints, present.threads(), present.timer());
         synchronized (activations) {
             activations.put(new Key(endpoints, spec), activation);

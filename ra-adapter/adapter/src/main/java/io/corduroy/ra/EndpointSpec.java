@@ -1,6 +1,7 @@
 package io.corduroy.ra;
 
 import jakarta.resource.spi.ActivationSpec;
+import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.resource.spi.work.WorkManager;
 import java.util.Timer;
@@ -10,6 +11,11 @@ public interface EndpointSpec extends ActivationSpec {
 
     /** Returns the connection properties set on this spec. */
     BrokerAccess access();
+
+    /** Validates this spec together with what the bean's class declares. */
+    default void validate(MessageEndpointFactory endpoints) throws InvalidPropertyException {
+        validate();
+    }
 
     /** Creates the delivery to one message-driven bean, without starting it. */
     Endpoint createEndpoint(BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads, Timer timer);

@@ -309,6 +309,7 @@ class InboundTest {
             application.createProducer().send(orders, "order " + i);
         }
         CorduroyActivationSpec spec = of(Queue.class, "orders");
+        spec.setLongestPauseMs(10_000);
         spec.setMaxDeliveries(30);
         spec.setDeadLetterQueue("outage.failed");
         long backNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(1_500);
@@ -394,16 +395,16 @@ class InboundTest {
         spec.setPrefetch(-1);
         spec.setSessionIdleMs(0);
         spec.setLongestPauseMs(-1);
-        spec.setSubscriptionDurability("durably");
+        spec.setAcknowledgeMode("never");
         spec.setMaxSessions(0);
         spec.setMaxDeliveries(0);
         spec.setRedeliveryBackoff(0.5);
 
-        assertThatThrownBy(spec::validate)
+        assertThatThrownBy(() -> adapter.endpointActivation(failingOnce(true), spec))
                 .isInstanceOf(InvalidPropertyException.class)
                 .hasMessageContainingAll(
-                        "destinationLookup: set exactly one",
-                        "subscriptionDurability: is \"durably\", expected Durable or NonDurable",
+                        "destinationLookup: set this JNDI name",
+                        "acknowledgeMode: is \"never\", expected Auto-acknowledge",
                         "maxSessions: is 0, expected 1 or more",
                         "maxDeliveries: option maxDeliveries is \"0\", expected a number from 1 to",
                         "redeliveryBackoff: option redeliveryBackoff is \"0.5\", expected a number from 1.0 to",

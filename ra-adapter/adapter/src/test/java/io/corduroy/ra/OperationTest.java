@@ -59,6 +59,7 @@ class OperationTest {
 
     private void activate(TestServer.Bean bean) throws Exception {
         CorduroyActivationSpec spec = new CorduroyActivationSpec();
+        spec.setLongestPauseMs(10_000);
         spec.setDestination("orders");
         spec.setDestinationType(Queue.class.getName());
         adapter.endpointActivation(bean, spec);

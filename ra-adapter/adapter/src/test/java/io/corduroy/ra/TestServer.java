@@ -60,6 +60,8 @@ final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
 
     volatile boolean refusesWithError;
 
+    volatile @Nullable TransactionSynchronizationRegistry registry;
+
     /** Starts its threads early, because they would retain the class loader of the thread that starts them. */
     TestServer() {
         threads.prestartAllCoreThreads();
@@ -218,24 +220,30 @@ final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
      * @param onFailure what becomes of the transaction if it throws
      * @param released has a permit for each of its endpoints that was released
      * @param timesOut asked for each transaction: whether it times out before the bean is called
+     * @param otherBranches completes the rest of each transaction, after the broker's branch
      */
     record Bean(
             boolean transacted,
             Consumer<Message> body,
             OnFailure onFailure,
             Semaphore released,
-            BooleanSupplier timesOut)
+            BooleanSupplier timesOut,
+            Runnable otherBranches)
             implements MessageEndpointFactory {
         Bean(boolean transacted, Consumer<Message> body) {
-            this(transacted, body, OnFailure.ROLLS_BACK, new Semaphore(0), () -> false);
+            this(transacted, body, OnFailure.ROLLS_BACK, new Semaphore(0), () -> false, () -> {});
         }
 
         Bean on(OnFailure server) {
-            return new Bean(transacted, body, server, released, timesOut);
+            return new Bean(transacted, body, server, released, timesOut, otherBranches);
         }
 
         Bean timingOut(BooleanSupplier when) {
-            return new Bean(transacted, body, onFailure, released, when);
+            return new Bean(transacted, body, onFailure, released, when, otherBranches);
+        }
+
+        Bean thenCompleting(Runnable branches) {
+            return new Bean(transacted, body, onFailure, released, timesOut, branches);
         }
 
         @Override
@@ -329,6 +337,7 @@ final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
                 } else {
                     resource.commit(xid, true);
                 }
+                bean.otherBranches.run();
             } catch (XAException e) {
                 throw new jakarta.resource.ResourceException(e);
             }
@@ -366,7 +375,7 @@ final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
 
     @Override
     public @Nullable TransactionSynchronizationRegistry getTransactionSynchronizationRegistry() {
-        return null;
+        return registry;
     }
 
     @Override
@@ -411,5 +420,10 @@ final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
     @Override
     public void close() {
         threads.shutdown();
+    }
+
+    /** After {@link #close}: waits for work that is under way, such as a bean's connect. */
+    boolean awaitIdle() throws InterruptedException {
+        return threads.awaitTermination(60, TimeUnit.SECONDS);
     }
 }

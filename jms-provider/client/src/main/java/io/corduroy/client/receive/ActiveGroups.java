@@ -3,6 +3,7 @@ package io.corduroy.client.receive;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.protocol.LaneRange;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -35,8 +36,20 @@ public final class ActiveGroups {
         for (long s = range.firstSequence(); s <= range.lastSequence() && !groups.isEmpty(); s++) {
             String group = groups.remove(new Place(range.lane(), s));
             if (group != null) {
-                counts.computeIfPresent(group, (name, count) -> count == 1 ? null : count - 1);
+                free(group);
             }
         }
+    }
+
+    /** Keeps the groups of these messages busy, even if the messages are settled, until each returned one is {@link #free}d. */
+    public List<String> hold(List<Delivery> batch) {
+        List<String> held =
+                batch.stream().flatMap(each -> each.groupId().stream()).toList();
+        held.forEach(group -> counts.merge(group, 1, Integer::sum));
+        return held;
+    }
+
+    public void free(String group) {
+        counts.computeIfPresent(group, (name, count) -> count == 1 ? null : count - 1);
     }
 }

@@ -12,6 +12,7 @@ import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.DeliveryTarget;
 import io.corduroy.client.receive.ActiveGroups;
 import io.corduroy.client.receive.ConsumerQueue;
+import io.corduroy.client.spi.ContainerServerSession;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import jakarta.jms.ConnectionConsumer;
@@ -343,6 +344,10 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     }
 
     private void fail(JMSException why, long pauseMs) {
+        if (!isOpen()) {
+            LOG.debug("the pool of a closed connection consumer has failed: destination={}", destination, why);
+            return;
+        }
         LOG.warn(
                 "connection consumer cannot deliver, backing off: destination={} pauseMs={}",
                 destination,
@@ -415,11 +420,29 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
             throw e;
         }
         try {
-            server.start();
+            if (server instanceof ContainerServerSession container) {
+                container.start(holdGroups(batch));
+            } else {
+                server.start();
+            }
         } catch (JMSException | RuntimeException | Error e) {
             putBack(session.loaded().unload(this));
             throw e;
         }
+    }
+
+    /** Returns the action that ends the hold. */
+    private Runnable holdGroups(List<Delivery> batch) {
+        List<String> held;
+        synchronized (lock) {
+            held = groups.hold(batch);
+        }
+        return () -> {
+            synchronized (lock) {
+                held.forEach(groups::free);
+                lock.notifyAll();
+            }
+        };
     }
 
     private CorduroySession sessionOf(ServerSession server) throws JMSException {

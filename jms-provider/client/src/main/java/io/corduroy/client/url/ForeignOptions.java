@@ -54,6 +54,20 @@ public final class ForeignOptions {
         return options.toOurs(false);
     }
 
+    /**
+     * Translates options of a Classic or Artemis URL to Corduroy options.
+     *
+     * @throws IllegalArgumentException naming the unsupported options
+     */
+    public static Map<String, String> ofUrlOptions(Map<String, String> foreign) {
+        ForeignOptions options = new ForeignOptions(UrlWarnings::once);
+        foreign.forEach(options::add);
+        if (!options.rejected.isEmpty()) {
+            throw new IllegalArgumentException("unsupported: " + String.join(", ", options.rejected));
+        }
+        return options.toOurs(false);
+    }
+
     /** Whether a Classic or Artemis URL can have this option. */
     public static boolean isKnown(String name) {
         String key = keyOf(name);

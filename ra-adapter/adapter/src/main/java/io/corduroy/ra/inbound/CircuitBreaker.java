@@ -4,11 +4,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Throttles a bean that fails on every message, as when its database is down. The whole backlog would otherwise exhaust
- * its deliveries and be dead-lettered.
+ * Throttles delivery while the server cannot call the bean and, on request, while the bean fails on every message. The whole
+ * backlog would otherwise exhaust its deliveries and be dead-lettered.
  *
- * <p>It opens after ten consecutive failures, unless all involved the same message, and immediately if a message did
- * not reach the bean. After a pause it allows one delivery. If that fails too, the pause doubles.
+ * <p>It opens immediately if a message did not reach the bean. On request it also opens after ten consecutive failures, unless
+ * all involved the same message. After a pause it allows one delivery. If that fails too, the pause doubles.
  *
  * <p>Times are {@link System#nanoTime()} values. Not thread-safe.
  */
@@ -17,7 +17,9 @@ final class CircuitBreaker {
     private static final int FAILURES = 10;
     private static final long FIRST_PAUSE_MS = 100;
     private static final int MOST_DOUBLINGS = 30;
+    private static final long DEFAULT_LONGEST_PAUSE_MS = 10_000;
 
+    private final boolean countsBeanFailures;
     private final long longestPauseMs;
 
     // Since the last success
@@ -29,9 +31,10 @@ final class CircuitBreaker {
     private long openedNs;
     private long closingNs;
 
-    /** @param longestPauseMs the maximum pause; 0 disables the breaker */
+    /** @param longestPauseMs the maximum pause; with 0, the bean's own failures cause none */
     CircuitBreaker(long longestPauseMs) {
-        this.longestPauseMs = longestPauseMs;
+        this.countsBeanFailures = longestPauseMs > 0;
+        this.longestPauseMs = countsBeanFailures ? longestPauseMs : DEFAULT_LONGEST_PAUSE_MS;
     }
 
     /** Whether the breaker has opened since the last success. */
@@ -61,10 +64,14 @@ final class CircuitBreaker {
      * Records a failed or rolled-back delivery.
      *
      * @param begunNs start of the delivery; one that began before the last opening is ignored
-     * @param message its JMSMessageID; null if it had none, or never reached the bean
+     * @param message its JMSMessageID; null if it never reached the bean
      */
     void failed(long begunNs, long nowNs, @Nullable String message) {
-        if (longestPauseMs == 0 || (isFailing() && begunNs - openedNs < 0)) {
+        if (isFailing() && begunNs - openedNs < 0) {
+            return;
+        }
+        if (message != null && !countsBeanFailures) {
+            succeeded(); // the server calls the bean again
             return;
         }
         failures++;

@@ -1,14 +1,9 @@
 package io.corduroy.ra.inbound;
 
-import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.ra.BrokerAccess;
-import io.corduroy.ra.BrokerProperties;
 import io.corduroy.ra.CorduroyResourceAdapter;
 import io.corduroy.ra.EndpointSpec;
 import jakarta.jms.MessageListener;
-import jakarta.jms.Queue;
-import jakarta.jms.Session;
-import jakarta.jms.Topic;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.Activation;
 import jakarta.resource.spi.ActivationSpec;
@@ -26,16 +21,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The activation properties of a message-driven bean: those of Jakarta Messaging 3.1, section 13.1, in the
- * specification's spelling, and Corduroy's own. {@link #validate} reports every invalid one.
+ * specification's spelling, Corduroy's own, and those of other adapters. {@link #validate} reports every invalid one.
  */
 @Activation(messageListeners = MessageListener.class)
-public final class CorduroyActivationSpec extends BrokerProperties implements ActivationSpec, EndpointSpec {
+public final class CorduroyActivationSpec extends PeerProperties implements ActivationSpec, EndpointSpec {
     private static final long serialVersionUID = 1L;
 
-    private static final String DURABLE = "Durable";
-    private static final String NON_DURABLE = "NonDurable";
-    private static final String AUTO = "Auto-acknowledge";
-    private static final String DUPS_OK = "Dups-ok-acknowledge";
+    static final int DEFAULT_SESSIONS = 10;
 
     private transient @Nullable CorduroyResourceAdapter adapter;
 
@@ -44,8 +36,8 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
     private @Nullable String destinationType;
     private @Nullable String connectionFactoryLookup;
     private @Nullable String messageSelector;
-    private String acknowledgeMode = AUTO;
-    private String subscriptionDurability = NON_DURABLE;
+    private String acknowledgeMode = "Auto-acknowledge";
+    private String subscriptionDurability = "NonDurable";
     private @Nullable String subscriptionName;
     private Boolean shareSubscriptions = false;
     private @Nullable String clientId;
@@ -57,9 +49,9 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
     private @Nullable Long redeliveryMaxDelayMs;
     private @Nullable Boolean redeliveryBlocking;
     private @Nullable String deadLetterQueue;
-    private Integer maxSessions = 10;
+    private Integer maxSessions = DEFAULT_SESSIONS;
     private Integer sessionIdleMs = 60_000;
-    private Integer longestPauseMs = 10_000;
+    private Integer longestPauseMs = 0;
     private Integer reconnectIntervalMs = 2_000;
     private Integer reconnectAttempts = -1;
     private Integer stopTimeoutMs = 30_000;
@@ -71,57 +63,17 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
 
     @Override
     public void validate() throws InvalidPropertyException {
-        Map<String, String> problems = new TreeMap<>();
-        if ((destinationLookup == null) == (destination == null)) {
-            problems.put(
-                    "destinationLookup",
-                    "set exactly one of this JNDI name of a queue or topic, and its name on the broker as"
-                            + " \"destination\"");
-        }
-        if (destinationType != null && isTopicType(destinationType) == isQueueType(destinationType)) {
-            problems.put("destinationType", "expected " + Queue.class.getName() + " or " + Topic.class.getName());
-        } else if (destination != null && destinationType == null) {
-            problems.put(
-                    "destinationType",
-                    "required with \"destination\": " + Queue.class.getName() + " or " + Topic.class.getName());
-        }
-        require(problems, "acknowledgeMode", acknowledgeMode, AUTO, DUPS_OK);
-        require(problems, "subscriptionDurability", subscriptionDurability, DURABLE, NON_DURABLE);
-        if ((isDurable() || shareSubscriptions) && subscriptionName == null) {
-            problems.put("subscriptionName", "required for a durable or shared subscription");
-        }
-        requireAtLeast(problems, "maxSessions", maxSessions, 1);
-        requireAtLeast(problems, "sessionIdleMs", sessionIdleMs, 1);
-        requireAtLeast(problems, "longestPauseMs", longestPauseMs, 0);
-        requireAtLeast(problems, "reconnectIntervalMs", reconnectIntervalMs, 1);
-        requireAtLeast(problems, "reconnectAttempts", reconnectAttempts, -1);
-        requireAtLeast(problems, "stopTimeoutMs", stopTimeoutMs, 0);
-        try {
-            access().factory();
-        } catch (IllegalArgumentException e) {
-            problems.put("url", String.valueOf(e.getMessage()));
-        }
-        options().forEach((name, value) -> {
-            try {
-                new CorduroyXAConnectionFactory().setOption(name, value);
-            } catch (IllegalArgumentException e) {
-                problems.put(name, String.valueOf(e.getMessage()));
-            }
-        });
-        if (!problems.isEmpty()) {
-            throw invalid(problems);
-        }
+        requireValid(new BeanSettings(this, null));
     }
 
-    private static void require(Map<String, String> problems, String name, String value, String one, String other) {
-        if (!value.equalsIgnoreCase(one) && !value.equalsIgnoreCase(other)) {
-            problems.put(name, "is \"" + value + "\", expected " + one + " or " + other);
-        }
+    @Override
+    public void validate(MessageEndpointFactory endpoints) throws InvalidPropertyException {
+        requireValid(new BeanSettings(this, endpoints));
     }
 
-    private static void requireAtLeast(Map<String, String> problems, String name, int value, int least) {
-        if (value < least) {
-            problems.put(name, "is " + value + ", expected " + least + " or more");
+    private static void requireValid(BeanSettings settings) throws InvalidPropertyException {
+        if (!settings.problems.isEmpty()) {
+            throw invalid(settings.problems);
         }
     }
 
@@ -144,20 +96,14 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         }
     }
 
-    private static boolean isQueueType(String type) {
-        return type.endsWith(".jms.Queue");
-    }
-
-    private static boolean isTopicType(String type) {
-        return type.endsWith(".jms.Topic");
-    }
-
     // For the adapter
 
     /** The connection properties set on this spec. */
     @Override
     public BrokerAccess access() {
-        return said(clientId);
+        // Open Liberty passes the user of an authData as userName, and the adapter's as user.
+        String user = peerValue("userName").or(() -> peerValue("username")).orElse(getUser());
+        return new BrokerAccess(getUrl(), user, getPassword(), BeanSettings.unlessBlank(clientId));
     }
 
     @Override
@@ -166,14 +112,8 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         return new EndpointActivation(this, defaults, endpoints, threads, timer);
     }
 
-    /** Applies this spec's consumer options to the factory. */
-    CorduroyXAConnectionFactory applyOptions(CorduroyXAConnectionFactory factory) {
-        options().forEach(factory::setOption);
-        return factory;
-    }
-
     /** The properties that are set and are also URL options of the same name. */
-    private Map<String, String> options() {
+    Map<String, String> options() {
         Map<String, @Nullable Object> all = new TreeMap<>();
         all.put("prefetch", prefetch);
         all.put("maxDeliveries", maxDeliveries);
@@ -189,19 +129,6 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
             }
         });
         return reported;
-    }
-
-    boolean isDurable() {
-        return DURABLE.equalsIgnoreCase(subscriptionDurability);
-    }
-
-    /** Whether {@code destinationType} is a topic. A JNDI destination has its own type. */
-    boolean isTopic() {
-        return destinationType != null && isTopicType(destinationType);
-    }
-
-    int sessionMode() {
-        return DUPS_OK.equalsIgnoreCase(acknowledgeMode) ? Session.DUPS_OK_ACKNOWLEDGE : Session.AUTO_ACKNOWLEDGE;
     }
 
     @Override
@@ -236,7 +163,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         destinationLookup = newDestinationLookup;
     }
 
-    /** The queue or topic name on the broker, which needs no JNDI binding. */
+    /** The name of the queue or topic on the broker, or its JNDI name. */
     public @Nullable String getDestination() {
         return destination;
     }
@@ -417,8 +344,8 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
     }
 
     /**
-     * The maximum back-off in milliseconds while every delivery fails, as when a database is down. 0 disables it, and the backlog
-     * is then dead-lettered quickly.
+     * The maximum back-off in milliseconds while every delivery fails, as when a database is down. The default, 0, disables it,
+     * because good messages would also wait behind several bad ones.
      */
     public Integer getLongestPauseMs() {
         return longestPauseMs;

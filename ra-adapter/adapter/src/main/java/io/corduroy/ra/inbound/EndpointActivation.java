@@ -28,6 +28,8 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
     private static final Logger LOG = LoggerFactory.getLogger(EndpointActivation.class);
 
     private final CorduroyActivationSpec spec;
+    private final BeanSettings bean;
+    private final EndpointConnector connector;
     private final BrokerAccess access;
     private final MessageEndpointFactory endpoints;
     private final ServerThreads threads;
@@ -48,6 +50,9 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
 
     private String disconnectedSince = LastFailure.now();
     private int failures;
+    /** Why the last attempt failed, without numbers, which may differ each time. */
+    private String lastCause = "";
+
     private @Nullable TimerTask nextAttempt;
     private @Nullable Shown shown;
 
@@ -65,6 +70,8 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
             Timer timer) {
         this.spec = spec;
         this.access = spec.access().or(defaults);
+        this.bean = new BeanSettings(spec, endpoints);
+        this.connector = new EndpointConnector(bean, access);
         this.endpoints = endpoints;
         this.threads = new ServerThreads(threads);
         this.timer = timer;
@@ -103,6 +110,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
     /** Starts connecting and returns at once, because the broker may start later than the bean. */
     @Override
     public void start() {
+        bean.warnings.forEach(warning -> LOG.warn("activation property {}: {}", warning, bean));
         synchronized (this) {
             shown = Shown.as("MessageDrivenBean", String.valueOf(endpoints.getActivationName()), this);
         }
@@ -138,8 +146,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
 
     private void connectOrFail() {
         try {
-            ConnectedEndpoint begun =
-                    ConnectedEndpoint.begin(spec, access, endpoints, threads, deliveries, this::onLost);
+            ConnectedEndpoint begun = connector.connect(endpoints, threads, deliveries, this::onLost);
             boolean served;
             synchronized (this) {
                 connecting = false;
@@ -150,9 +157,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
                     failures = 0;
                 }
             }
-            if (served) {
-                LOG.info("message-driven bean connected: {}", spec);
-            } else {
+            if (!served) {
                 begun.end(spec.getStopTimeoutMs());
                 connectLater(); // unless it is stopped or paused
             }
@@ -174,7 +179,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
             leave();
         }
         deliveries.lastFailure.set(why);
-        LOG.warn("message-driven bean lost its connection; reconnecting: {}: {}", spec, why.getMessage());
+        LOG.warn("message-driven bean lost its connection; reconnecting: {}: {}", bean, why.getMessage());
         try {
             lost.end(spec.getStopTimeoutMs());
         } finally {
@@ -191,11 +196,13 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
                 return;
             }
             failures++;
-            first = failures == 1;
+            String cause = why.toString().replaceAll("\\d", "");
+            first = failures == 1 || !cause.equals(lastCause);
+            lastCause = cause;
             if (spec.getReconnectAttempts() >= 0 && failures > spec.getReconnectAttempts()) {
                 LOG.error(
                         "message-driven bean has used up its reconnectAttempts; fix the cause and call resume() on its MBean: {}",
-                        spec,
+                        bean,
                         why);
                 return;
             }
@@ -204,10 +211,10 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
             LOG.warn(
                     "message-driven bean cannot connect; retrying every {} ms: {}: {}",
                     spec.getReconnectIntervalMs(),
-                    spec,
+                    bean,
                     why.toString());
         } else {
-            LOG.debug("message-driven bean still cannot connect: {}", spec, why);
+            LOG.debug("message-driven bean still cannot connect: {}", bean, why);
         }
         connectLater();
     }
@@ -235,7 +242,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         try {
             threads.run(() -> present.pool().closeIdle(spec.getSessionIdleMs()));
         } catch (WorkException | RuntimeException | Error e) { // an exception would stop the shared timer
-            LOG.debug("could not schedule the closing of idle sessions; retrying later: {}", spec, e);
+            LOG.debug("could not schedule the closing of idle sessions; retrying later: {}", bean, e);
         }
     }
 
@@ -258,7 +265,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         }
         if (last != null) {
             last.end(spec.getStopTimeoutMs());
-            LOG.info("message-driven bean deactivated: {}", spec);
+            LOG.info("message-driven bean deactivated: {}", bean);
         }
     }
 
@@ -280,7 +287,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
             paused = true;
             last = leave();
         }
-        LOG.info("message-driven bean paused: {}", spec);
+        LOG.info("message-driven bean paused: {}", bean);
         if (last != null) {
             last.end(spec.getStopTimeoutMs());
         }
@@ -292,7 +299,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
             paused = false;
             failures = 0;
         }
-        LOG.info("message-driven bean resumed: {}", spec);
+        LOG.info("message-driven bean resumed: {}", bean);
         connectSoon();
     }
 
@@ -318,7 +325,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
 
     @Override
     public String getDestination() {
-        return spec.toString();
+        return bean.toString();
     }
 
     @Override
@@ -338,7 +345,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
 
     @Override
     public int getSessionsLimit() {
-        return spec.getMaxSessions();
+        return bean.maxSessions;
     }
 
     @Override

@@ -31,7 +31,8 @@ final class EndpointPool implements ServerSessionPool {
     static final Method ON_MESSAGE = onMessage();
 
     private final XAConnection connection;
-    private final CorduroyActivationSpec spec;
+    private final BeanSettings settings;
+    private final TransactionTimeout transactionTimeout;
     private final MessageEndpointFactory endpoints;
     private final ServerThreads threads;
     private final DeliveryCounters deliveries;
@@ -40,6 +41,7 @@ final class EndpointPool implements ServerSessionPool {
     // Guarded by this
     private final ArrayDeque<Idle> free = new ArrayDeque<>(); // most recently used first
     private int busyCount;
+    private boolean draining;
     private boolean closed;
     private final CircuitBreaker breaker;
 
@@ -47,17 +49,19 @@ final class EndpointPool implements ServerSessionPool {
 
     EndpointPool(
             XAConnection connection,
-            CorduroyActivationSpec spec,
+            BeanSettings settings,
+            TransactionTimeout transactionTimeout,
             MessageEndpointFactory endpoints,
             ServerThreads threads,
             DeliveryCounters deliveries)
             throws ResourceException {
         this.connection = connection;
-        this.spec = spec;
+        this.settings = settings;
+        this.transactionTimeout = transactionTimeout;
         this.endpoints = endpoints;
         this.threads = threads;
         this.deliveries = deliveries;
-        this.breaker = new CircuitBreaker(spec.getLongestPauseMs());
+        this.breaker = new CircuitBreaker(settings.spec.getLongestPauseMs());
         try {
             this.transacted = endpoints.isDeliveryTransacted(ON_MESSAGE);
         } catch (NoSuchMethodException e) {
@@ -97,26 +101,31 @@ final class EndpointPool implements ServerSessionPool {
     private void awaitRoom() throws JMSException {
         while (!closed) {
             long pauseMs = breaker.pauseMs(System.nanoTime());
-            if (pauseMs == 0 && busyCount < breaker.room(spec.getMaxSessions())) {
+            if (!draining && pauseMs == 0 && busyCount < breaker.room(settings.maxSessions)) {
                 return;
             }
             try {
                 wait(pauseMs);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new JMSException("interrupted while all sessions of " + spec + " were busy");
+                throw new JMSException("interrupted while all sessions of " + settings + " were busy");
             }
         }
+        throw new jakarta.jms.IllegalStateException("the message-driven bean is deactivated: " + settings);
     }
 
     private EndpointSession open() throws JMSException {
         if (!transacted) {
-            Session session = connection.createSession(false, spec.sessionMode());
+            Session session = connection.createSession(false, settings.sessionMode);
             return new EndpointSession(this, session, null, endpoints, threads, deliveries);
         }
         XASession session = connection.createXASession();
         BeanResource resource = new BeanResource(session.getXAResource(), deliveries);
         return new EndpointSession(this, session, resource, endpoints, threads, deliveries);
+    }
+
+    TransactionTimeout transactionTimeout() {
+        return transactionTimeout;
     }
 
     /** Records a successful delivery. */
@@ -127,7 +136,7 @@ final class EndpointPool implements ServerSessionPool {
             breaker.succeeded();
         }
         if (first) {
-            LOG.info("message-driven bean recovered; delivery is no longer throttled: {}", spec);
+            LOG.info("message-driven bean recovered; delivery is no longer throttled: {}", settings);
         }
     }
 
@@ -135,7 +144,7 @@ final class EndpointPool implements ServerSessionPool {
      * Records a failed delivery.
      *
      * @param begunNs start of the delivery, by {@link System#nanoTime()}
-     * @param message its JMSMessageID, or null if it has none or the bean never got it
+     * @param message its JMSMessageID, or null if the bean never got it
      */
     void onFailure(long begunNs, @Nullable String message) {
         boolean first;
@@ -146,10 +155,8 @@ final class EndpointPool implements ServerSessionPool {
         }
         if (first) {
             LOG.warn(
-                    "message-driven bean keeps failing; until a delivery succeeds it gets one message at a time, with a back-off of up to"
-                            + " {} ms: {}: {}",
-                    spec.getLongestPauseMs(),
-                    spec,
+                    "message-driven bean keeps failing; until a delivery succeeds it gets one message at a time, with growing pauses: {}: {}",
+                    settings,
                     deliveries.lastFailure);
         }
     }
@@ -194,12 +201,17 @@ final class EndpointPool implements ServerSessionPool {
         unused.forEach(each -> each.session().close());
     }
 
-    /** Waits for the deliveries in progress. Idle sessions stay until {@link #closeIdle}. */
-    void close(int timeoutMs) {
+    /** Wakes the closed consumer's thread, if that waits for a session. Idle sessions stay until {@link #closeIdle}. */
+    synchronized void close() {
+        closed = true;
+        notifyAll();
+    }
+
+    /** Starts no further delivery, and waits for those in progress. */
+    void drain(int timeoutMs) {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         synchronized (this) {
-            closed = true;
-            notifyAll();
+            draining = true;
             for (long leftMs = timeoutMs;
                     busyCount > 0 && leftMs > 0;
                     leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime())) {

@@ -1,14 +1,15 @@
 package io.corduroy.ra.inbound;
 
+import io.corduroy.client.spi.ContainerServerSession;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import jakarta.jms.ServerSession;
 import jakarta.jms.Session;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.resource.spi.work.WorkException;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,9 +18,14 @@ import org.slf4j.LoggerFactory;
  * Delivers one message at a time to a bean, on a server thread. For a transacted bean the server enlists the session in
  * a transaction around each delivery, so the message is consumed if and only if the bean's work commits.
  */
-final class EndpointSession implements ServerSession, MessageListener {
+final class EndpointSession implements ContainerServerSession, MessageListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(EndpointSession.class);
+
+    /** What WildFly throws instead of calling a bean that it is stopping, before it deactivates the endpoint. */
+    private static final Set<String> BEAN_IS_STOPPING = Set.of(
+            "org.jboss.as.ejb3.component.EJBComponentUnavailableException",
+            "org.jboss.as.ee.component.ComponentIsStoppedException");
 
     private final EndpointPool pool;
     private final Session session;
@@ -61,12 +67,18 @@ final class EndpointSession implements ServerSession, MessageListener {
 
     @Override
     public void start() {
+        start(() -> {});
+    }
+
+    @Override
+    public void start(Runnable onEnded) {
         begunNs = System.nanoTime();
         message = null;
         failed = false;
         try {
-            threads.run(this::deliver);
+            threads.run(() -> deliver(onEnded));
         } catch (WorkException | RuntimeException | Error e) {
+            onEnded.run();
             LOG.warn("the server's work manager rejected a delivery; the message will be redelivered", e);
             close(); // releases the message
             pool.onFailure(begunNs, null);
@@ -76,7 +88,7 @@ final class EndpointSession implements ServerSession, MessageListener {
 
     // On a server thread
 
-    private void deliver() {
+    private void deliver(Runnable onEnded) {
         boolean reusable = false;
         try {
             MessageEndpoint bean = endpoint;
@@ -84,12 +96,7 @@ final class EndpointSession implements ServerSession, MessageListener {
                 bean = endpoints.createEndpoint(resource);
                 endpoint = bean;
             }
-            bean.beforeDelivery(EndpointPool.ON_MESSAGE);
-            try {
-                session.run();
-            } finally {
-                bean.afterDelivery();
-            }
+            pool.transactionTimeout().deliver(bean, session);
             reusable = true;
         } catch (ResourceException | NoSuchMethodException | RuntimeException | Error e) {
             LOG.warn(
@@ -103,6 +110,7 @@ final class EndpointSession implements ServerSession, MessageListener {
                 }
                 recordOutcome(reusable);
             } finally {
+                onEnded.run();
                 pool.onDone(reusable ? this : null);
             }
         }
@@ -119,6 +127,9 @@ final class EndpointSession implements ServerSession, MessageListener {
             bean.onMessage(present);
         } catch (RuntimeException | Error e) {
             failed = true;
+            if (BEAN_IS_STOPPING.contains(e.getClass().getName())) {
+                message = null;
+            }
             deliveries.onFailed(e);
             if (resource == null || !resource.fail()) {
                 deliveries.released.incrementAndGet();
@@ -131,22 +142,22 @@ final class EndpointSession implements ServerSession, MessageListener {
     private void recordOutcome(boolean ended) {
         Message present = message;
         message = null;
-        if (ended && present == null) {
+        if (ended && !failed && present == null) {
             return; // recalled before delivery, as happens after an earlier message fails
         }
         if (!ended || failed || (resource != null && resource.wasRolledBack())) {
-            pool.onFailure(begunNs, idOf(present));
+            pool.onFailure(begunNs, present == null ? null : idOf(present));
         } else {
             pool.onSuccess();
         }
     }
 
-    private static @Nullable String idOf(@Nullable Message message) {
+    private static String idOf(Message message) {
         try {
-            return message == null ? null : message.getJMSMessageID();
+            return String.valueOf(message.getJMSMessageID());
         } catch (JMSException e) {
             LOG.debug("could not read a message's ID", e);
-            return null;
+            return "";
         }
     }
 

@@ -8,7 +8,9 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
+import jakarta.jms.Topic;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -98,12 +100,20 @@ final class ContainerProxy implements InvocationHandler {
             if (method.getName().equals("getSessionMode")) {
                 return JMSContext.SESSION_TRANSACTED;
             }
+            if (method.getName().equals("getXAResource")) {
+                return use.resource();
+            }
             if (rule.isWork) {
                 use.enlist(); // may switch to another session
+            } else {
+                use.followTransaction(); // before the call creates something that pins the session
             }
             Object session = use.target(); // also fails child objects of a closed session
             if (method.getName().equals("getExceptionListener")) {
                 return null; // the pooled connection's listener is the adapter's own
+            }
+            if (method.getName().equals("getContext")) {
+                return proxy;
             }
             Object target = made == null ? session : made.in(session);
             if (target instanceof JMSContext && startsOrWaits(method, arguments)) {
@@ -171,11 +181,17 @@ final class ContainerProxy implements InvocationHandler {
         if (result == null) {
             return null;
         }
-        use.onTemporary(result);
+        use.objects.onTemporary(result);
         if (!(result instanceof AutoCloseable || result instanceof JMSProducer)) {
             return result;
         }
-        use.onMade(result);
+        use.objects.onMade(result);
+        boolean subscribes = (result instanceof MessageConsumer || result instanceof JMSConsumer)
+                && arguments != null
+                && arguments[0] instanceof Topic;
+        if (subscribes || result instanceof QueueBrowser) {
+            use.objects.pin(result);
+        }
         return Proxy.newProxyInstance(
                 ContainerProxy.class.getClassLoader(),
                 interfacesOf(result.getClass()),

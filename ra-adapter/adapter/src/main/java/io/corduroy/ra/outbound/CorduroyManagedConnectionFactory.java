@@ -7,6 +7,7 @@ import io.corduroy.ra.CorduroyResourceAdapter;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
 import jakarta.jms.XAConnectionFactory;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConfigProperty;
@@ -45,6 +46,9 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
     private static final long serialVersionUID = 1L;
 
     private static final int MAX_FACTORIES = 64;
+
+    /** WildFly recovers a pool only with a user and a password. This value of both stands for the configured login. */
+    private static final String RECOVERY = "recovery";
 
     private @Nullable String clientId;
     private @Nullable String transactionSupportLevel;
@@ -224,20 +228,31 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
             if (container == Container.APPLICATION_CLIENT) {
                 return new ClientSignOn(access);
             }
-            XAConnectionFactory factory = factoryFor(access);
-            boolean detached = getTransactionSupport() == TransactionSupportLevel.NoTransaction;
-            ManagedSession session =
-                    lazy ? new LazySession(access, factory, metrics()) : new ManagedSession(access, factory, metrics());
-            if (detached) {
-                session.detach();
+            if (request == null && RECOVERY.equals(access.user()) && RECOVERY.equals(access.password())) {
+                try {
+                    return open(access());
+                } catch (JMSSecurityException e) {
+                    metrics().onFailed(e); // the broker may really have that user
+                }
             }
-            return session;
+            return open(access);
         } catch (JMSException e) {
             metrics().onFailed(e);
             throw ExceptionMapper.of(e);
         } catch (IllegalArgumentException e) {
             throw new InvalidPropertyException("invalid connection factory configuration: " + e.getMessage(), e);
         }
+    }
+
+    private ManagedSession open(BrokerAccess access) throws JMSException {
+        XAConnectionFactory factory = factoryFor(access);
+        boolean detached = getTransactionSupport() == TransactionSupportLevel.NoTransaction;
+        ManagedSession session =
+                lazy ? new LazySession(access, factory, metrics()) : new ManagedSession(access, factory, metrics());
+        if (detached) {
+            session.detach();
+        }
+        return session;
     }
 
     @Override

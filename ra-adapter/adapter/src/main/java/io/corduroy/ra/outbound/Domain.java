@@ -4,6 +4,9 @@ import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSContext;
 import jakarta.jms.QueueSession;
 import jakarta.jms.TopicSession;
+import jakarta.jms.XAJMSContext;
+import jakarta.jms.XAQueueSession;
+import jakarta.jms.XATopicSession;
 import java.util.List;
 
 /** The interface through which an application uses a pooled session, and what it excludes (Jakarta Messaging 3.1, 9.2). */
@@ -31,11 +34,11 @@ enum Domain {
         this.excludedPrefixes = List.of(excludedPrefixes);
     }
 
-    /** Sessions have the interfaces of both domains, as the client's do. */
+    /** Sessions have the interfaces of both domains, as the client's do. The plain ones come first, so that a proxy passes their methods. */
     Class<?>[] interfaces() {
         return this == CONTEXT
-                ? new Class<?>[] {JMSContext.class}
-                : new Class<?>[] {QueueSession.class, TopicSession.class};
+                ? new Class<?>[] {JMSContext.class, XAJMSContext.class}
+                : new Class<?>[] {QueueSession.class, TopicSession.class, XAQueueSession.class, XATopicSession.class};
     }
 
     void requireAllowed(String method) throws IllegalStateException {

@@ -123,6 +123,12 @@ class ManagedSession implements ManagedConnection {
         List.copyOf(uses).forEach(SessionLease::leave);
     }
 
+    /** Gives a new allocation to an existing use. */
+    void replace(SessionLease allocated, SessionLease use) {
+        uses.add(use);
+        uses.remove(allocated);
+    }
+
     /** Removes a use that was moved or dissociated. */
     void onLeft(SessionLease use) {
         uses.remove(use);

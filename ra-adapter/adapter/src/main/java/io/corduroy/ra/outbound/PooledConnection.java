@@ -16,6 +16,11 @@ import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicSession;
+import jakarta.jms.XAQueueConnection;
+import jakarta.jms.XAQueueSession;
+import jakarta.jms.XASession;
+import jakarta.jms.XATopicConnection;
+import jakarta.jms.XATopicSession;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * which the server then enlists in the caller's transaction. It allows one session at a time (Jakarta Messaging 3.1,
  * 12.2).
  */
-final class PooledConnection implements Connection, QueueConnection, TopicConnection {
+final class PooledConnection
+        implements Connection, QueueConnection, TopicConnection, XAQueueConnection, XATopicConnection {
 
     private final ServerPool pool;
 
@@ -66,7 +72,7 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
         Object given = next();
         Object made = SessionLease.open(given, pool, domain, started, mode);
         SessionLease use = SessionLease.of(given);
-        if (present != null && !present.equals(use) && present.hasTemporary()) {
+        if (present != null && !present.equals(use) && present.objects.hasTemporary()) {
             present.close();
             before.add(present);
         }
@@ -125,6 +131,21 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
         return (TopicSession) open(Domain.TOPICS, modeOf(transacted, acknowledgeMode));
     }
 
+    @Override
+    public XASession createXASession() throws JMSException {
+        return (XASession) open(Domain.SESSION, Session.AUTO_ACKNOWLEDGE);
+    }
+
+    @Override
+    public XAQueueSession createXAQueueSession() throws JMSException {
+        return (XAQueueSession) open(Domain.QUEUES, Session.AUTO_ACKNOWLEDGE);
+    }
+
+    @Override
+    public XATopicSession createXATopicSession() throws JMSException {
+        return (XATopicSession) open(Domain.TOPICS, Session.AUTO_ACKNOWLEDGE);
+    }
+
     // Lifecycle
 
     @Override
@@ -149,7 +170,7 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
             all = List.copyOf(before);
             before.clear();
         }
-        all.forEach(SessionLease::deleteTemporary);
+        all.forEach(use -> use.objects.deleteTemporary());
         all.forEach(SessionLease::close);
     }
 

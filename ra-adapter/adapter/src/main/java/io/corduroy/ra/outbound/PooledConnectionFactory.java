@@ -11,6 +11,12 @@ import jakarta.jms.QueueConnection;
 import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicConnectionFactory;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XAJMSContext;
+import jakarta.jms.XAQueueConnection;
+import jakarta.jms.XAQueueConnectionFactory;
+import jakarta.jms.XATopicConnection;
+import jakarta.jms.XATopicConnectionFactory;
 import jakarta.resource.Referenceable;
 import jakarta.resource.spi.ConnectionManager;
 import java.io.Serializable;
@@ -23,7 +29,13 @@ import org.jspecify.annotations.Nullable;
  * client they are the plain client's.
  */
 public final class PooledConnectionFactory
-        implements ConnectionFactory, QueueConnectionFactory, TopicConnectionFactory, Referenceable, Serializable {
+        implements ConnectionFactory,
+                QueueConnectionFactory,
+                TopicConnectionFactory,
+                XAQueueConnectionFactory,
+                XATopicConnectionFactory,
+                Referenceable,
+                Serializable {
     private static final long serialVersionUID = 1L;
 
     private final CorduroyManagedConnectionFactory configuration;
@@ -127,6 +139,53 @@ public final class PooledConnectionFactory
         return RuntimeExceptions.get(() -> configuration.isInApplicationClient()
                 ? ClientSignOn.factoryFrom(sessions).createContext(sessionMode)
                 : (JMSContext) SessionLease.open(sessions.allocate(), sessions, Domain.CONTEXT, true, sessionMode));
+    }
+
+    // The XA interfaces. In a server they give the same pooled sessions, which the server enlists.
+
+    @Override
+    public XAConnection createXAConnection() throws JMSException {
+        return createXAConnection(null, null);
+    }
+
+    @Override
+    public XAConnection createXAConnection(@Nullable String user, @Nullable String password) throws JMSException {
+        return (XAConnection) open(user, password, CorduroyXAConnectionFactory::createXAConnection);
+    }
+
+    @Override
+    public XAQueueConnection createXAQueueConnection() throws JMSException {
+        return createXAQueueConnection(null, null);
+    }
+
+    @Override
+    public XAQueueConnection createXAQueueConnection(@Nullable String user, @Nullable String password)
+            throws JMSException {
+        return (XAQueueConnection) open(user, password, CorduroyXAConnectionFactory::createXAQueueConnection);
+    }
+
+    @Override
+    public XATopicConnection createXATopicConnection() throws JMSException {
+        return createXATopicConnection(null, null);
+    }
+
+    @Override
+    public XATopicConnection createXATopicConnection(@Nullable String user, @Nullable String password)
+            throws JMSException {
+        return (XATopicConnection) open(user, password, CorduroyXAConnectionFactory::createXATopicConnection);
+    }
+
+    @Override
+    public XAJMSContext createXAContext() {
+        return createXAContext(null, null);
+    }
+
+    @Override
+    public XAJMSContext createXAContext(@Nullable String user, @Nullable String password) {
+        return configuration.isInApplicationClient()
+                ? RuntimeExceptions.get(
+                        () -> ClientSignOn.factoryFrom(poolFor(user, password)).createXAContext())
+                : (XAJMSContext) createContext(user, password);
     }
 
     // JNDI

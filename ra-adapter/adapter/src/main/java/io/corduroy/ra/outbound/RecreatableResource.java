@@ -38,7 +38,7 @@ final class RecreatableResource {
         int now = use.moves();
         if (move != now && !closed) {
             Object again = making.on(session);
-            use.onMade(again);
+            use.objects.onMade(again);
             for (Call setting : settings.values()) {
                 setting.on(again);
             }
@@ -65,7 +65,7 @@ final class RecreatableResource {
         }
         if (last instanceof AutoCloseable closeable) {
             closeable.close();
-            use.onClosed(closeable);
+            use.objects.onClosed(closeable);
         }
     }
 

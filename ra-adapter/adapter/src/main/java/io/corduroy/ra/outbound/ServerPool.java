@@ -1,5 +1,6 @@
 package io.corduroy.ra.outbound;
 
+import io.corduroy.ra.CorduroyResourceAdapter;
 import jakarta.jms.JMSException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionManager;
@@ -7,6 +8,7 @@ import jakarta.resource.spi.LazyAssociatableConnectionManager;
 import jakarta.resource.spi.LazyEnlistableConnectionManager;
 import jakarta.resource.spi.TransactionSupport.TransactionSupportLevel;
 import java.util.List;
+import java.util.Optional;
 
 /** The server's connection manager for one user, including lazy enlistment and association. */
 record ServerPool(ConnectionManager manager, CorduroyManagedConnectionFactory configuration, SessionRequest request) {
@@ -21,7 +23,18 @@ record ServerPool(ConnectionManager manager, CorduroyManagedConnectionFactory co
     static boolean takesLazySessions(ConnectionManager manager) {
         boolean offered = manager instanceof LazyEnlistableConnectionManager
                 || manager instanceof LazyAssociatableConnectionManager;
-        return offered && EAGER_SERVERS.stream().noneMatch(manager.getClass().getName()::startsWith);
+        return offered && !isEager(manager);
+    }
+
+    private static boolean isEager(ConnectionManager manager) {
+        return EAGER_SERVERS.stream().anyMatch(manager.getClass().getName()::startsWith);
+    }
+
+    /** Present if the adapter, not the server, carries handles from one transaction to the next. */
+    Optional<CallerTransaction> callerTransaction() {
+        return isEager(manager) && configuration.getResourceAdapter() instanceof CorduroyResourceAdapter adapter
+                ? adapter.transactions().map(CallerTransaction::new)
+                : Optional.empty();
     }
 
     /** Allocates a session and returns the server's handle. */

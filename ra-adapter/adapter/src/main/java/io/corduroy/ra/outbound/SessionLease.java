@@ -3,12 +3,9 @@ package io.corduroy.ra.outbound;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
-import jakarta.jms.TemporaryQueue;
-import jakarta.jms.TemporaryTopic;
 import jakarta.jms.TransactionRolledBackException;
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
-import java.util.List;
+import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +18,17 @@ final class SessionLease {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionLease.class);
 
-    private final Object handle;
+    final LeaseObjects objects = new LeaseObjects();
+
+    /** Replaced when this takes over a new allocation. */
+    private volatile Object handle;
+    /** The server's proxy of that allocation. TomEE reclaims one that is unreachable. */
+    @SuppressWarnings("UnusedVariable")
+    private volatile @Nullable Object reallocated;
+    /** Set if this follows the application's transactions by itself; see decisions/0003. */
+    private volatile @Nullable CallerTransaction transaction;
+
+    private volatile boolean warnedOfPin;
     /** The allocation's stack trace, logged for a leak. */
     private final Throwable place = new Throwable("allocated here");
 
@@ -51,14 +58,6 @@ final class SessionLease {
     private boolean kept;
     /** How many sessions the application has closed while this was kept. */
     private int turn;
-
-    private final List<AutoCloseable> opened = new ArrayList<>();
-    private final List<TemporaryDestination> temporary = new ArrayList<>();
-
-    /** How to delete a temporary queue or topic. */
-    private interface TemporaryDestination {
-        void delete() throws JMSException;
-    }
 
     SessionLease(ManagedSession managed, LeakDetector leaks) {
         this.leaks = leaks;
@@ -92,7 +91,9 @@ final class SessionLease {
         use.started = start;
         use.pool = pool;
         try {
+            use.transaction = pool.callerTransaction().orElse(null);
             use.prepare(use.managed());
+            use.onAllocated();
             use.requireKnown(mode);
         } catch (JMSException | RuntimeException e) {
             use.close();
@@ -152,7 +153,11 @@ final class SessionLease {
         ManagedSession present = present();
         ServerPool requested = pool;
         if (present == null && requested != null) {
-            requested.associate(handle); // by moveTo
+            if (transaction == null) {
+                requested.associate(handle); // by moveTo
+            } else {
+                reallocate(requested);
+            }
             present = present();
         }
         if (present == null) {
@@ -170,6 +175,7 @@ final class SessionLease {
 
     /** Call before each send or receive, because some servers enlist a session lazily. */
     void enlist() throws JMSException {
+        followTransaction();
         ServerPool requested = pool;
         if (requested != null) {
             requested.enlist(managed());
@@ -190,6 +196,16 @@ final class SessionLease {
         return managed().isInTransaction();
     }
 
+    /** For an application that enlists the session itself. If the server has done that already, a second branch must have no work. */
+    XAResource resource() throws JMSException {
+        if (isInTransaction()) {
+            return new DetachedResource();
+        }
+        XAResource resource = managed().getXAResource();
+        objects.pin(resource);
+        return resource;
+    }
+
     /** Containers have neither local transactions nor client acknowledgment (12.3). */
     int modeOutsideTransaction() {
         return dupsOk ? Session.DUPS_OK_ACKNOWLEDGE : Session.AUTO_ACKNOWLEDGE;
@@ -208,60 +224,63 @@ final class SessionLease {
         next.setStarted(started);
     }
 
-    // Child objects
+    // Following transactions
 
-    synchronized void onMade(Object made) {
-        if (made instanceof AutoCloseable closeable) {
-            opened.add(closeable);
+    /** The server enlists a session when it allocates one, so a session that is older than the transaction is replaced. */
+    void followTransaction() throws JMSException {
+        CallerTransaction caller = transaction;
+        if (caller == null || !caller.isNew()) {
+            return;
+        }
+        release();
+        if (!managed().isInTransaction() && objects.isPinned() && !warnedOfPin) {
+            warnedOfPin = true;
+            LOG.warn(
+                    "a session with a temporary destination, topic consumer or browser works outside the caller's transaction;"
+                            + " to include it, create it inside the transaction from a transactional factory",
+                    place);
+        }
+        if (transaction != null && caller.isNew()) {
+            caller.enter(this::release);
         }
     }
 
-    synchronized void onClosed(Object made) {
-        opened.removeIf(each -> each == made);
-    }
-
-    synchronized void onTemporary(Object made) {
-        if (made instanceof TemporaryQueue queue) {
-            temporary.add(queue::delete);
-        } else if (made instanceof TemporaryTopic topic) {
-            temporary.add(topic::delete);
+    private void onAllocated() throws JMSException {
+        CallerTransaction caller = transaction;
+        if (caller == null || !caller.isNew()) {
+            return;
+        }
+        if (managed().isInTransaction()) {
+            caller.enter(this::release);
+        } else {
+            transaction = null; // the pool takes no part in transactions
         }
     }
 
-    synchronized boolean hasTemporary() {
-        return !temporary.isEmpty();
-    }
-
-    private void closeOpened() {
-        List<AutoCloseable> left;
+    /** Returns the session to the pool until the application's next call, unless it is in a transaction or pinned. */
+    private void release() {
+        ManagedSession former;
         synchronized (this) {
-            left = List.copyOf(opened);
-            opened.clear();
+            former = managed;
         }
-        for (AutoCloseable each : left) {
-            try {
-                each.close();
-            } catch (Exception e) {
-                LOG.debug("could not close an object that the application left open: {}", each, e);
-            }
+        if (former != null && !former.isInTransaction() && !objects.isPinned()) {
+            detach();
+            former.onClosed(this);
         }
     }
 
-    /** Deletes the temporary destinations when the connection closes (6.2.2). */
-    void deleteTemporary() {
-        closeOpened(); // a destination with consumers cannot be deleted
-        List<TemporaryDestination> left;
+    private void reallocate(ServerPool from) throws JMSException {
+        Object given = from.allocate();
+        SessionLease fresh = of(given);
+        ManagedSession next = fresh.managed();
+        handle = fresh.handle;
+        reallocated = given;
         synchronized (this) {
-            left = List.copyOf(temporary);
-            temporary.clear();
+            managed = next;
         }
-        for (TemporaryDestination each : left) {
-            try {
-                each.delete();
-            } catch (JMSException e) {
-                LOG.debug("could not delete a temporary destination; it remains until its pooled connection closes", e);
-            }
-        }
+        next.replace(fresh, this);
+        prepare(next);
+        onAllocated();
     }
 
     // Lifecycle
@@ -277,7 +296,14 @@ final class SessionLease {
 
     /** Dissociates this use from its session. Each {@link RecreatableResource} object is recreated in the next one. */
     void leave() {
-        closeOpened();
+        ManagedSession former = detach();
+        if (former != null) {
+            former.onLeft(this);
+        }
+    }
+
+    private @Nullable ManagedSession detach() {
+        objects.closeOpened();
         ManagedSession former;
         synchronized (this) {
             former = managed;
@@ -287,9 +313,7 @@ final class SessionLease {
             managed = null;
             moves++;
         }
-        if (former != null) {
-            former.onLeft(this);
-        }
+        return former;
     }
 
     synchronized int moves() {
@@ -303,23 +327,23 @@ final class SessionLease {
             if (ofTurn != turn) {
                 return;
             }
-            keeps = !isContext() && !closed && hasTemporary();
+            keeps = !isContext() && !closed && objects.hasTemporary();
             if (keeps) {
                 kept = true;
                 turn++;
             }
         }
         if (keeps) {
-            closeOpened();
+            objects.closeOpened();
         } else {
             close();
         }
     }
 
     void close() {
-        closeOpened();
+        objects.closeOpened();
         if (isContext()) {
-            deleteTemporary();
+            objects.deleteTemporary();
         }
         ManagedSession last;
         boolean before;
@@ -333,19 +357,23 @@ final class SessionLease {
         ServerPool reported = pool;
         if (last != null) {
             last.onClosed(this);
-        } else if (!before && reported != null) {
+        } else if (!before && reported != null && transaction == null) {
             reported.onClosedWithoutSession(handle);
         }
     }
 
     /** Handles the server reclaiming the session before the application has closed it. */
     void onTakenBack() {
+        if (transaction != null && !objects.isPinned()) {
+            detach();
+            return;
+        }
         boolean ownedByConnection;
         synchronized (this) {
             ownedByConnection = kept;
         }
         if (!ownedByConnection) {
-            deleteTemporary();
+            objects.deleteTemporary();
         }
         synchronized (this) {
             if (!closed && !kept && pool != null) {

@@ -101,10 +101,12 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void withoutAPauseThereIsNone() {
+    void byDefaultOnlyAFailureOfTheServerCausesAPause() {
         CircuitBreaker none = new CircuitBreaker(0);
 
         none.failed(nowNs, nowNs, null);
+        assertThat(none.pauseMs(nowNs)).isEqualTo(100);
+
         for (int i = 0; i < 20; i++) {
             none.failed(nowNs, nowNs, "message " + i);
         }

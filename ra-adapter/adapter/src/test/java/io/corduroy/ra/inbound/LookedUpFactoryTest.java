@@ -18,7 +18,7 @@ class LookedUpFactoryTest {
 
     @Test
     void takesWhatWasSetThroughSetters() {
-        CorduroyConnectionFactory factory = ConnectedEndpoint.factoryLike(plain, BrokerAccess.UNSAID);
+        CorduroyConnectionFactory factory = EndpointConnector.factoryLike(plain, BrokerAccess.UNSAID);
 
         assertThat(factory.getUser()).isEqualTo("alice");
         assertThat(factory.getOption("password")).isEqualTo("wonder");
@@ -29,7 +29,7 @@ class LookedUpFactoryTest {
     @Test
     void aUserOfTheBeanDoesNotGetTheFactorysPassword() {
         CorduroyConnectionFactory factory =
-                ConnectedEndpoint.factoryLike(plain, new BrokerAccess(null, "bob", null, null));
+                EndpointConnector.factoryLike(plain, new BrokerAccess(null, "bob", null, null));
 
         assertThat(factory.getUser()).isEqualTo("bob");
         assertThat(factory.hasOption("password")).isFalse();

@@ -1,0 +1,100 @@
+package org.jboss.jca;
+
+import jakarta.resource.ResourceException;
+import jakarta.resource.spi.ConnectionEvent;
+import jakarta.resource.spi.ConnectionEventListener;
+import jakarta.resource.spi.ConnectionManager;
+import jakarta.resource.spi.ConnectionRequestInfo;
+import jakarta.resource.spi.ManagedConnection;
+import jakarta.resource.spi.ManagedConnectionFactory;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.jspecify.annotations.Nullable;
+
+/** A pool that, like WildFly's and TomEE's, enlists a connection only when it allocates it. The adapter knows it by its package. */
+@SuppressWarnings("serial")
+public final class EagerPool implements ConnectionManager {
+    /** The handles that have not been reported as closed. */
+    public final List<Object> handles = new ArrayList<>();
+
+    private final List<ManagedConnection> all = new ArrayList<>();
+    private final List<XAResource> enlisted = new ArrayList<>();
+    private final List<Synchronization> synchronizations = new ArrayList<>();
+    private @Nullable Xid transaction;
+
+    @Override
+    public Object allocateConnection(ManagedConnectionFactory factory, ConnectionRequestInfo request)
+            throws ResourceException {
+        ManagedConnection connection = factory.createManagedConnection(null, request);
+        all.add(connection);
+        connection.addConnectionEventListener(proxy(
+                ConnectionEventListener.class,
+                (proxy, method, arguments) -> handles.remove(((ConnectionEvent) arguments[0]).getConnectionHandle())));
+        if (transaction != null) {
+            try {
+                connection
+                        .getXAResource()
+                        .start(transaction, enlisted.isEmpty() ? XAResource.TMNOFLAGS : XAResource.TMJOIN);
+            } catch (XAException e) {
+                throw new ResourceException(e);
+            }
+            enlisted.add(connection.getXAResource());
+        }
+        Object handle = connection.getConnection(null, request);
+        handles.add(handle);
+        return handle;
+    }
+
+    public TransactionSynchronizationRegistry registry() {
+        return proxy(TransactionSynchronizationRegistry.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "getTransactionKey" -> transaction;
+            case "getTransactionStatus" -> transaction == null ? Status.STATUS_NO_TRANSACTION : Status.STATUS_ACTIVE;
+            case "registerInterposedSynchronization" -> synchronizations.add((Synchronization) arguments[0]);
+            default -> throw new UnsupportedOperationException(method.getName());
+        });
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    public void begin(Xid xid) {
+        transaction = xid;
+    }
+
+    public void end(boolean commit) {
+        try {
+            for (XAResource each : enlisted) {
+                each.end(transaction, XAResource.TMSUCCESS);
+            }
+            if (!enlisted.isEmpty() && commit) {
+                enlisted.get(0).commit(transaction, true);
+            } else if (!enlisted.isEmpty()) {
+                enlisted.get(0).rollback(transaction);
+            }
+        } catch (XAException e) {
+            throw new IllegalStateException(e);
+        }
+        transaction = null;
+        enlisted.clear();
+        synchronizations.forEach(
+                each -> each.afterCompletion(commit ? Status.STATUS_COMMITTED : Status.STATUS_ROLLEDBACK));
+        synchronizations.clear();
+    }
+
+    public void destroyAll() throws ResourceException {
+        for (ManagedConnection each : all) {
+            each.destroy();
+        }
+        all.clear();
+        handles.clear();
+    }
+}
