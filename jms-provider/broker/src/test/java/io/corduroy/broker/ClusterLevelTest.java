@@ -27,6 +27,7 @@ class ClusterLevelTest {
     private static final String STATE_VERSION_3 = "01030000000000c0ffee01eeff83861001010101030b";
     private static final String STATE_VERSION_4 = "01040000000000c0ffee01eeff83861001010101040b";
     private static final String STATE_VERSION_5 = "01050000000000c0ffee01eeff83861001010101050b";
+    private static final String STATE_VERSION_6 = "01060000000000c0ffee01eeff83861001010101060b";
 
     private final TestPartition partition = TestPartition.atLevel(ClusterLevel.L1);
 
@@ -66,6 +67,12 @@ class ClusterLevelTest {
 
         assertThat(partition.engine.state().stateHash()).isEqualTo(hashOf(STATE_VERSION_5));
         partition.assertRebuilt();
+
+        partition.level = ClusterLevel.L6;
+        partition.settle();
+
+        assertThat(partition.engine.state().stateHash()).isEqualTo(hashOf(STATE_VERSION_6));
+        partition.assertRebuilt();
     }
 
     @Test
@@ -90,6 +97,8 @@ class ClusterLevelTest {
                         121, 122, 123, 125, 126);
         assertThat(IntStream.range(1, 128).filter(type -> ClusterLevel.ofRecord(type) == ClusterLevel.L4))
                 .containsExactly(75, 76);
+        assertThat(IntStream.range(1, 128).filter(type -> ClusterLevel.ofRecord(type) == ClusterLevel.L5))
+                .containsExactly(79);
         assertThat(ClusterLevel.ofRecord(127)).isGreaterThan(ClusterLevel.NEWEST);
         assertThat(ClusterLevel.ofSetting("partitions")).isEqualTo(ClusterLevel.L1);
         assertThat(ClusterLevel.ofSetting("paused")).isEqualTo(ClusterLevel.L2);
@@ -97,7 +106,7 @@ class ClusterLevelTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {ClusterLevel.L1, ClusterLevel.L2, ClusterLevel.L3, ClusterLevel.L4})
+    @ValueSource(ints = {ClusterLevel.L1, ClusterLevel.L2, ClusterLevel.L3, ClusterLevel.L4, ClusterLevel.L5})
     void aRecordLeavesOutNewerSettingsThatHaveTheirDefaults(int level) {
         Map<String, String> known = DestinationSettings.DEFAULTS.toMap();
         known.keySet().removeIf(key -> ClusterLevel.ofSetting(key) > level);
@@ -105,7 +114,7 @@ class ClusterLevelTest {
         assertThat(new RecordWriter(() -> level).destinationAltered(1, DestinationSettings.DEFAULTS.toMap()))
                 .isEqualTo(new RecordWriter().destinationAltered(1, known));
         assertThat(ClusterLevel.problemOf(Map.of("a-later-setting", "1"), level).orElseThrow())
-                .startsWith("setting a-later-setting requires cluster level 5");
+                .startsWith("setting a-later-setting requires cluster level " + ClusterLevel.NEWEST);
     }
 
     @Test
@@ -147,6 +156,6 @@ class ClusterLevelTest {
         assertThatThrownBy(() -> journal.append(journal.write.destinationReplaced(1, TestClient.ORDERS, Map.of())))
                 .hasMessageContaining("requires cluster level 2");
         assertThatThrownBy(() -> journal.write.destinationAltered(1, Map.of("a-later-setting", "1")))
-                .hasMessageContaining("requires cluster level 5");
+                .hasMessageContaining("requires cluster level " + ClusterLevel.NEWEST);
     }
 }

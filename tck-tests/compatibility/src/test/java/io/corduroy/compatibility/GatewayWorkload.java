@@ -21,17 +21,19 @@ import org.apache.activemq.ActiveMQXAConnectionFactory;
 import org.apache.activemq.command.XATransactionId;
 import org.apache.qpid.jms.JmsConnectionFactory;
 
-/** Leaves what OpenWire, AMQP and STOMP clients store, and checks it later. Does nothing for a release without them. */
+/** Leaves what OpenWire, AMQP, STOMP and Kafka clients store, and checks it later. Does nothing for a release without them. */
 final class GatewayWorkload {
     private static final long TIMEOUT_MS = 60_000;
 
     private final String name;
     private final boolean applies;
+    private final boolean storesMembers;
     private final Map<String, String> messageIds = new HashMap<>();
 
     GatewayWorkload(String name, Release release) {
         this.name = "gateway-" + name;
         this.applies = release.hasGateway();
+        this.storesMembers = release.level() >= 5;
     }
 
     void write(Listeners server) throws Exception {
@@ -40,6 +42,9 @@ final class GatewayWorkload {
         }
         write(name + ".openwire", classic(server));
         write(name + ".amqp", qpid(server));
+        if (storesMembers) {
+            new KafkaGroupWorkload(name + "-kafka", server.kafka()).write();
+        }
         try (StompClient client = new StompClient(server.stomp())) {
             client.connect("1.2");
             client.send("/queue/" + name, "text", "persistent:true", "content-type:text/plain", "order-kind:rush");
@@ -77,6 +82,9 @@ final class GatewayWorkload {
         }
         check(name + ".openwire", classic(server));
         check(name + ".amqp", qpid(server));
+        if (storesMembers) {
+            new KafkaGroupWorkload(name + "-kafka", server.kafka()).check();
+        }
         try (StompClient client = new StompClient(server.stomp())) {
             client.connect("1.2").subscribe("/queue/" + name);
             StompClient.Frame frame = client.read();

@@ -9,24 +9,30 @@ import java.util.List;
 
 /** The released commits, oldest first. */
 enum Release {
-    FIRST("f12cce93", 1, "ra-adapter/adapter"),
-    SECOND("21f25641", 2, "ra-adapter/adapter,jms-provider/junit,jms-provider/spring-boot-starter"),
-    THIRD("fa52a0b7", 3, "ra-adapter/adapter,jms-provider/junit,jms-provider/spring-boot-starter"),
-    FOURTH("ac352db0", 4, "ra-adapter/adapter,jms-provider/junit,jms-provider/spring-boot-starter");
+    FIRST("f12cce93", 1, "0.1.0-SNAPSHOT"),
+    SECOND("21f25641", 2, "0.1.0-SNAPSHOT"),
+    THIRD("fa52a0b7", 3, "0.1.0-SNAPSHOT"),
+    FOURTH("ac352db0", 4, "0.1.0-SNAPSHOT"),
+    FIFTH("fcea3de4", 5, "0.5.0");
 
     private final String commit;
     private final int level;
-    private final String libraries;
+    private final String version;
 
-    Release(String commit, int level, String libraries) {
+    Release(String commit, int level, String version) {
         this.commit = commit;
         this.level = level;
-        this.libraries = libraries;
+        this.version = version;
     }
 
     /** The highest cluster level that it supports. */
     int level() {
         return level;
+    }
+
+    /** Its Maven version. */
+    String version() {
+        return version;
     }
 
     static Release newest() {
@@ -40,7 +46,9 @@ enum Release {
 
     /** The folders of the shipped modules that its command did not contain. */
     List<String> libraries() {
-        return List.of(libraries.split(","));
+        return this == FIRST
+                ? List.of("ra-adapter/adapter")
+                : List.of("ra-adapter/adapter", "jms-provider/junit", "jms-provider/spring-boot-starter");
     }
 
     /** Compiles the commit from the git history, once; its jar also has the libraries. Without that history the test is skipped, or fails in CI. */
@@ -50,7 +58,7 @@ enum Release {
         Path built = root.resolve("compiled");
         if (!Files.exists(built)) {
             extractTo(root);
-            ReleaseCompiler.compile(root, build.jar());
+            ReleaseCompiler.compile(root, version, build.jar());
             Files.createFile(built);
         }
         return build;

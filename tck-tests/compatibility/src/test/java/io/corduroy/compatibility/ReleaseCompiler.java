@@ -30,7 +30,7 @@ final class ReleaseCompiler {
 
     private ReleaseCompiler() {}
 
-    static void compile(Path root, Path jar) throws IOException {
+    static void compile(Path root, String version, Path jar) throws IOException {
         List<String> libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .filter(entry ->
                         entry.endsWith(".jar") && !new File(entry).getName().startsWith("corduroy"))
@@ -55,7 +55,11 @@ final class ReleaseCompiler {
                 .orElseThrow()
                 .run(new PrintWriter(output), new PrintWriter(output), arguments.toArray(String[]::new));
         assertThat(status).as("%s", output).isZero();
-        pack(classes, libraries, jar);
+        Path versionFile = classes.resolve("io/corduroy/client/config/version.txt"); // the only filtered resource
+        if (Files.exists(versionFile)) {
+            Files.writeString(versionFile, version);
+        }
+        pack(classes, libraries, version, jar);
     }
 
     /** Several modules provide the same service. */
@@ -64,12 +68,12 @@ final class ReleaseCompiler {
         Files.write(target, Files.readAllBytes(resource), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    private static void pack(Path classes, List<String> libraries, Path jar) throws IOException {
+    private static void pack(Path classes, List<String> libraries, String version, Path jar) throws IOException {
         Manifest manifest = new Manifest();
         Attributes main = manifest.getMainAttributes();
         main.put(Attributes.Name.MANIFEST_VERSION, "1.0");
         main.put(Attributes.Name.MAIN_CLASS, "io.corduroy.cli.Main");
-        main.put(Attributes.Name.IMPLEMENTATION_VERSION, "0.1.0-SNAPSHOT");
+        main.put(Attributes.Name.IMPLEMENTATION_VERSION, version);
         main.put(
                 Attributes.Name.CLASS_PATH,
                 libraries.stream().map(each -> Path.of(each).toUri().toString()).collect(Collectors.joining(" ")));

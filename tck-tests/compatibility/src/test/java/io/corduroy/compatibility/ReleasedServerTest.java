@@ -1,10 +1,12 @@
 package io.corduroy.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.harness.BrokerProcess;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSSecurityException;
 import jakarta.jms.Queue;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,6 +120,35 @@ final class ReleasedServerTest {
                         .isEqualTo("hello");
             }
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(from = "FIFTH")
+    void aStoredUserLogsInAfterTheUpgrade(Release release) throws Exception {
+        Build released = release.build();
+        assertThat(released.corduroy("--version").succeeded()).contains(release.version());
+        String users = directory.resolve("users").toString();
+        String operator = "?user=operator&password=" + addUser(released, "operator", "--users=" + users);
+        try (BrokerProcess server = released.server(4, directory.resolve("data"), "login.users=" + users)) {
+            server.start();
+            String password = addUser(released, "shop", "--url=" + server.url() + operator);
+            server.terminate(60_000);
+
+            server.useJar(current.jar());
+            server.start();
+
+            ConnectionFactory factory = released.client(server.url());
+            factory.createConnection("shop", password).close();
+            assertThatThrownBy(() -> factory.createConnection("shop", "wrong"))
+                    .isInstanceOf(JMSSecurityException.class);
+        }
+    }
+
+    /** Returns the password. */
+    private static String addUser(Build command, String name, String where) throws Exception {
+        return command.corduroy("user", "add", name, "--generate", where)
+                .succeeded()
+                .strip();
     }
 
     private static List<String> jsonFields(Build command, BrokerProcess server) throws Exception {

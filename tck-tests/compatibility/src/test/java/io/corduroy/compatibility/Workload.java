@@ -24,17 +24,20 @@ final class Workload {
     private static final long TIMEOUT_MS = 60_000;
 
     private final String name;
-    private final boolean routed;
+    private final int level;
 
     /** Uses what the release supports. */
     Workload(String name, Release release) {
         this.name = name;
-        this.routed = release.level() >= 2;
+        this.level = release.level();
     }
 
     void write(Build client, String url) throws Exception {
-        if (routed) {
+        if (level >= 2) {
             new RoutingWorkload(name).write(client, url);
+        }
+        if (level >= 5) {
+            new AdministeredWorkload(name).write(client, url);
         }
         try (JMSContext context = client.client(url).createContext(JMSContext.SESSION_TRANSACTED)) {
             context.createSharedDurableConsumer(context.createTopic(name), name, "number >= " + CONSUMED)
@@ -72,8 +75,11 @@ final class Workload {
     }
 
     void check(Build client, String url) throws Exception {
-        if (routed) {
+        if (level >= 2) {
             new RoutingWorkload(name).check(client, url);
+        }
+        if (level >= 5) {
+            new AdministeredWorkload(name).check(client, url);
         }
         try (XAJMSContext context = client.xaClient(url).createXAContext()) {
             Xid branch = new Branch(name);

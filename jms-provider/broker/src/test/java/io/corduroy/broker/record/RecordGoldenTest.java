@@ -51,6 +51,9 @@ class RecordGoldenTest {
                 write.destinationAltered(
                         7, Map.of("delete-after-idle", "5s", "subscription-idle-time", "7d", "bound", "true")));
         add(
+                "DESTINATION_ALTERED without non-persistent dead letters",
+                write.destinationAltered(7, Map.of("dead-letter-non-persistent", "false")));
+        add(
                 "SUBSCRIPTION_CREATED of a binding",
                 write.subscriptionCreated(
                         7,
