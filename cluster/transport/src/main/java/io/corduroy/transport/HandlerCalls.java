@@ -3,8 +3,6 @@ package io.corduroy.transport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes all calls from a link to its handler. It catches the handler's exceptions, and defers {@code onClosed} until
@@ -12,7 +10,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class HandlerCalls<F> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HandlerCalls.class);
+    private static final Log LOG = Log.of(HandlerCalls.class);
 
     private final Link<F> link;
     private final Function<Link<F>, LinkHandler<F>> acceptor;

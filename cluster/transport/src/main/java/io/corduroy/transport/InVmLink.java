@@ -4,8 +4,6 @@ import io.corduroy.transport.CloseReason.Kind;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One side of an in-VM link. Sent frames stay in its queue until the other side's loop takes them, and count against
@@ -17,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 final class InVmLink<F> implements Link<F>, NettyLoop.OwnedLink {
 
-    private static final Logger LOG = LoggerFactory.getLogger(InVmLink.class);
+    private static final Log LOG = Log.of(InVmLink.class);
 
     private static final int FRAMES_PER_TURN = 256; // then the other links of the loop have their turn
 

@@ -10,8 +10,6 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A loop on a Netty event loop. A turn ends in two steps, end-of-turn tasks and then link flushes, so frames sent by
@@ -19,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NettyLoop implements Loop {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NettyLoop.class);
+    private static final Log LOG = Log.of(NettyLoop.class);
 
     private final EventLoop netty;
     private final Sockets sockets;

@@ -4,8 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs refused connections, at most ten a minute for each cause, so that a client in a retry loop neither fills the disk nor
@@ -16,7 +14,7 @@ public final class RefusalLog {
     static final int LINES_PER_WINDOW = 10;
     static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
+    private static final Log LOG = Log.of(RefusalLog.class);
 
     private static final class Window {
         long startNs;

@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A TLS context that follows its files. Ask it once per connection: it compares the files' contents at most once a second,
@@ -28,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReloadingTls {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReloadingTls.class);
+    private static final Log LOG = Log.of(ReloadingTls.class);
     private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final TlsOptions options;

@@ -6,8 +6,6 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The kind of sockets that the loops of this process have: epoll's where it can be had without a warning, which saves some system
@@ -17,7 +15,7 @@ enum Sockets {
     EPOLL(EpollServerSocketChannel.class),
     NIO(NioServerSocketChannel.class);
 
-    private static final Logger LOG = LoggerFactory.getLogger(Sockets.class);
+    private static final Log LOG = Log.of(Sockets.class);
 
     final Class<? extends ServerSocketChannel> listening;
 

@@ -22,13 +22,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Connects one link: looks up the name away from the loop, then tries one address after the other. */
 final class TcpConnector {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TcpConnector.class);
+    private static final Log LOG = Log.of(TcpConnector.class);
 
     /** Name lookups block, for seconds if a name server is down, so they never run on a loop. */
     private static final Executor RESOLVER = resolver();

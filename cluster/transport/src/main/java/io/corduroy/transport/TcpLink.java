@@ -15,8 +15,6 @@ import java.util.Set;
 import java.util.function.Function;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A link over a socket.
@@ -31,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listener, LinkAllowance.Owner {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TcpLink.class);
+    private static final Log LOG = Log.of(TcpLink.class);
 
     private static final Set<Kind> REFUSALS = Set.of(Kind.TLS_FAILED, Kind.STRANGER, Kind.HANDSHAKE_TIMEOUT);
 

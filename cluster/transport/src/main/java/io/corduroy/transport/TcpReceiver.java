@@ -5,8 +5,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The reading half of a socket link: input is cut into frames, frames are decoded and handed to the handler. While paused or
@@ -14,7 +12,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TcpReceiver<F> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TcpReceiver.class);
+    private static final Log LOG = Log.of(TcpReceiver.class);
 
     private final FrameCodec<F> codec;
     private final HandlerCalls<F> handler;

@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The writing half of a socket link. Queued frames are encoded only when the socket is writable, so a slow peer costs
@@ -21,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TcpSender<F> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TcpSender.class);
+    private static final Log LOG = Log.of(TcpSender.class);
 
     private static final int BATCH_BYTES = 256 * 1024;
     private static final int BATCHES_PER_TURN = 16; // then the other links of the loop have their turn

@@ -171,6 +171,16 @@ class DirectionsTest {
             .resideInAPackage("io.netty..");
 
     @ArchTest
+    static final ArchRule theClientKeepsAppendersOffItsLoops = noClasses()
+            .that()
+            .resideInAnyPackage("io.corduroy.client..", "io.corduroy.transport..", "io.corduroy.protocol..")
+            .and()
+            .doNotHaveFullyQualifiedName("io.corduroy.transport.Log")
+            .should()
+            .dependOnClassesThat()
+            .haveFullyQualifiedName("org.slf4j.LoggerFactory");
+
+    @ArchTest
     static final ArchRule jgroupsIsMemberships = noClasses()
             .that()
             .resideOutsideOfPackage("io.corduroy.membership..")

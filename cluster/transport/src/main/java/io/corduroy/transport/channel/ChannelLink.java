@@ -8,6 +8,7 @@ import io.corduroy.transport.HandlerCalls;
 import io.corduroy.transport.InliningBarrier;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkOptions;
+import io.corduroy.transport.Log;
 import io.corduroy.transport.Loop;
 import io.corduroy.transport.MalformedFrameException;
 import io.corduroy.transport.NettyLoop;
@@ -21,15 +22,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A link that is one channel of a socket. Until the socket is shared, closing the link closes the socket. Afterwards
  * each side ends a channel with a {@link Packet.Close}, and the socket closes with its last channel.
  */
 final class ChannelLink<F> implements Link<F> {
-    private static final Logger LOG = LoggerFactory.getLogger(ChannelLink.class);
+    private static final Log LOG = Log.of(ChannelLink.class);
 
     private enum State {
         OPENING,

@@ -4,12 +4,11 @@ import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame.AwaitRoom;
 import io.corduroy.protocol.frame.ServerFrame.SendRejected;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.corduroy.transport.Log;
 
 /** The client's side of the overflow policy {@code block}: keeps a blocked send, and those after it, until the broker has room. */
 record BlockedSends(PendingRequests requests, Registry registry) {
-    private static final Logger LOG = LoggerFactory.getLogger(BlockedSends.class);
+    private static final Log LOG = Log.of(BlockedSends.class);
 
     void onBlocked(ProducerState producer, SendRejected frame) {
         if (!requests.isLive(producer.partition)) {

@@ -110,6 +110,13 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
                 > limitBytes;
     }
 
+    /** Whether no send or acknowledgment is unconfirmed, no transaction is open, and no consumer holds a message. */
+    public boolean isSettled() {
+        return registry.sessions().stream().allMatch(SessionState::isIdle)
+                && registry.consumers().stream()
+                        .allMatch(each -> each.claimsExcept(List.of()).isEmpty());
+    }
+
     /** Whether a release of deliveries awaits its response. */
     public boolean isReleasing() {
         return registry.isReleasing();

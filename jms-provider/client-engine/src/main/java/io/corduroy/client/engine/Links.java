@@ -15,6 +15,7 @@ import io.corduroy.protocol.frame.ServerFrame.Failed;
 import io.corduroy.protocol.frame.ServerFrame.Image;
 import io.corduroy.protocol.frame.ServerFrame.Refused;
 import io.corduroy.protocol.frame.ServerFrame.Welcome;
+import io.corduroy.transport.Log;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,8 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The links to a cluster's nodes, and the leader of each log partition.
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * connected. Other partitions are unaffected. The uplink reconnects only when no link is left.
  */
 final class Links {
-    private static final Logger LOG = LoggerFactory.getLogger(Links.class);
+    private static final Log LOG = Log.of(Links.class);
 
     /** Interval between attempts to connect to an unreachable leader. */
     private static final int RETRY_MS = PartitionRoute.RETRY_MS;

@@ -4,18 +4,17 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.stream.StreamStart;
+import io.corduroy.transport.Log;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A consumer that reads a stream by offset. Its position is kept only in the client, so it needs no acknowledgments and
  * continues exactly where it was after any reconnection or failover.
  */
 final class OffsetReader {
-    private static final Logger LOG = LoggerFactory.getLogger(OffsetReader.class);
+    private static final Log LOG = Log.of(OffsetReader.class);
     private static final int WAIT_MS = 5_000;
     private static final int MAX_READ_BYTES = 1 << 20;
 

@@ -9,12 +9,11 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Attached;
 import io.corduroy.protocol.frame.ServerFrame.DestinationOpened;
 import io.corduroy.protocol.frame.ServerFrame.ProducerOpened;
+import io.corduroy.transport.Log;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Restores this connection's state at a partition after each attach. Reopens destinations, if the broker has expired
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Resumption {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Resumption.class);
+    private static final Log LOG = Log.of(Resumption.class);
 
     private static final Failure ROLLED_BACK = Failure.refused(
             ErrorCode.TRANSACTION_ROLLED_BACK,

@@ -9,10 +9,9 @@ import io.corduroy.protocol.frame.ClientFrame.Bye;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame.Hello;
 import io.corduroy.protocol.frame.ServerFrame.Refused;
+import io.corduroy.transport.Log;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Opens the first link to a broker, and reconnects when no link is left.
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Uplink {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Uplink.class);
+    private static final Log LOG = Log.of(Uplink.class);
 
     /** Handshake timeout per address if there are several. It doubles with each round. */
     private static final int HANDSHAKE_TIMEOUT_MS = 1_000;

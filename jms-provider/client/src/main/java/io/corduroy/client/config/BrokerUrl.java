@@ -2,6 +2,7 @@ package io.corduroy.client.config;
 
 import io.corduroy.client.url.ForeignUrls;
 import io.corduroy.client.url.UrlText;
+import io.corduroy.transport.Log;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
-import org.slf4j.LoggerFactory;
 
 /**
  * A parsed broker URL:
@@ -151,7 +151,7 @@ public record BrokerUrl(
         if (hasTlsOption) {
             String shown = UrlText.withoutPasswords(written);
             if (!shown.equals(LAST_WARNED.getAndSet(shown))) {
-                LoggerFactory.getLogger(BrokerUrl.class)
+                Log.of(BrokerUrl.class)
                         .warn(
                                 "the broker URL \"{}\" connects in plaintext and ignores its TLS options; use {} for TLS",
                                 shown,

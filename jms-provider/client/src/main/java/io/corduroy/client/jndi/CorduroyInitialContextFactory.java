@@ -2,6 +2,7 @@ package io.corduroy.client.jndi;
 
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.CorduroyTopic;
+import io.corduroy.transport.Log;
 import java.util.ArrayList;
 import java.util.Hashtable;
 import java.util.List;
@@ -12,8 +13,6 @@ import javax.naming.ConfigurationException;
 import javax.naming.Context;
 import javax.naming.spi.InitialContextFactory;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates a read-only JNDI context from the properties passed to {@code new InitialContext(…)} or in {@code jndi.properties}:
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * keys are logged and ignored.
  */
 public final class CorduroyInitialContextFactory implements InitialContextFactory {
-    private static final Logger LOG = LoggerFactory.getLogger(CorduroyInitialContextFactory.class);
+    private static final Log LOG = Log.of(CorduroyInitialContextFactory.class);
 
     /** Keys that the JDK and containers add to the environment. */
     private static final Pattern PLATFORM_KEY = Pattern.compile("(?:javax?|jdk|sun|com|org|jboss)\\..*");

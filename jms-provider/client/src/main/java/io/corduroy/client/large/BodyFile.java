@@ -1,6 +1,7 @@
 package io.corduroy.client.large;
 
 import io.corduroy.client.message.LargeBody;
+import io.corduroy.transport.Log;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -9,13 +10,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A received body in a temporary file. Several streams can read it at once, each at its own position. */
 final class BodyFile implements LargeBody {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BodyFile.class);
+    private static final Log LOG = Log.of(BodyFile.class);
 
     private static final Cleaner CLEANER = Cleaner.create();
 

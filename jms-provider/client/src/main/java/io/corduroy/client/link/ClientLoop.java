@@ -1,5 +1,6 @@
 package io.corduroy.client.link;
 
+import io.corduroy.transport.Log;
 import io.corduroy.transport.Loop;
 import io.corduroy.transport.Loops;
 import java.util.Map;
@@ -8,12 +9,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** An event loop, and what its connections share to wake it less often. Thread-safe. */
 public final class ClientLoop {
-    private static final Logger LOG = LoggerFactory.getLogger(ClientLoop.class);
+    private static final Log LOG = Log.of(ClientLoop.class);
     private static final long DEFERRAL_MS = 1;
 
     final Loops group;
@@ -29,6 +28,7 @@ public final class ClientLoop {
         this.group = group;
         this.watch = watch;
         this.loop = loop;
+        loop.execute(() -> Log.deferOnThisThread(true));
     }
 
     Loop loop() {

@@ -1,21 +1,34 @@
 package io.corduroy.client.link;
 
+import jakarta.jms.JMSException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 
 /**
- * The time limit for broker requests in one call of close or stop, shared by everything that the call closes. Later
- * requests are still sent, but not waited for. Used only by the calling thread.
+ * The time limit for broker requests in one call of close or stop, shared by everything that the call closes. Once a call has
+ * reached it, the connection's other calls have no time left either, until the broker is back. Later requests are still sent,
+ * but not waited for. Used only by the calling thread.
  */
 public final class CloseDeadline {
     /** Time for the steps that need no response: writing the last frames and failing pending requests. */
     private static final long GRACE_MS = 500;
 
-    /** A shorter stall never fails a running listener's calls, however short the timeout is. */
+    /** A shorter stall neither fails a running listener's calls nor ends a wait early. */
     private static final long MIN_OUTAGE_MS = 1_000;
+
+    /** Time for the available partitions to respond while another one is unavailable. */
+    private static final long RESPONSE_MS = 100;
+
+    static final long CHECK_MS = 100;
 
     private final ConnectionStatus status;
     private final Runnable failCalls;
+    private final long progressAtStart;
     private long deadlineNs;
+
+    /** An outage ends no wait before this time. */
+    private long earliestEndNs;
+
     private boolean callsFailed;
 
     /** For a call after which the connection is still in use. */
@@ -32,23 +45,73 @@ public final class CloseDeadline {
         this.status = status;
         this.failCalls = failCalls;
         this.deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        this.progressAtStart = status.progress();
+        this.earliestEndNs =
+                System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(status.isPartlyServed() ? RESPONSE_MS : 0);
     }
 
     public long remainingMs() {
-        return Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime()));
+        return msUntil(status.isCloseOverdue() ? earliestEndNs : deadlineNs);
+    }
+
+    /** An unavailable partition must not cut short the wait for sends to the others. */
+    public long remainingForSendsMs() {
+        return status.isPartlyServed() ? msUntil(deadlineNs) : remainingMs();
+    }
+
+    private static long msUntil(long timeNs) {
+        return Math.max(0, TimeUnit.NANOSECONDS.toMillis(timeNs - System.nanoTime()));
     }
 
     /** Leaves at least a short time for the steps after the last request. */
     public void allowGrace() {
-        if (remainingMs() < GRACE_MS) {
-            deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GRACE_MS);
+        earliestEndNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GRACE_MS);
+        if (deadlineNs - earliestEndNs < 0) {
+            deadlineNs = earliestEndNs;
         }
+    }
+
+    /**
+     * Waits for a response until the deadline.
+     *
+     * @param settled whether the connection has nothing to confirm; an outage then ends the wait
+     */
+    void await(PendingResponse<?> response, ConnectionCore.Attempt<Boolean> settled) throws JMSException {
+        for (long waitMs = 0; response.awaitQuietly(waitMs).isEmpty(); ) {
+            waitMs = Math.min(CHECK_MS, remainingMs());
+            if (waitMs == 0) {
+                status.onCloseOverdue(progressAtStart);
+                return;
+            }
+            if (status.outageMs() >= MIN_OUTAGE_MS && msUntil(earliestEndNs) == 0 && settled.run()) {
+                return;
+            }
+        }
+    }
+
+    /**
+     * Waits for sends until the deadline, and returns whether they have completed.
+     *
+     * @param completed waits for them for at most the given milliseconds
+     */
+    public boolean awaitSends(LongPredicate completed) {
+        for (long waitMs = 0; !completed.test(waitMs); ) {
+            waitMs = Math.min(CHECK_MS, remainingForSendsMs());
+            if (waitMs == 0) {
+                if (status.outageMs() > 0) { // otherwise a healthy broker may be blocking them
+                    status.onCloseOverdue(progressAtStart);
+                }
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Extends the deadline by the time that a listener has run, unless the broker is unreachable. */
     public void onListenerWorked(long elapsedNs) {
         if (status.reconnectingMs() == 0) {
             deadlineNs += elapsedNs;
+            earliestEndNs += elapsedNs;
         }
     }
 

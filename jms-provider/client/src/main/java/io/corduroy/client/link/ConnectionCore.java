@@ -1,7 +1,6 @@
 package io.corduroy.client.link;
 
 import io.corduroy.client.config.JmsxProperties;
-import io.corduroy.client.engine.BrokerClock;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;
@@ -12,29 +11,22 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Gap;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
-import io.corduroy.client.engine.SendRuns;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.oauth.TokenCache;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Times;
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.protocol.frame.Frame;
-import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.Cancellable;
-import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.InliningBarrier;
-import io.corduroy.transport.Link;
-import io.corduroy.transport.LinkHandler;
+import io.corduroy.transport.Log;
 import io.corduroy.transport.Loop;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,13 +41,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Connects a connection's engine to its links, timers and application threads. */
 public final class ConnectionCore implements EngineOutbox {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ConnectionCore.class);
+    private static final Log LOG = Log.of(ConnectionCore.class).deferred();
 
     private static final long GOODBYE_TIMEOUT_MS = 3_000;
 
@@ -94,37 +84,23 @@ public final class ConnectionCore implements EngineOutbox {
     private final Loop loop;
     private final ClientEngine engine;
     private final Observer observer;
-    private final TokenLogin.@Nullable Shared tokenLogins;
     private final EngineExecutor executor;
     private final Executor afterTurn;
     private final ConcurrentMap<Integer, DeliveryTarget> targets = new ConcurrentHashMap<>();
     /** The same targets, in a form that can be visited without allocation. Guarded by itself. */
     private final List<DeliveryTarget> buffers = new ArrayList<>();
 
-    private final ReceiptWriter receipts = new ReceiptWriter();
     private final ConnectionStatus status = new ConnectionStatus();
     private volatile boolean ended;
-    private volatile BrokerClock brokerClock = BrokerClock.LOCAL;
-    private final CloseLatch linkEnded = new CloseLatch();
     private volatile JmsxProperties.Sender sender = new JmsxProperties.Sender("", false, true);
     private volatile Limits limits = new Limits(1 << 20, Long.MAX_VALUE, 1 << 20, 1 << 20);
 
     private volatile int maxUnconfirmed = ServerFrame.Welcome.BASE_MAX_UNCONFIRMED;
 
     // Guarded by the executor's lock
-    private final Map<Integer, EngineLink> links = new HashMap<>();
-    private final Heartbeats heartbeats = new Heartbeats();
+    private final EngineLinks links;
     private Optional<Cancellable> timer = Optional.empty();
-    private final SocketSharing sharing;
-    private final AcknowledgmentWrites acknowledgmentWrites;
-
-    private final SendRuns runs = new SendRuns(this::write);
-    private final List<Frame> gathered = new ArrayList<>();
-    private @Nullable Link<Frame> gatheredFor;
-    private boolean closing;
     private boolean failedAfterError;
-    /** Whether the engine is handling a server shutdown or a move from a shared socket. */
-    private boolean plannedLoss;
 
     public ConnectionCore(
             LinkConnector connector,
@@ -133,18 +109,15 @@ public final class ConnectionCore implements EngineOutbox {
             EngineConfig config,
             @Nullable TokenCache tokens,
             Observer observer) {
-        this.tokenLogins = tokens == null ? null : new TokenLogin.Shared(tokens);
         this.connector = connector;
         this.shared = shared;
         this.pacing = shared.pacingOf(factory);
-        this.sharing = connector.sharing();
         this.loop = shared.loop();
         this.observer = observer;
         this.engine = new ClientEngine(config, this, new SplittableRandom());
         this.executor = new EngineExecutor(shared, engine, this::onTurnEnd);
         this.afterTurn = executor::afterTurn;
-        this.acknowledgmentWrites =
-                new AcknowledgmentWrites(engine, task -> executor.post(unused -> task.run()), sharing);
+        this.links = new EngineLinks(connector, loop, pacing, engine, executor, status, tokens);
         shared.watch.add(this);
         if (hasError()) {
             shared.watch.wake();
@@ -183,10 +156,10 @@ public final class ConnectionCore implements EngineOutbox {
                 discardPrefetch();
                 Objects.requireNonNull(ByteBuffer.allocate(HEADROOM_BYTES)); // throws now, and not halfway through
                 LOG.error("the client cannot continue this connection", executor.error());
-                receipts.revokeAll();
+                links.receipts.revokeAll();
                 abort("the client cannot continue after " + executor.error() + "; open a new connection");
                 timer.ifPresent(Cancellable::cancel);
-                linkEnded.complete();
+                links.ended.complete();
                 failedAfterError = true;
             }
         });
@@ -197,7 +170,7 @@ public final class ConnectionCore implements EngineOutbox {
             engine.abort(why);
         } catch (RuntimeException e) {
             LOG.error("the engine could not end its requests", e);
-            List.copyOf(links.keySet()).forEach(number -> close(number, why));
+            links.closeAll(why);
             Failure failure = Failure.connectionLost(why);
             onEnding(failure);
             onConnectionFailed(failure);
@@ -213,7 +186,7 @@ public final class ConnectionCore implements EngineOutbox {
 
     /** The same for a reading of {@link #localClockMs} that was just made. */
     public long wallClockMs(long localMs) {
-        return brokerClock.nowMs(localMs, nowMs());
+        return links.brokerClock().nowMs(localMs, nowMs());
     }
 
     /** The application's clock. */
@@ -237,7 +210,7 @@ public final class ConnectionCore implements EngineOutbox {
 
     /** Returns whether the calling thread could transmit a receipt for a message; see {@link #allowReceipts}. */
     public boolean writeReceipt(Delivery delivery) {
-        return receipts.write(delivery);
+        return links.receipts.write(delivery);
     }
 
     public boolean hasDeferred() {
@@ -367,12 +340,22 @@ public final class ConnectionCore implements EngineOutbox {
     public void askToClose(CloseDeadline deadline, BiConsumer<ClientEngine, Completion<Nothing>> question)
             throws JMSException {
         try {
-            askQuietly(deadline.remainingMs(), question);
+            await(deadline, requestNow(question));
         } catch (JMSException e) {
             if (!JmsExceptions.isClosed(e) && !JmsExceptions.isConnectionLost(e)) {
                 throw e;
             }
         }
+    }
+
+    /** Waits for the response to a close or stop. During an outage it waits only if something is unconfirmed. */
+    public void await(CloseDeadline deadline, PendingResponse<Nothing> response) throws JMSException {
+        deadline.await(response, this::isSettled);
+    }
+
+    private boolean isSettled() throws JMSException {
+        return this.<Boolean>askQuietly(CloseDeadline.CHECK_MS, (asked, reply) -> reply.onDone(asked.isSettled()))
+                .orElse(false);
     }
 
     private void requireNotOnLoop() throws JMSException {
@@ -421,7 +404,7 @@ public final class ConnectionCore implements EngineOutbox {
 
     public void unregister(int consumerId) {
         removeTarget(consumerId);
-        receipts.revokeAll();
+        links.receipts.revokeAll();
     }
 
     private @Nullable DeliveryTarget removeTarget(int consumerId) {
@@ -436,22 +419,18 @@ public final class ConnectionCore implements EngineOutbox {
 
     /** Sends Bye without waiting. Every pending and later request fails. */
     public void shutDown() {
-        post(ending -> {
-            closing = true;
+        post(ending -> links.onClosing(() -> {
             ending.close();
             targets.values().forEach(target -> target.onClosed(Failure.closed()));
             status.onEnded();
             timer.ifPresent(Cancellable::cancel);
-            if (links.isEmpty()) {
-                linkEnded.complete();
-            }
-        });
+        }));
     }
 
     /** Sends Bye and waits a limited time for the links to close. Nothing may be posted afterwards. */
     public void close(long timeoutMs) {
         shutDown();
-        linkEnded.awaitQuietly(Math.min(timeoutMs, GOODBYE_TIMEOUT_MS));
+        links.ended.awaitQuietly(Math.min(timeoutMs, GOODBYE_TIMEOUT_MS));
         ended = true; // before the loop may be stopped
         status.onEnded();
         shared.watch.remove(this);
@@ -465,44 +444,26 @@ public final class ConnectionCore implements EngineOutbox {
 
     /** Runs an action when a session's acknowledgments for a partition would survive this process. */
     public void whenAcknowledgmentsWritten(int partition, int sessionId, Runnable action) {
-        acknowledgmentWrites.awaitAcknowledgment(partition, sessionId, action);
+        links.acknowledgmentWrites.awaitAcknowledgment(partition, sessionId, action);
     }
 
     /** Lets sessions write receipts for the messages that follow a delivery, if that is possible now. */
     public void allowReceipts(Delivery delivery) {
-        engine.receiptRouteOf(delivery).ifPresent(route -> {
-            Link<Frame> link = link(route.link());
-            if (link != null && !sharing.isLeaving(link)) {
-                receipts.grant(delivery, route, link);
-            }
-        });
+        links.allowReceipts(delivery);
     }
 
     /** Runs an action when the redelivery notices for a partition have been written to the socket, or dropped. */
     public void whenNoticesWritten(int partition, Runnable action) {
-        acknowledgmentWrites.awaitWrite(partition, action);
+        links.acknowledgmentWrites.awaitWrite(partition, action);
     }
 
     private void onTurnEnd() {
         try {
             engine.onTurnEnd();
         } finally {
-            runs.flush();
-            writeGathered();
+            links.flush();
         }
-        acknowledgmentWrites.onTurnEnd();
-    }
-
-    private void writeGathered() {
-        Link<Frame> link = gatheredFor;
-        if (link != null) {
-            gatheredFor = null;
-            try {
-                InliningBarrier.run(Link::sendNow, link, gathered);
-            } finally {
-                gathered.clear();
-            }
-        }
+        links.acknowledgmentWrites.onTurnEnd();
     }
 
     /** The engine's monotonic clock. */
@@ -510,156 +471,14 @@ public final class ConnectionCore implements EngineOutbox {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    /** One of the engine's links. */
-    private final class EngineLink implements LinkHandler<Frame> {
-        private final int number;
-        private final RequestTimer requests = new RequestTimer(pacing, System::nanoTime);
-        private @Nullable Link<Frame> link;
-        private @Nullable TokenLogin login;
-        private long openedMs;
-        private boolean acceptsRuns;
-
-        EngineLink(int number) {
-            this.number = number;
-        }
-
-        void dial(String address) {
-            login = tokenLogins == null ? null : new TokenLogin(tokenLogins, this);
-            link = connector.dial(loop, address, login == null ? this : login);
-        }
-
-        @Override
-        public void onOpen(Link<Frame> opened) {
-            try {
-                if (executor.enter() && links.get(number) == this) {
-                    openedMs = nowMs();
-                    engine.onLinkOpened(number);
-                }
-            } catch (Error e) {
-                onError(e);
-            }
-        }
-
-        @Override
-        public void onFrame(Link<Frame> from, Frame frame) {
-            try {
-                if (executor.enter()) {
-                    read(from, frame);
-                }
-            } catch (Error e) {
-                onError(e);
-            }
-        }
-
-        private void read(Link<Frame> from, Frame frame) {
-            receipts.onFrame(frame);
-            if (frame instanceof ServerFrame.Refused refusal && heartbeats.takeTimeout(refusal)) {
-                from.close(refusal.text());
-            } else if (frame instanceof ServerFrame received && links.get(number) == this) {
-                status.onFrame();
-                requests.onReceived(received);
-                if (received instanceof ServerFrame.Welcome welcome) {
-                    acceptsRuns = connector.isRemote() && WireFeature.SEND_RUNS.isIn(welcome.version());
-                }
-                if (received instanceof ServerFrame.Welcome welcome && welcome.timeMs() != 0) {
-                    brokerClock = brokerClock.withSample(welcome.timeMs(), nowMs() - openedMs, localClockMs(), nowMs());
-                } else if (received instanceof ServerFrame.Clock clock) {
-                    brokerClock = brokerClock.withSample(clock.timeMs(), 0, localClockMs(), nowMs());
-                }
-                plannedLoss =
-                        received instanceof ServerFrame.Refused refused && refused.code() == ErrorCode.SHUTTING_DOWN;
-                InliningBarrier.run(EngineLink::passOn, this, received);
-            }
-        }
-
-        private void send(ClientFrame frame) {
-            requests.onSent(frame);
-            runs.send(
-                    number,
-                    login != null && frame instanceof ClientFrame.Hello hello ? login.withToken(hello) : frame,
-                    acceptsRuns);
-        }
-
-        private void passOn(ServerFrame frame) {
-            engine.onFrame(number, frame, nowMs());
-        }
-
-        @Override
-        public void onIdle(Link<Frame> idle) {
-            idle.send(Heartbeat.INSTANCE);
-        }
-
-        @Override
-        public void onClosed(Link<Frame> closed, CloseReason reason) {
-            try {
-                if (!hasError() && executor.enter()) {
-                    onLost(closed, reason);
-                }
-            } catch (Error e) {
-                onError(e);
-            }
-        }
-
-        private void onLost(Link<Frame> closed, CloseReason reason) {
-            receipts.revokeAll();
-            if (!links.remove(number, this)) {
-                return;
-            }
-            if (!closing) {
-                String why =
-                        reason.text().contains(closed.peer()) ? reason.text() : closed.peer() + ": " + reason.text();
-                status.onLinkClosed(why);
-                plannedLoss = reason.kind() == CloseReason.Kind.LOCAL && sharing.isLeaving(closed);
-                engine.onLinkClosed(number, why, nowMs());
-            } else if (links.isEmpty()) {
-                linkEnded.complete();
-            }
-        }
-    }
-
-    private @Nullable Link<Frame> link(int number) {
-        EngineLink found = links.get(number);
-        return found == null ? null : found.link;
-    }
-
     @Override
     public void connect(int number, String address) {
-        EngineLink opening = new EngineLink(number);
-        links.put(number, opening);
-        opening.dial(address);
+        links.connect(number, address);
     }
 
     @Override
     public void send(int number, ClientFrame frame) {
-        EngineLink to = links.get(number);
-        if (to != null) {
-            InliningBarrier.run(EngineLink::send, to, frame);
-        }
-    }
-
-    private void write(ClientFrame frame, int number) {
-        Link<Frame> link = link(number);
-        if (link != null) {
-            if (loop.inLoop()) {
-                InliningBarrier.run(Link::send, link, frame);
-            } else {
-                gather(link, frame);
-            }
-            if (frame instanceof ClientFrame.Acknowledge acknowledge) {
-                acknowledgmentWrites.onSent(acknowledge.partition(), link);
-            } else if (frame instanceof ClientFrame.Processing processing) {
-                acknowledgmentWrites.onSent(processing.partition(), link);
-            }
-        }
-    }
-
-    /** An application thread writes the frames of its turn together. */
-    private void gather(Link<Frame> link, ClientFrame frame) {
-        if (link != gatheredFor) {
-            writeGathered();
-            gatheredFor = link;
-        }
-        gathered.add(frame);
+        links.send(number, frame);
     }
 
     @Override
@@ -668,32 +487,17 @@ public final class ConnectionCore implements EngineOutbox {
         limits = Limits.of(welcome);
         maxUnconfirmed = welcome.maxUnconfirmed();
         sender = JmsxProperties.Sender.of(welcome);
-        Link<Frame> link = link(number);
-        if (link != null) {
-            link.raiseFrameLimit();
-            heartbeats.onWelcome(link, welcome);
-        }
+        links.onWelcome(number, welcome);
     }
 
     @Override
     public void close(int number, String reason) {
-        runs.flush();
-        writeGathered();
-        Link<Frame> ending = link(number);
-        links.remove(number);
-        if (ending != null) {
-            ending.close(reason);
-        }
+        links.close(number, reason);
     }
 
     @Override
     public void closeAfter(int number, ClientFrame lastFrame) {
-        Link<Frame> link = link(number);
-        if (link != null) {
-            runs.flush();
-            writeGathered();
-            link.closeAfter(lastFrame, "the connection is closed");
-        }
+        links.closeAfter(number, lastFrame);
     }
 
     @Override
@@ -707,8 +511,7 @@ public final class ConnectionCore implements EngineOutbox {
     private void onTimer() {
         try {
             if (executor.enter()) {
-                receipts.revokeAll();
-                plannedLoss = false;
+                links.onTimer();
                 engine.onTimer(nowMs());
             }
         } catch (Error e) {
@@ -781,7 +584,7 @@ public final class ConnectionCore implements EngineOutbox {
     @Override
     public void onInterrupted(String why) {
         status.onInterrupted();
-        if (plannedLoss) {
+        if (links.isLossPlanned()) {
             LOG.info("reconnecting: {}", why);
         } else {
             LOG.warn("lost the connection to the broker, reconnecting: {}", why);
@@ -796,11 +599,13 @@ public final class ConnectionCore implements EngineOutbox {
 
     @Override
     public void onServiceInterrupted(String why) {
+        status.onOutageBegun();
         observer.onServiceInterrupted(why);
     }
 
     @Override
     public void onServiceResumed() {
+        status.onOutageEnded();
         observer.onServiceResumed();
     }
 

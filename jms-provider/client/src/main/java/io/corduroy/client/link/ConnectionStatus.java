@@ -2,16 +2,16 @@ package io.corduroy.client.link;
 
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Lets application threads wait for the end of a reconnect or of the connection. The client loop reports the changes. */
 public final class ConnectionStatus {
-    private static final Logger LOG = LoggerFactory.getLogger(ConnectionStatus.class);
+    private static final Log LOG = Log.of(ConnectionStatus.class);
 
     /** A first connect with unlimited attempts logs its reason after each run of this many failures. */
     private static final int FAILURES_PER_WARNING = 30;
@@ -21,6 +21,18 @@ public final class ConnectionStatus {
     private volatile long interruptedNs;
     private volatile boolean silent;
     private volatile @Nullable Failure end;
+
+    /** Whether all links, or a log partition in use, are lost. */
+    private volatile boolean inOutage;
+
+    private volatile long outageStartNs;
+
+    /** Rises with each frame outside an outage, and at the end of an outage. */
+    private final AtomicLong progress = new AtomicLong();
+
+    /** The progress at which a close last ran out of time. */
+    private final AtomicLong closeOverdueAt = new AtomicLong(-1);
+
     private boolean everConnected;
     private long failures;
 
@@ -50,12 +62,50 @@ public final class ConnectionStatus {
         return reconnected.getCount() == 0 ? 0 : 1 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - interruptedNs);
     }
 
+    void onOutageBegun() {
+        outageStartNs = System.nanoTime();
+        inOutage = true;
+    }
+
+    void onOutageEnded() {
+        inOutage = false;
+        progress.incrementAndGet();
+    }
+
+    /** Like {@link #reconnectingMs}, but an unavailable log partition counts too. */
+    long outageMs() {
+        return inOutage ? 1 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - outageStartNs) : 0;
+    }
+
+    /** Whether a log partition is unavailable while others may still serve. */
+    boolean isPartlyServed() {
+        return inOutage && reconnectingMs() == 0;
+    }
+
+    long progress() {
+        return progress.get();
+    }
+
+    /** A close has run out of time. Outside an outage, that counts only if the broker was silent since the close began. */
+    void onCloseOverdue(long progressAtStart) {
+        long current = progress.get(); // first, since the outage may end now
+        closeOverdueAt.accumulateAndGet(inOutage ? current : progressAtStart, Math::max);
+    }
+
+    /** Whether a close has run out of time, and the broker has not come back since. */
+    boolean isCloseOverdue() {
+        return closeOverdueAt.get() == progress.get();
+    }
+
     /** An application thread has given up waiting for a response. */
     public void onResponseOverdue() {
         silent = true;
     }
 
     void onFrame() {
+        if (!inOutage) {
+            progress.lazySet(progress.get() + 1);
+        }
         if (silent) {
             silent = false;
         }

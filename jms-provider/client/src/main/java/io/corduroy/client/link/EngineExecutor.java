@@ -2,6 +2,7 @@ package io.corduroy.client.link;
 
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.transport.InliningBarrier;
+import io.corduroy.transport.Log;
 import io.corduroy.transport.Loop;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +13,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs an engine's commands and events one at a time, and each thread's commands in order. The event loop runs queued commands
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * has ended it. That thread runs them from then on, and they fail.
  */
 final class EngineExecutor {
-    private static final Logger LOG = LoggerFactory.getLogger(EngineExecutor.class);
+    private static final Log LOG = Log.of(EngineExecutor.class);
 
     private record Deferred(Consumer<ClientEngine> command) implements Consumer<ClientEngine> {
         @Override
@@ -163,6 +162,7 @@ final class EngineExecutor {
             return false;
         }
         try {
+            Log.deferOnThisThread(true); // the loop may wait for this lock
             if (drainAsked.get()) {
                 return false;
             }
@@ -177,6 +177,7 @@ final class EngineExecutor {
             return isNext;
         } finally {
             unlock();
+            Log.deferOnThisThread(false);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.client.link;
 
+import io.corduroy.transport.Log;
 import io.corduroy.transport.SharedThread;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +64,7 @@ final class ErrorWatch {
     }
 
     private void run() {
+        Log.deferOnThisThread(true);
         LockSupport.park();
         while (!stopped) {
             Thread.interrupted();

@@ -13,18 +13,17 @@ import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
+import io.corduroy.transport.Log;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs one link in with a current access token, and renews it. It stands before the engine's handler, which learns that the
  * link is open only once there is a token. Runs on the client's event loop.
  */
 final class TokenLogin implements LinkHandler<Frame> {
-    private static final Logger LOG = LoggerFactory.getLogger(TokenLogin.class);
+    private static final Log LOG = Log.of(TokenLogin.class);
 
     /** What the links of one connection share. */
     static final class Shared {

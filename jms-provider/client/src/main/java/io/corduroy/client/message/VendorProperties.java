@@ -1,5 +1,6 @@
 package io.corduroy.client.message;
 
+import io.corduroy.transport.Log;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,8 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns once per name about properties that have a meaning in ActiveMQ Classic or Artemis and are plain properties here:
@@ -19,7 +18,7 @@ public final class VendorProperties {
     /** Classic removes it when the delay has passed, so that copying all properties does not delay the next message. */
     public static final String SCHEDULED_DELAY = "AMQ_SCHEDULED_DELAY";
 
-    private static final Logger LOG = LoggerFactory.getLogger(VendorProperties.class);
+    private static final Log LOG = Log.of(VendorProperties.class);
 
     static final VendorProperties PROCESS =
             new VendorProperties(text -> LOG.warn("{}; see docs/migration.md", text.replaceAll("\\p{Cc}", "?")));

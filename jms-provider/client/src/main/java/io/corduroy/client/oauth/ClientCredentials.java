@@ -2,6 +2,7 @@ package io.corduroy.client.oauth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.corduroy.transport.Log;
 import io.corduroy.transport.web.WebClient;
 import java.io.IOException;
 import java.net.URI;
@@ -11,8 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Gets tokens by the client credentials grant (RFC 6749, 4.4).
@@ -30,7 +29,7 @@ record ClientCredentials(
         String scope,
         String audience)
         implements TokenSource {
-    private static final Logger LOG = LoggerFactory.getLogger(ClientCredentials.class);
+    private static final Log LOG = Log.of(ClientCredentials.class);
     private static final AtomicBoolean WARNED = new AtomicBoolean();
 
     /** Nothing else of a response is shown, because it may quote the request. */

@@ -1,6 +1,7 @@
 package io.corduroy.client.oauth;
 
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
 import java.lang.ref.WeakReference;
 import java.util.Map;
@@ -12,8 +13,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The current token of one source, shared by all its connections. It fetches on demand, one token at a time, on a thread
@@ -23,7 +22,7 @@ public final class TokenCache {
     /** For this long after a failure, callers get that failure instead of a new attempt. */
     public static final long RETRY_MS = 1_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(TokenCache.class);
+    private static final Log LOG = Log.of(TokenCache.class).deferred();
     private static final long FETCH_TIMEOUT_MS = 30_000;
 
     /** The resource adapter and health checks make a factory for each connection. Guarded by itself. */

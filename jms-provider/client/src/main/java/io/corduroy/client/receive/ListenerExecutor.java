@@ -2,13 +2,12 @@ package io.corduroy.client.receive;
 
 import io.corduroy.client.link.BrokerWait;
 import io.corduroy.client.link.CloseDeadline;
+import io.corduroy.transport.Log;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serializes a session's listener calls (Jakarta Messaging 3.1, 6.2.7). They run on the session's thread, which starts
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ListenerExecutor {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ListenerExecutor.class);
+    private static final Log LOG = Log.of(ListenerExecutor.class);
 
     /** How often a closing thread checks a listener; a shorter wait for the broker counts as work. */
     private static final long CHECK_MS = 50;
@@ -301,7 +300,7 @@ public final class ListenerExecutor {
                 }
                 source.onIdle();
                 if (gate.waitOnce(0)) {
-                    LOG.debug("the thread of session {} was interrupted and continues", threadName);
+                    LOG.deferred().debug("the thread of session {} was interrupted and continues", threadName);
                 }
             }
         }

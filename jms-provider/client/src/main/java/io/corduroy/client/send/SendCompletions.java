@@ -3,6 +3,7 @@ package io.corduroy.client.send;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.BrokerWait;
+import io.corduroy.transport.Log;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.Message;
 import java.util.ArrayDeque;
@@ -10,15 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports a session's completed sends to their listeners, in send order over all partitions, and frees their room in the
  * window. Sends that complete together are reported together, so that each thread is woken once. Thread-safe.
  */
 public final class SendCompletions {
-    private static final Logger LOG = LoggerFactory.getLogger(SendCompletions.class);
+    private static final Log LOG = Log.of(SendCompletions.class);
 
     /** A send with a completion listener. */
     public static final class Call {

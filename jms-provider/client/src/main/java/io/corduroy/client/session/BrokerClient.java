@@ -14,14 +14,13 @@ import io.corduroy.client.link.LinkConnector;
 import io.corduroy.client.oauth.TokenCache;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One client of the broker, with its links. It serves one connection, or several that {@linkplain SharedClients share}
@@ -31,7 +30,7 @@ final class BrokerClient implements ConnectionCore.Observer {
     /** Not per factory: the resource adapter and JNDI make a new one for each connection or look-up. */
     private static final SeenHistories HISTORIES = new SeenHistories(new ConcurrentHashMap<>());
 
-    private static final Logger LOG = LoggerFactory.getLogger(BrokerClient.class);
+    private static final Log LOG = Log.of(BrokerClient.class);
 
     private final ClientInstanceId instance;
     private final ConnectionCore core;

@@ -6,17 +6,16 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Gap;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Tells the application of one connection's interruptions, gaps and failure. Thread-safe. */
 final class ConnectionEvents {
-    private static final Logger LOG = LoggerFactory.getLogger(ConnectionEvents.class);
+    private static final Log LOG = Log.of(ConnectionEvents.class);
 
     private enum State {
         WORKING,

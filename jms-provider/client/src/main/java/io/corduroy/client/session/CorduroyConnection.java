@@ -278,7 +278,7 @@ public class CorduroyConnection extends ConnectionOverloads implements AdminConn
         all.forEach(session -> session.stop(deadline));
         // Until the broker knows, it could reserve a message that is sent after this call for a stopped consumer.
         if (!failed) {
-            suspended.awaitQuietly(deadline.remainingMs());
+            core.await(deadline, suspended);
         }
     }
 

@@ -15,6 +15,7 @@ import io.corduroy.client.receive.ConsumerQueue;
 import io.corduroy.client.spi.ContainerServerSession;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.transport.Log;
 import jakarta.jms.ConnectionConsumer;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
@@ -26,8 +27,6 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Feeds the messages of a queue or subscription to an application server's sessions (Jakarta Messaging 3.1, 11.2.4). A
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTarget {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CorduroyConnectionConsumer.class);
+    private static final Log LOG = Log.of(CorduroyConnectionConsumer.class);
 
     /** First delay after a failure of the pool or a session; it doubles with each failure. */
     private static final long FIRST_PAUSE_MS = 100;
@@ -396,7 +395,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         try {
             lock.wait(timeoutMs);
         } catch (InterruptedException e) {
-            LOG.debug("the thread of connection consumer {} was interrupted and continues", id);
+            LOG.deferred().debug("the thread of connection consumer {} was interrupted and continues", id);
         }
     }
 

@@ -127,7 +127,7 @@ public class CorduroySession extends SessionOverloads {
 
     void awaitCompletions() {
         if (!sends.areLeftToCommit()) {
-            sends.awaitConfirmations(options.closeTimeoutMs());
+            sends.awaitConfirmations(newCloseDeadline());
         }
         deliveries.listening.awaitCallbacks();
     }
@@ -216,7 +216,7 @@ public class CorduroySession extends SessionOverloads {
 
     /** Blocked sends get half of the time to close, so that the broker can still store them in the other half. */
     void limitBlocking(CloseDeadline deadline) {
-        int maxWaitMs = (int) Math.min(Integer.MAX_VALUE, 1 + deadline.remainingMs() / 2);
+        int maxWaitMs = (int) Math.min(Integer.MAX_VALUE, 1 + deadline.remainingForSendsMs() / 2);
         core.runOrPost(engine -> engine.limitBlocking(id, maxWaitMs));
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.client.session;
 
+import io.corduroy.transport.Log;
 import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSException;
 import java.util.concurrent.Executor;
@@ -8,15 +9,13 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Calls a connection's ExceptionListener serially (Jakarta Messaging 3.1, 6.1.7) and in order. It uses a thread of its
  * own, because the listener may close the connection, which waits for the event loop. Thread-safe.
  */
 final class ExceptionReporter {
-    private static final Logger LOG = LoggerFactory.getLogger(ExceptionReporter.class);
+    private static final Log LOG = Log.of(ExceptionReporter.class);
 
     /** Has one thread while exceptions wait, and none otherwise, so it needs no shutdown. */
     private final Executor calls;

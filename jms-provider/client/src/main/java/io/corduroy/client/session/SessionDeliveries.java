@@ -16,6 +16,7 @@ import io.corduroy.client.receive.ReceiveDeadline;
 import io.corduroy.client.receive.RedeliveryNotice;
 import io.corduroy.client.transaction.TransactionFence;
 import io.corduroy.transport.InliningBarrier;
+import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
@@ -28,8 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The receiving side of a session: its consumers, and delivery to receive calls and listeners.
@@ -37,7 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SessionDeliveries implements ListenerExecutor.Source {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SessionDeliveries.class);
+    private static final Log LOG = Log.of(SessionDeliveries.class);
 
     private final ConnectionCore core;
     private final CorduroySession session;

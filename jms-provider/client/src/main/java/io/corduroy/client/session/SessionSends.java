@@ -27,6 +27,7 @@ import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.transport.InliningBarrier;
+import io.corduroy.transport.Log;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.InvalidDestinationException;
@@ -42,8 +43,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The sending side of a session. It numbers the messages, so that each has its JMSMessageID when send returns, even
@@ -52,7 +51,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SessionSends {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SessionSends.class);
+    private static final Log LOG = Log.of(SessionSends.class);
 
     /** A larger message gains more from an early start than from a shared write. */
     private static final int MAX_DEFERRED_BYTES = 8 * 1024;
@@ -451,7 +450,7 @@ public final class SessionSends {
         closing = true;
         boolean locked = false;
         try {
-            locked = sendLock.tryLock(deadline.remainingMs(), TimeUnit.MILLISECONDS);
+            locked = sendLock.tryLock(deadline.remainingForSendsMs(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // closing goes on
         }
@@ -464,7 +463,7 @@ public final class SessionSends {
                 blocked.onFailed(Failure.closed());
             }
         }
-        awaitConfirmations(deadline.remainingMs());
+        awaitConfirmations(deadline);
     }
 
     /** Waits until the end of the connection has failed the unconfirmed sends; returns whether it has. */
@@ -478,8 +477,8 @@ public final class SessionSends {
     }
 
     /** Waits until every send has been confirmed or has failed, or the time is over. */
-    void awaitConfirmations(long timeoutMs) {
-        if (!window.awaitEmpty(timeoutMs)) {
+    void awaitConfirmations(CloseDeadline deadline) {
+        if (!deadline.awaitSends(window::awaitEmpty)) {
             LOG.warn("messages were still unconfirmed when their producer or session was closed");
         }
     }

@@ -120,8 +120,7 @@ final class TemporaryDestinations {
         deleteSpare();
         for (DestinationName each : present) {
             try {
-                core.<Nothing>askQuietly(
-                        deadline.remainingMs(), (engine, completion) -> engine.deleteTemporary(each, completion));
+                core.askToClose(deadline, (engine, completion) -> engine.deleteTemporary(each, completion));
             } catch (JMSException e) {
                 // it is gone already, or the broker deletes it when the link ends
             }

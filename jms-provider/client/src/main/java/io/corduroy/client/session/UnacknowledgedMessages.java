@@ -13,6 +13,7 @@ import io.corduroy.client.receive.ReceiveDeadline;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.transport.InliningBarrier;
+import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import java.util.ArrayList;
@@ -24,8 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The messages that a session's application has seen and not acknowledged. Acknowledges them according to the session
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class UnacknowledgedMessages {
 
-    private static final Logger LOG = LoggerFactory.getLogger(UnacknowledgedMessages.class);
+    private static final Log LOG = Log.of(UnacknowledgedMessages.class);
 
     /** What the next message waits for after an automatic acknowledgment. Chosen once per consumer. */
     enum Wait {

@@ -1,13 +1,12 @@
 package io.corduroy.client.url;
 
+import io.corduroy.transport.Log;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Warnings about foreign URLs. Each is logged once per process, because a pool parses its URL for every connection. */
 final class UrlWarnings {
-    private static final Logger LOG = LoggerFactory.getLogger(UrlWarnings.class);
+    private static final Log LOG = Log.of(UrlWarnings.class);
     private static final int MAX_LOGGED = 200;
     private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
 

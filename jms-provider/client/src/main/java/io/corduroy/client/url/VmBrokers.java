@@ -1,18 +1,17 @@
 package io.corduroy.client.url;
 
 import io.corduroy.protocol.EmbeddedNodes;
+import io.corduroy.transport.Log;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Makes all {@code vm://NAME} URLs of a name reach one broker. As in ActiveMQ, the first connection configures it. */
 public final class VmBrokers {
     /** Starts the node name in a translated {@code vm://} URL. */
     static final String NAME_PREFIX = "vm:";
 
-    private static final Logger LOG = LoggerFactory.getLogger(VmBrokers.class);
+    private static final Log LOG = Log.of(VmBrokers.class);
     private static final Map<String, String> DIRECTORIES = new HashMap<>(); // guarded by itself
 
     private VmBrokers() {}

@@ -2,11 +2,10 @@ package io.corduroy.client.xa;
 
 import io.corduroy.client.engine.xa.BranchCompletion;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A session's work between entering and leaving a branch. Its requests use the session's connection.
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 record BranchWork(CorduroyXASession session, int number, Map<Integer, List<LaneRange>> seen) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BranchWork.class);
+    private static final Log LOG = Log.of(BranchWork.class);
 
     void addTo(BranchCompletion branch) {
         branch.add(new XACalls(session.core()), session.id(), number, seen, this::release);

@@ -3,6 +3,7 @@ package io.corduroy.client.xa;
 import io.corduroy.client.session.ConnectionSetup;
 import io.corduroy.client.session.CorduroyConnection;
 import io.corduroy.client.spi.MessagingDomain;
+import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
 import jakarta.jms.XAQueueConnection;
 import jakarta.jms.XAQueueSession;
@@ -14,8 +15,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An XA connection. The application may close it while branches have work of its sessions. The links then stay open
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CorduroyXAConnection extends CorduroyConnection implements XAQueueConnection, XATopicConnection {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CorduroyXAConnection.class);
+    private static final Log LOG = Log.of(CorduroyXAConnection.class);
 
     /** How long a closed connection stays open for its incomplete branches, at most. */
     private static final int KEPT_SECONDS = 300;

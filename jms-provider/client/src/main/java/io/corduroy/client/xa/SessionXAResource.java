@@ -6,6 +6,7 @@ import io.corduroy.client.engine.xa.BranchRequests;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.session.SessionTransactions.Exit;
 import io.corduroy.protocol.BranchId;
+import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +14,6 @@ import java.util.Set;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A session's XAResource, which can also complete and recover other branches (X/Open XA; Jakarta Transactions). All
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SessionXAResource implements BrokerResource {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SessionXAResource.class);
+    private static final Log LOG = Log.of(SessionXAResource.class);
 
     private final CorduroyXASession session;
     private final XACalls calls;

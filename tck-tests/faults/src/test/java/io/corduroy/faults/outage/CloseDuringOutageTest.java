@@ -18,6 +18,8 @@ import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -62,6 +64,76 @@ class CloseDuringOutageTest extends OutageFixture {
         assertReturns(connection::close);
 
         assertThat(failed).hasValue(producers.length);
+    }
+
+    @Test
+    void closingDoesNotWaitIfNothingIsUnconfirmed() throws Exception {
+        Connection connection = connect("closeTimeoutMs=60000");
+        List<AutoCloseable> parts = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            Session session = connection.createSession(i % 5);
+            parts.addAll(List.of(
+                    session.createConsumer(queue), session.createProducer(session.createTemporaryQueue()), session));
+        }
+        proxy.begin(Outage.CLOSED);
+
+        assertReturns(() -> {
+            connection.stop();
+            for (AutoCloseable part : parts) {
+                part.close();
+            }
+            connection.close();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void separateCallsShareOneDeadline(Outage outage) throws Exception {
+        Connection connection = connect(CLOSE_TIMEOUT);
+        List<AutoCloseable> parts = new ArrayList<>();
+        List<MessageProducer> producers = new ArrayList<>();
+        for (int i = 0; i < 48; i++) {
+            Session session = connection.createSession();
+            MessageProducer producer = session.createProducer(queue);
+            producer.send(session.createMessage());
+            producers.add(producer);
+            parts.addAll(List.of(producer, session.createConsumer(queue), connection::stop, session));
+        }
+        AtomicInteger failed = new AtomicInteger();
+        proxy.begin(outage);
+        for (MessageProducer each : producers) {
+            each.send(directSession.createMessage(), new CountingFailures(failed));
+        }
+
+        assertReturns(() -> {
+            for (AutoCloseable part : parts) {
+                part.close();
+            }
+        });
+    }
+
+    @Test
+    void anUnconfirmedAcknowledgmentIsWaitedFor() throws Exception {
+        Connection connection = connect("closeTimeoutMs=60000&clientAckSync=false");
+        send(0, 1, "");
+        Message message = connection
+                .createSession(Session.CLIENT_ACKNOWLEDGE)
+                .createConsumer(queue)
+                .receive(WAIT_MS);
+        proxy.begin(Outage.CLOSED);
+        message.acknowledge();
+        FutureTask<Object> closing = new FutureTask<>(() -> {
+            connection.close();
+            return "closed";
+        });
+        new Thread(closing).start();
+
+        Delay.forMs(2_000); // the length of the outage
+        assertThat(closing).isNotDone();
+        proxy.end();
+
+        closing.get();
+        assertThat(directSession.createConsumer(queue).receiveNoWait()).isNull();
     }
 
     @Test

@@ -5,18 +5,17 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.transport.Log;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Waits until the wildcard subscribers of a topic have reached an added partition. A non-durable subscription exists there
  * only once its client has opened it. The wait is limited, so that one subscriber cannot block the topic.
  */
 record WildcardCoverage(Steps steps, AdminOperation.Timer timer, DestinationName topic, int partition) {
-    private static final Logger LOG = LoggerFactory.getLogger(WildcardCoverage.class);
+    private static final Log LOG = Log.of(WildcardCoverage.class);
     private static final int PAUSE_MS = 100;
     private static final int MAX_PAUSES = 200;
 

@@ -2,12 +2,11 @@ package io.corduroy.client.engine.routing;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.DestinationName;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.corduroy.transport.Log;
 
 /** Errors and warnings about destination names. */
 final class NameProblems {
-    private static final Logger LOG = LoggerFactory.getLogger(NameProblems.class);
+    private static final Log LOG = Log.of(NameProblems.class);
     private static final int MAX_WARNINGS = 1_000;
     private static final NameCache<Warning, Boolean> WARNED = new NameCache<>(MAX_WARNINGS);
 

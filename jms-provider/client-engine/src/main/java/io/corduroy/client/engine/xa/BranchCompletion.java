@@ -8,13 +8,12 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.transport.Log;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Prepares, commits and rolls back a branch in which sessions of this process have worked. The lowest participating
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * completed is a protocol error. Not thread-safe.
  */
 public final class BranchCompletion {
-    private static final Logger LOG = LoggerFactory.getLogger(BranchCompletion.class);
+    private static final Log LOG = Log.of(BranchCompletion.class);
 
     /** OPEN → PREPARED → ENDED, or OPEN → ENDED. */
     public enum State {

@@ -5,11 +5,10 @@ import io.corduroy.client.engine.EngineCalls;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.transport.Log;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A session's work between entering and leaving a branch; see {@link BranchCompletion#add}. */
 record Work(
@@ -18,7 +17,7 @@ record Work(
         int number,
         Map<Integer, List<LaneRange>> seen,
         Consumer<Map<Integer, List<LaneRange>>> onRolledBack) {
-    private static final Logger LOG = LoggerFactory.getLogger(Work.class);
+    private static final Log LOG = Log.of(Work.class);
 
     /** The partitions that take part; empty if there was no work. */
     void partitions(Completion<List<Integer>> completion) {
