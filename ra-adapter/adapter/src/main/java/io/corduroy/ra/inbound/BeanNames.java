@@ -1,6 +1,10 @@
 package io.corduroy.ra.inbound;
 
 import jakarta.jms.Destination;
+import jakarta.resource.ResourceException;
+import jakarta.resource.spi.endpoint.MessageEndpoint;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * JNDI as a bean sees it. Servers show the application's scopes only to the thread that activates the bean, so that thread creates
+ * JNDI as a bean sees it. Most servers show the application's scopes only to the thread that activates the bean, so that thread creates
  * this object and looks up the bean's names. Other threads then get those results, or try again for what was not yet bound.
  */
 @SuppressWarnings("BanJNDI") // the deployer configures the names
@@ -26,15 +30,45 @@ final class BeanNames {
     private final Map<String, Context> scopes = new HashMap<>();
     private final Map<String, Object> found = new ConcurrentHashMap<>();
 
+    private final BeanSettings bean;
+
     BeanNames(BeanSettings bean) {
+        this.bean = bean;
         for (String scope : SCOPES) {
             if (find(scope).orElse(null) instanceof Context context) {
                 scopes.put(scope + "/", context);
             }
         }
-        Optional.ofNullable(bean.lookup).ifPresent(this::destination);
-        Optional.ofNullable(bean.usesJndi ? bean.destination : null).ifPresent(this::destination);
-        Optional.ofNullable(bean.spec.getConnectionFactoryLookup()).ifPresent(this::resource);
+        lookUpAll();
+    }
+
+    /** Returns whether a name in the application's scopes is still missing. */
+    private boolean lookUpAll() {
+        boolean missing = false;
+        for (String name : Arrays.asList(
+                bean.lookup, bean.usesJndi ? bean.destination : null, bean.spec.getConnectionFactoryLookup())) {
+            if (name != null && !name.isBlank() && resource(name).isEmpty()) {
+                missing |= name.matches("java:(app|module|comp|global)/.*");
+            }
+        }
+        return missing;
+    }
+
+    /** Open Liberty shows the application's scopes only during a delivery, so this makes one without a message if it must. */
+    void lookUpMissing(MessageEndpointFactory endpoints) {
+        if (!lookUpAll()) {
+            return;
+        }
+        try {
+            MessageEndpoint endpoint = endpoints.createEndpoint(null);
+            try {
+                new TransactionTimeout(null, 0).deliver(endpoint, this::lookUpAll);
+            } finally {
+                endpoint.release();
+            }
+        } catch (ResourceException | NoSuchMethodException | RuntimeException e) {
+            LOG.debug("cannot enter the bean's context yet: {}", bean, e);
+        }
     }
 
     /** The queue or topic that is bound under this name. */

@@ -54,6 +54,7 @@ final class EndpointConnector {
             DeliveryCounters deliveries,
             BiConsumer<XAConnection, JMSException> onLost)
             throws JMSException, NamingException, ResourceException {
+        names.lookUpMissing(endpoints);
         CorduroyXAConnectionFactory factory = withOptions(factory());
         CorduroyDestination source;
         try (BrokerCatalog broker = new BrokerCatalog(shared(factory))) {
