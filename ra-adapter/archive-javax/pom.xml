@@ -21,13 +21,6 @@
         <dependency>
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-server</artifactId>
-            <exclusions>
-                <!-- Only the HTTP listener needs it, which the archive lacks. WildFly Preview logs errors for its classes. -->
-                <exclusion>
-                    <groupId>io.micrometer</groupId>
-                    <artifactId>micrometer-registry-prometheus</artifactId>
-                </exclusion>
-            </exclusions>
         </dependency>
         <!-- Into the log of servers that have no SLF4J of their own. -->
         <dependency>
