@@ -105,6 +105,17 @@
         <shrinkwrap.version>1.2.6</shrinkwrap.version>
         <asm.version>9.9.1</asm.version>
         <glassfish.version>7.0.21</glassfish.version>
+        <!-- The modules of that GlassFish are not published separately. -->
+        <glassfish-modules.version>7.0.0</glassfish-modules.version>
+        <tomee.version>9.0.0</tomee.version>
+        <geronimo.version>3.1.5</geronimo.version>
+        <xbean.version>4.22</xbean.version>
+        <wildfly.version>39.0.1.Final</wildfly.version>
+        <!-- As in that WildFly. -->
+        <wildfly-core.version>31.0.3.Final</wildfly-core.version>
+        <jboss-dmr.version>1.7.0.Final</jboss-dmr.version>
+        <jboss-msc.version>1.5.6.Final</jboss-msc.version>
+        <staxmapper.version>1.5.0.Final</staxmapper.version>
 
         <!-- Error Prone 2.43 and later need JDK 21 to run; we build on 17. -->
         <errorprone.version>2.42.0</errorprone.version>

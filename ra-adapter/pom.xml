@@ -15,15 +15,8 @@
         <module>adapter</module>
         <module>archive</module>
         <module>archive-javax</module>
+        <module>wildfly</module>
+        <module>glassfish</module>
+        <module>tomee</module>
     </modules>
-
-    <profiles>
-        <!-- With what only one of the servers needs. -->
-        <profile>
-            <id>servers</id>
-            <modules>
-                <module>tomee</module>
-            </modules>
-        </profile>
-    </profiles>
 </project>

@@ -8,11 +8,24 @@
         <version>${revision}</version>
     </parent>
     <artifactId>corduroy-ra-tomee</artifactId>
-    <name>Corduroy: resource adapter, recovery on TomEE</name>
-    <description>What TomEE lacks to end transactions that a crash of it has left prepared.</description>
+    <name>Corduroy: resource adapter, services for TomEE</name>
+    <description>Makes Corduroy the default provider of TomEE, and enables XA recovery there.</description>
+
+    <properties>
+        <module.name>io.corduroy.ra.tomee</module.name>
+    </properties>
 
     <dependencies>
-        <!-- The server's. -->
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-ra</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>jakarta.jms</groupId>
+            <artifactId>jakarta.jms-api</artifactId>
+            <scope>provided</scope>
+        </dependency>
         <dependency>
             <groupId>jakarta.resource</groupId>
             <artifactId>jakarta.resource-api</artifactId>
@@ -23,10 +36,61 @@
             <artifactId>jakarta.transaction-api</artifactId>
             <scope>provided</scope>
         </dependency>
+        <!-- The server supplies these. The exclusions keep the rest of the server out of the build. -->
         <dependency>
             <groupId>org.apache.tomee</groupId>
             <artifactId>openejb-core</artifactId>
-            <version>9.0.0</version>
+            <version>${tomee.version}</version>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.tomee</groupId>
+            <artifactId>openejb-loader</artifactId>
+            <version>${tomee.version}</version>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.geronimo.components</groupId>
+            <artifactId>geronimo-connector</artifactId>
+            <version>${geronimo.version}</version>
+            <classifier>jakarta</classifier>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.geronimo.components</groupId>
+            <artifactId>geronimo-transaction</artifactId>
+            <version>${geronimo.version}</version>
+            <classifier>jakarta</classifier>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.xbean</groupId>
+            <artifactId>xbean-naming</artifactId>
+            <version>${xbean.version}</version>
             <scope>provided</scope>
         </dependency>
     </dependencies>

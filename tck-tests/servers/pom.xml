@@ -36,6 +36,9 @@
         <resource.adapter>corduroy-ra</resource.adapter>
         <!-- Whether the server itself lets go of an application that is undeployed. -->
         <server.forgets>true</server.forgets>
+        <setup.sources>${project.basedir}/../../../ra-adapter/setup</setup.sources>
+        <!-- Each module assembles its part of the distribution's folder "ra" here, and sets its server up from it. -->
+        <ra.directory>${project.build.directory}/ra</ra.directory>
     </properties>
 
     <dependencyManagement>
@@ -73,6 +76,7 @@
                         </dependenciesToScan>
                         <includes>
                             <include>**/ApplicationServerTest.java</include>
+                            <include>**/DefaultProviderTest.java</include>
                             <include>${tests}</include>
                         </includes>
                         <!-- Each class has the server for itself. -->

@@ -24,8 +24,6 @@
         <admin.port>19248</admin.port>
         <!-- The only one there is, so that Arquillian's container, which cannot stop one by name, finds it. -->
         <domain>domain1</domain>
-        <!-- Of broker.url, for asadmin, to which colons and equals signs belong to properties. -->
-        <broker.escaped-url>corduroy\\://127.0.0.1\\:19750,127.0.0.1\\:19751,127.0.0.1\\:19752?reconnectTimeoutMs\\=10000</broker.escaped-url>
         <server.home>${project.build.directory}/glassfish7</server.home>
         <server.domain>${server.home}/glassfish/domains/${domain}</server.domain>
         <server.deployments>${server.domain}/autodeploy</server.deployments>
@@ -46,6 +44,12 @@
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-ra-archive</artifactId>
             <type>rar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-ra-glassfish</artifactId>
+            <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -99,8 +103,15 @@
                                     <artifactId>corduroy-ra-archive</artifactId>
                                     <version>${project.version}</version>
                                     <type>rar</type>
-                                    <outputDirectory>${project.build.directory}/server</outputDirectory>
+                                    <outputDirectory>${ra.directory}</outputDirectory>
                                     <destFileName>corduroy-ra.rar</destFileName>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>io.corduroy</groupId>
+                                    <artifactId>corduroy-ra-glassfish</artifactId>
+                                    <version>${project.version}</version>
+                                    <outputDirectory>${ra.directory}</outputDirectory>
+                                    <destFileName>corduroy-glassfish.jar</destFileName>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.derby</groupId>
@@ -166,10 +177,18 @@
                                     <replacefilter token="0.0.0.0" value="127.0.0.1"/>
                                     <replacefilter token="&lt;jmx-connector " value="&lt;jmx-connector enabled='false' "/>
                                     <replacefilter token="&lt;network-listener port=" value="&lt;network-listener address='127.0.0.1' port="/>
+                                    <!-- Payara would open a data grid, and report its start to its vendor. -->
+                                    <replacefilter token="&lt;hazelcast-config-specific-configuration"
+                                            value="&lt;phone-home-runtime-configuration enabled='false'/>&lt;hazelcast-config-specific-configuration enabled='false'"/>
                                 </replace>
                                 <replaceregexp file="${server.domain}/config/domain.xml" match="&lt;connector-service "
                                         replace="&lt;jms-service type='EMBEDDED' default-jms-host='default_JMS_host'>&lt;jms-host name='default_JMS_host' host='127.0.0.1' port='${jms.port}'/>&lt;/jms-service>\0"/>
                                 <asadmin>start-domain ${domain}</asadmin>
+                                <copy file="${setup.sources}/glassfish.sh" todir="${ra.directory}"/>
+                                <exec executable="sh" failonerror="true">
+                                    <env key="JAVA_TOOL_OPTIONS" value="-XX:TieredStopAtLevel=1"/>
+                                    <arg line="${ra.directory}/glassfish.sh ${server.home} ${broker.url} --port ${admin.port}"/>
+                                </exec>
                                 <asadmin>multimode --file ${project.build.directory}/server/setup.asadmin</asadmin>
                                 <asadmin>stop-domain ${domain}</asadmin>
                             </target>

@@ -119,6 +119,12 @@
                                     <directory>src/server</directory>
                                     <filtering>true</filtering>
                                 </resource>
+                                <resource>
+                                    <directory>${setup.sources}</directory>
+                                    <includes>
+                                        <include>liberty.xml</include>
+                                    </includes>
+                                </resource>
                             </resources>
                         </configuration>
                     </execution>

@@ -11,7 +11,6 @@
     <name>Corduroy: on TomEE</name>
 
     <properties>
-        <tomee.version>9.0.0</tomee.version>
         <connection.factory>openejb:Resource/jms/corduroy</connection.factory>
         <data.source>openejb:Resource/jdbc/orders</data.source>
         <!-- TomEE passes over the connection factories and administered objects that an application defines. -->
@@ -111,14 +110,14 @@
                                     <artifactId>corduroy-ra-archive</artifactId>
                                     <version>${project.version}</version>
                                     <type>rar</type>
-                                    <outputDirectory>${server.home}/apps</outputDirectory>
+                                    <outputDirectory>${ra.directory}</outputDirectory>
                                     <destFileName>corduroy-ra.rar</destFileName>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>io.corduroy</groupId>
                                     <artifactId>corduroy-ra-tomee</artifactId>
                                     <version>${project.version}</version>
-                                    <outputDirectory>${server.home}/lib</outputDirectory>
+                                    <outputDirectory>${ra.directory}</outputDirectory>
                                     <destFileName>corduroy-tomee.jar</destFileName>
                                 </artifactItem>
                                 <artifactItem>
@@ -152,6 +151,27 @@
                                     <filtering>true</filtering>
                                 </resource>
                             </resources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>setup</id>
+                        <phase>test-compile</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <copy file="${setup.sources}/tomee.sh" todir="${ra.directory}"/>
+                                <exec executable="sh" failonerror="true">
+                                    <arg line="${ra.directory}/tomee.sh ${server.home} ${broker.url}"/>
+                                </exec>
+                            </target>
                         </configuration>
                     </execution>
                 </executions>

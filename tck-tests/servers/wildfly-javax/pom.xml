@@ -28,7 +28,7 @@
         <server.url>http://127.0.0.1:21080</server.url>
         <!-- Recovery looks every two minutes by default. -->
         <recovery.options>-Djboss.tx.node.id=orders -Dcom.arjuna.ats.arjuna.recovery.periodicRecoveryPeriod=5 -Dcom.arjuna.ats.arjuna.recovery.recoveryBackoffPeriod=2</recovery.options>
-        <server.options>-Djboss.socket.binding.port-offset=${port.offset} -Dcorduroy.url=${broker.url} -Dcorduroy.user=${broker.user} -Dcorduroy.password=${broker.password} ${recovery.options}</server.options>
+        <server.options>-Djboss.socket.binding.port-offset=${port.offset} -Dcorduroy.user=${broker.user} -Dcorduroy.password=${broker.password} ${recovery.options}</server.options>
         <server.command>${server.home}/bin/standalone.sh -c standalone-full.xml ${server.options}</server.command>
     </properties>
 
@@ -98,6 +98,12 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-ra-wildfly</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>org.wildfly.arquillian</groupId>
             <artifactId>wildfly-arquillian-container-managed</artifactId>
             <version>${wildfly-arquillian.version}</version>
@@ -164,9 +170,15 @@
                                     <artifactId>corduroy-ra-archive-javax</artifactId>
                                     <version>${project.version}</version>
                                     <type>rar</type>
-                                    <outputDirectory>${server.deployments}</outputDirectory>
-                                    <!-- As the application's beans call it. -->
-                                    <destFileName>corduroy-ra.rar</destFileName>
+                                    <outputDirectory>${ra.directory}</outputDirectory>
+                                    <destFileName>corduroy-ra-javax.rar</destFileName>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>io.corduroy</groupId>
+                                    <artifactId>corduroy-ra-wildfly</artifactId>
+                                    <version>${project.version}</version>
+                                    <outputDirectory>${ra.directory}</outputDirectory>
+                                    <destFileName>corduroy-wildfly.jar</destFileName>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.derby</groupId>
@@ -251,8 +263,34 @@
                     <!-- Those that kill take minutes: -Dtest=KilledServerTest. -->
                     <includes>
                         <include>**/ApplicationServerTest.class</include>
+                        <include>**/DefaultProviderTest.class</include>
                     </includes>
                 </configuration>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>setup</id>
+                        <phase>test-compile</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <concat destfile="${ra.directory}/setup.cli">
+                                    <file file="${setup.sources}/wildfly.cli"/>
+                                    <file file="${project.basedir}/../wildfly/src/test/queues.cli"/>
+                                </concat>
+                                <exec executable="${server.home}/bin/jboss-cli.sh" dir="${ra.directory}" failonerror="true">
+                                    <env key="JAVA_TOOL_OPTIONS" value="-XX:TieredStopAtLevel=1"/>
+                                    <arg line="--file=setup.cli -Durl=${broker.url} -Darchive=corduroy-ra-javax.rar"/>
+                                </exec>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
         </plugins>
     </build>

@@ -11,7 +11,6 @@
     <name>Corduroy: on WildFly</name>
 
     <properties>
-        <wildfly.version>39.0.1.Final</wildfly.version>
         <wildfly-arquillian.version>5.1.0.Final</wildfly-arquillian.version>
         <connection.factory>java:/jms/corduroy</connection.factory>
         <data.source>java:/jdbc/orders</data.source>
@@ -23,7 +22,7 @@
         <server.url>http://127.0.0.1:19080</server.url>
         <!-- Recovery looks every two minutes by default. -->
         <recovery.options>-Djboss.tx.node.id=orders -Dcom.arjuna.ats.arjuna.recovery.periodicRecoveryPeriod=5 -Dcom.arjuna.ats.arjuna.recovery.recoveryBackoffPeriod=2</recovery.options>
-        <server.options>-Djboss.socket.binding.port-offset=${port.offset} -Dcorduroy.url=${broker.url} -Dcorduroy.user=${broker.user} -Dcorduroy.password=${broker.password} ${recovery.options}</server.options>
+        <server.options>-Djboss.socket.binding.port-offset=${port.offset} -Dcorduroy.user=${broker.user} -Dcorduroy.password=${broker.password} ${recovery.options}</server.options>
         <server.command>${server.home}/bin/standalone.sh -c standalone-full.xml ${server.options}</server.command>
     </properties>
 
@@ -37,6 +36,12 @@
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-ra-archive</artifactId>
             <type>rar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-ra-wildfly</artifactId>
+            <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -90,8 +95,15 @@
                                     <artifactId>corduroy-ra-archive</artifactId>
                                     <version>${project.version}</version>
                                     <type>rar</type>
-                                    <outputDirectory>${server.deployments}</outputDirectory>
+                                    <outputDirectory>${ra.directory}</outputDirectory>
                                     <destFileName>corduroy-ra.rar</destFileName>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>io.corduroy</groupId>
+                                    <artifactId>corduroy-ra-wildfly</artifactId>
+                                    <version>${project.version}</version>
+                                    <outputDirectory>${ra.directory}</outputDirectory>
+                                    <destFileName>corduroy-wildfly.jar</destFileName>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.derby</groupId>
@@ -124,6 +136,31 @@
                                     <filtering>true</filtering>
                                 </resource>
                             </resources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>setup</id>
+                        <phase>test-compile</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <concat destfile="${ra.directory}/setup.cli">
+                                    <file file="${setup.sources}/wildfly.cli"/>
+                                    <file file="${project.basedir}/src/test/queues.cli"/>
+                                </concat>
+                                <exec executable="${server.home}/bin/jboss-cli.sh" dir="${ra.directory}" failonerror="true">
+                                    <env key="JAVA_TOOL_OPTIONS" value="-XX:TieredStopAtLevel=1"/>
+                                    <arg line="--file=setup.cli -Durl=${broker.url}"/>
+                                </exec>
+                            </target>
                         </configuration>
                     </execution>
                 </executions>

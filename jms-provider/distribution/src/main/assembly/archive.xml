@@ -27,6 +27,21 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
+            <source>${project.basedir}/../../ra-adapter/wildfly/target/corduroy-wildfly.jar</source>
+            <outputDirectory>ra</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
+            <source>${project.basedir}/../../ra-adapter/glassfish/target/corduroy-glassfish.jar</source>
+            <outputDirectory>ra</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
+            <source>${project.basedir}/../../ra-adapter/tomee/target/corduroy-tomee.jar</source>
+            <outputDirectory>ra</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
             <source>${project.basedir}/../../LICENSE</source>
             <outputDirectory>.</outputDirectory>
             <fileMode>0644</fileMode>
@@ -46,6 +61,12 @@
         </file>
     </files>
     <fileSets>
+        <fileSet>
+            <directory>${project.basedir}/../../ra-adapter/setup</directory>
+            <outputDirectory>ra</outputDirectory>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
         <fileSet>
             <directory>src/main/dist</directory>
             <outputDirectory>.</outputDirectory>

@@ -1,22 +1,25 @@
 <server>
     <featureManager>
-        <feature>connectors-2.1</feature>
-        <feature>messaging-3.1</feature>
-        <feature>mdb-4.0</feature>
         <feature>enterpriseBeansLite-4.0</feature>
         <feature>cdi-4.0</feature>
         <feature>jdbc-4.2</feature>
-        <feature>jndi-1.0</feature>
         <feature>servlet-6.0</feature>
         <!-- Only for Arquillian. -->
         <feature>localConnector-1.0</feature>
     </featureManager>
     <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${http.port}" httpsPort="-1"/>
 
-    <resourceAdapter id="corduroy" location="${server.config.dir}/corduroy-ra.rar">
-        <properties.corduroy Url="${broker.url}" User="${broker.user}" Password="${broker.password}"/>
+    <include location="liberty.xml"/>
+    <variable name="corduroy.url" value="${broker.url}"/>
+    <resourceAdapter id="corduroy">
+        <properties.corduroy User="${broker.user}" Password="${broker.password}"/>
     </resourceAdapter>
-    <jmsConnectionFactory jndiName="jms/corduroy"><properties.corduroy/></jmsConnectionFactory>
+
+    <jmsActivationSpec id="plain/JobBean"><properties.corduroy/></jmsActivationSpec>
+    <jmsActivationSpec id="plain/NoticeBean"><properties.corduroy/></jmsActivationSpec>
+    <jmsActivationSpec id="plain/ConfiguredBean"><properties.corduroy/></jmsActivationSpec>
+    <jmsActivationSpec id="plain/UnnamedBean"><properties.corduroy/></jmsActivationSpec>
+    <jmsQueue id="configured" jndiName="jms/configured"><properties.corduroy queueName="plain.configured"/></jmsQueue>
 
     <!-- For each bean its activation, and its queue or topic under the name that it says. -->
     <jmsActivationSpec id="orders/OrderBean"><properties.corduroy/></jmsActivationSpec>
@@ -25,6 +28,8 @@
     <jmsActivationSpec id="orders/AuditBean"><properties.corduroy/></jmsActivationSpec>
     <jmsActivationSpec id="orders/LooseBean"><properties.corduroy/></jmsActivationSpec>
     <jmsActivationSpec id="orders/OwnTransactionsBean"><properties.corduroy/></jmsActivationSpec>
+    <jmsActivationSpec id="ledger/DepositBean"><properties.corduroy/></jmsActivationSpec>
+    <jmsQueue id="deposits" jndiName="deposits"><properties.corduroy Name="deposits"/></jmsQueue>
     <jmsQueue id="orders" jndiName="orders"><properties.corduroy Name="orders"/></jmsQueue>
     <jmsQueue id="loose" jndiName="loose"><properties.corduroy Name="loose"/></jmsQueue>
     <jmsQueue id="own" jndiName="own"><properties.corduroy Name="own"/></jmsQueue>

@@ -117,7 +117,13 @@ class WalkthroughTest {
         assertThat(Files.getAttribute(folder.resolve("data"), "unix:uid")).isNotEqualTo(0);
         Path home = outside.resolve(name);
         assertThat(List.of(
-                        "ra/corduroy-ra.rar", "ra/corduroy-ra-javax.rar", "docs/security.md", "licenses", "monitoring"))
+                        "ra/corduroy-ra.rar",
+                        "ra/corduroy-ra-javax.rar",
+                        "ra/wildfly.cli",
+                        "ra/corduroy-wildfly.jar",
+                        "docs/security.md",
+                        "licenses",
+                        "monitoring"))
                 .allSatisfy(file -> assertThat(home.resolve(file)).exists());
         assertThat(home.resolve("sbom.cdx.json"))
                 .content()

@@ -1,2 +1,2 @@
-/** XA recovery support for TomEE. */
+/** Makes Corduroy the default provider of TomEE, and enables XA recovery there. */
 package io.corduroy.ra.tomee;

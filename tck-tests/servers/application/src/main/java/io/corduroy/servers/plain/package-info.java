@@ -1,0 +1,2 @@
+/** An application that does not name Corduroy. */
+package io.corduroy.servers.plain;
