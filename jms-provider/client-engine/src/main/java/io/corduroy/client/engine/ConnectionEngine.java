@@ -113,8 +113,7 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
     /** Whether no send or acknowledgment is unconfirmed, no transaction is open, and no consumer holds a message. */
     public boolean isSettled() {
         return registry.sessions().stream().allMatch(SessionState::isIdle)
-                && registry.consumers().stream()
-                        .allMatch(each -> each.claimsExcept(List.of()).isEmpty());
+                && registry.consumers().stream().allMatch(ConsumerState::hasNoMessage);
     }
 
     /** Whether a release of deliveries awaits its response. */

@@ -467,6 +467,11 @@ final class ConsumerState {
         return all.toList();
     }
 
+    /** Whether it neither holds a message nor is returning one. */
+    boolean hasNoMessage() {
+        return held.isEmpty() && releases.stream().allMatch(release -> release.ranges.isEmpty());
+    }
+
     /** The messages that stay claimed when the consumer closes and releases the unseen ones. */
     List<LaneRange> claimsExcept(List<LaneRange> unseen) {
         LaneRangeSet kept = new LaneRangeSet();

@@ -122,6 +122,30 @@ class CloseDuringOutageTest extends OutageFixture {
                 .receive(WAIT_MS);
         proxy.begin(Outage.CLOSED);
         message.acknowledge();
+
+        assertCloseOutlastsTheOutage(connection);
+
+        assertThat(directSession.createConsumer(queue).receiveNoWait()).isNull();
+    }
+
+    @Test
+    void theReturnOfPrefetchedMessagesIsWaitedFor() throws Exception {
+        Connection connection = connect("closeTimeoutMs=60000");
+        send(0, 2, "");
+        connection
+                .createSession(Session.CLIENT_ACKNOWLEDGE)
+                .createConsumer(queue)
+                .receive(WAIT_MS)
+                .acknowledge();
+        proxy.begin(Outage.CLOSED);
+
+        assertCloseOutlastsTheOutage(connection);
+
+        assertThat(directSession.createConsumer(queue).receive(WAIT_MS).getJMSRedelivered())
+                .isFalse();
+    }
+
+    private void assertCloseOutlastsTheOutage(Connection connection) throws Exception {
         FutureTask<Object> closing = new FutureTask<>(() -> {
             connection.close();
             return "closed";
@@ -133,7 +157,6 @@ class CloseDuringOutageTest extends OutageFixture {
         proxy.end();
 
         closing.get();
-        assertThat(directSession.createConsumer(queue).receiveNoWait()).isNull();
     }
 
     @Test
