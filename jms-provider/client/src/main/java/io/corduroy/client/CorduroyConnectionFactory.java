@@ -9,10 +9,13 @@ import io.corduroy.client.oauth.OAuthOptions;
 import io.corduroy.client.oauth.TokenCache;
 import io.corduroy.client.spi.ConnectionRequest;
 import io.corduroy.client.spi.MessagingDomain;
+import io.corduroy.client.url.FactoryArguments;
+import io.corduroy.client.url.ForeignUrls;
 import io.corduroy.client.url.UrlText;
 import io.corduroy.protocol.BooleanText;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.ExceptionListener;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.QueueConnection;
@@ -20,6 +23,8 @@ import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicConnectionFactory;
 import java.io.Serializable;
+import java.net.URI;
+import java.util.Map;
 import java.util.TreeMap;
 import javax.naming.Reference;
 import javax.naming.Referenceable;
@@ -38,8 +43,13 @@ import org.jspecify.annotations.Nullable;
  * <p>A setter overrides the same option in the URL and applies to connections created afterwards. The factory is
  * thread-safe once it is configured.
  */
-public class CorduroyConnectionFactory
-        implements ConnectionFactory, QueueConnectionFactory, TopicConnectionFactory, Referenceable, Serializable {
+public class CorduroyConnectionFactory extends CorduroyMigrationSetters
+        implements ConnectionFactory,
+                QueueConnectionFactory,
+                TopicConnectionFactory,
+                Referenceable,
+                Serializable,
+                AutoCloseable {
     private static final long serialVersionUID = 1L;
 
     /** The URL of a factory that is given none. */
@@ -55,6 +65,10 @@ public class CorduroyConnectionFactory
     private final TreeMap<String, String> options = new TreeMap<>();
     private @Nullable CorduroyTokenProvider tokenProvider;
     private @Nullable CorduroyConnectionListener connectionListener;
+    private @Nullable ExceptionListener exceptionListener;
+
+    /** The values of the inherited setters. They are kept untranslated, because some depend on each other and on the URL. */
+    private @Nullable TreeMap<String, String> foreignOptions;
 
     /** Keeps the token between connections. */
     private transient volatile @Nullable TokenCache tokens;
@@ -71,6 +85,63 @@ public class CorduroyConnectionFactory
      */
     public CorduroyConnectionFactory(String url) {
         this.url = checked(url);
+    }
+
+    /** Like {@link #CorduroyConnectionFactory(String)}. */
+    public CorduroyConnectionFactory(URI url) {
+        this(url.toString());
+    }
+
+    /**
+     * Creates a factory with credentials, in Artemis's order (URL, user, password) or in that of Classic and Qpid (user, password,
+     * URL). It is Artemis's order if the first argument looks like a URL or an address. The user and the password may be null.
+     *
+     * @throws IllegalArgumentException if the URL is invalid; the message never quotes the second or third argument
+     */
+    public CorduroyConnectionFactory(
+            @Nullable String urlOrUser, @Nullable String userOrPassword, @Nullable String passwordOrUrl) {
+        if (urlOrUser != null && FactoryArguments.isUrl(urlOrUser)) {
+            this.url = checked(urlOrUser);
+            putCredentials(userOrPassword, passwordOrUrl);
+        } else {
+            this.url = checkedWithoutQuoting(String.valueOf(passwordOrUrl));
+            putCredentials(urlOrUser, userOrPassword);
+        }
+    }
+
+    /** Creates a factory with credentials, which may be null. */
+    public CorduroyConnectionFactory(@Nullable String user, @Nullable String password, URI url) {
+        this(url);
+        putCredentials(user, password);
+    }
+
+    /**
+     * Creates a factory for {@link #DEFAULT_URL} with credentials, as in Qpid.
+     *
+     * @throws IllegalArgumentException if the user looks like a URL
+     */
+    public CorduroyConnectionFactory(@Nullable String user, @Nullable String password) {
+        this();
+        if (FactoryArguments.isUrl(user)) {
+            throw new IllegalArgumentException("expected (user, password), but the first argument looks like a URL");
+        }
+        putCredentials(user, password);
+    }
+
+    private void putCredentials(@Nullable String user, @Nullable String password) {
+        options.compute("user", (name, former) -> user);
+        options.compute("password", (name, former) -> password);
+    }
+
+    @SuppressWarnings("UnusedException") // its message quotes the text, which may be a password
+    private static String checkedWithoutQuoting(String url) {
+        try {
+            return checked(url);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "expected (url, user, password) or (user, password, url), but neither the first nor the"
+                            + " last argument is a valid broker URL; pass the URL to setUrl to see what is wrong with it");
+        }
     }
 
     private static String checked(String url) {
@@ -95,7 +166,7 @@ public class CorduroyConnectionFactory
         try {
             parsed = BrokerUrl.parse(url);
             merged.putAll(parsed.options());
-            merged.putAll(options);
+            merged.putAll(optionsOfSetters());
             all = ClientOptions.of(merged);
             tokens = OAuthOptions.tokensOf(merged, tokenProvider).orElse(null);
         } catch (IllegalArgumentException e) {
@@ -182,21 +253,41 @@ public class CorduroyConnectionFactory
     }
 
     /**
-     * Sets any URL option by name. The value is not percent-encoded.
+     * Sets any URL option by name. The value is not percent-encoded; null removes a value that was set here.
      *
      * @throws IllegalArgumentException if the option is unknown or the value is out of range
      */
-    public void setOption(String name, String value) {
+    public void setOption(String name, @Nullable String value) {
+        if (value == null) {
+            ClientOptions.requireKnown(name);
+            options.remove(name);
+            return;
+        }
         TreeMap<String, String> changed = new TreeMap<>(options);
         changed.put(name, value);
         ClientOptions.of(changed);
         options.put(name, value);
     }
 
+    @Override
+    final void setForeignOption(String name, @Nullable Object value) {
+        TreeMap<String, String> changed = foreignOptions == null ? new TreeMap<>() : new TreeMap<>(foreignOptions);
+        changed.compute(name, (key, former) -> value == null ? null : value.toString());
+        ClientOptions.of(ForeignUrls.changesBy(changed, url));
+        foreignOptions = changed;
+    }
+
+    private Map<String, String> optionsOfSetters() {
+        Map<String, String> all =
+                new TreeMap<>(foreignOptions == null ? Map.of() : ForeignUrls.changesBy(foreignOptions, url));
+        all.putAll(options);
+        return all;
+    }
+
     /** Returns the effective value of an option: from a setter, else from the URL, else the default. */
     public String getOption(String name) {
         ClientOptions.requireKnown(name);
-        String own = options.get(name);
+        String own = optionsOfSetters().get(name);
         if (own != null) {
             return own;
         }
@@ -207,7 +298,8 @@ public class CorduroyConnectionFactory
     /** Returns whether an option is set explicitly, by a setter or in the URL. */
     public boolean hasOption(String name) {
         ClientOptions.requireKnown(name);
-        return options.containsKey(name) || BrokerUrl.parse(url).options().containsKey(name);
+        return optionsOfSetters().containsKey(name)
+                || BrokerUrl.parse(url).options().containsKey(name);
     }
 
     /** Returns the user name; empty for anonymous connections. */
@@ -216,12 +308,52 @@ public class CorduroyConnectionFactory
     }
 
     /** Sets the user name for connections that are created without credentials. */
-    public void setUser(String user) {
+    public void setUser(@Nullable String user) {
         setOption("user", user);
     }
 
+    /** Same as {@link #getUrl}, as Classic and Artemis name it. */
+    public String getBrokerURL() {
+        return getUrl();
+    }
+
+    /** Same as {@link #setUrl}, as Classic and Artemis name it. */
+    public void setBrokerURL(String newUrl) {
+        setUrl(newUrl);
+    }
+
+    /** Same as {@link #getUrl}, as Qpid names it. */
+    public String getRemoteURI() {
+        return getUrl();
+    }
+
+    /** Same as {@link #setUrl}, as Qpid names it. */
+    public void setRemoteURI(String newUrl) {
+        setUrl(newUrl);
+    }
+
+    /** Same as {@link #getUser}, as Classic names it. */
+    public String getUserName() {
+        return getUser();
+    }
+
+    /** Same as {@link #setUser}, as Classic names it. */
+    public void setUserName(@Nullable String user) {
+        setUser(user);
+    }
+
+    /** Same as {@link #getUser}, as Qpid names it. */
+    public String getUsername() {
+        return getUser();
+    }
+
+    /** Same as {@link #setUser}, as Qpid names it. */
+    public void setUsername(@Nullable String user) {
+        setUser(user);
+    }
+
     /** Sets the user's password. */
-    public void setPassword(String password) {
+    public void setPassword(@Nullable String password) {
         setOption("password", password);
     }
 
@@ -247,13 +379,23 @@ public class CorduroyConnectionFactory
         connectionListener = listener;
     }
 
+    /** Returns the exception listener that new connections start with; null if none is set. */
+    public @Nullable ExceptionListener getExceptionListener() {
+        return exceptionListener;
+    }
+
+    /** Sets the exception listener that new connections start with. The limits of {@link #setConnectionListener} apply. */
+    public void setExceptionListener(@Nullable ExceptionListener listener) {
+        exceptionListener = listener;
+    }
+
     /** Returns the JMS client ID; empty if none is set. */
     public String getClientID() {
         return getOption("clientID");
     }
 
     /** Sets the JMS client ID. Only one connection at a time can use it, unless {@link #setSharedLink} is on. */
-    public void setClientID(String clientId) {
+    public void setClientID(@Nullable String clientId) {
         setOption("clientID", clientId);
     }
 
@@ -390,15 +532,19 @@ public class CorduroyConnectionFactory
             throw new IllegalStateException(
                     "a JNDI reference cannot hold a token provider; name its class in the option oauth.tokenProvider");
         }
-        if (connectionListener != null) {
+        if (connectionListener != null || exceptionListener != null) {
             throw new IllegalStateException(
-                    "a JNDI reference cannot hold a connection listener; set it after the lookup");
+                    "a JNDI reference cannot hold a connection listener or an exception listener; set it after the lookup");
         }
         Class<?> type = this instanceof CorduroyXAConnectionFactory
                 ? CorduroyXAConnectionFactory.class
                 : CorduroyConnectionFactory.class;
-        return JndiReferences.toFactory(type, getUrl(), options);
+        return JndiReferences.toFactory(type, getUrl(), optionsOfSetters());
     }
+
+    /** Exists for code that closes Artemis's factory. This factory holds no resources, and its connections stay open. */
+    @Override
+    public void close() {}
 
     /** Returns a description with the URL, passwords masked. */
     @Override

@@ -17,6 +17,7 @@ import jakarta.jms.XAQueueConnectionFactory;
 import jakarta.jms.XASession;
 import jakarta.jms.XATopicConnection;
 import jakarta.jms.XATopicConnectionFactory;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,27 @@ public class CorduroyXAConnectionFactory extends CorduroyConnectionFactory
      */
     public CorduroyXAConnectionFactory(String url) {
         super(url);
+    }
+
+    /** See {@link CorduroyConnectionFactory#CorduroyConnectionFactory(URI)}. */
+    public CorduroyXAConnectionFactory(URI url) {
+        super(url);
+    }
+
+    /** See {@link CorduroyConnectionFactory#CorduroyConnectionFactory(String, String, String)}. */
+    public CorduroyXAConnectionFactory(
+            @Nullable String urlOrUser, @Nullable String userOrPassword, @Nullable String passwordOrUrl) {
+        super(urlOrUser, userOrPassword, passwordOrUrl);
+    }
+
+    /** See {@link CorduroyConnectionFactory#CorduroyConnectionFactory(String, String, URI)}. */
+    public CorduroyXAConnectionFactory(@Nullable String user, @Nullable String password, URI url) {
+        super(user, password, url);
+    }
+
+    /** See {@link CorduroyConnectionFactory#CorduroyConnectionFactory(String, String)}. */
+    public CorduroyXAConnectionFactory(@Nullable String user, @Nullable String password) {
+        super(user, password);
     }
 
     private XAConnection openXA(@Nullable String user, @Nullable String password, MessagingDomain domain)

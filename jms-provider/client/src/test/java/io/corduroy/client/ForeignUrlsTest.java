@@ -69,7 +69,8 @@ class ForeignUrlsTest {
     void isReadAs(String theirs, String ours) {
         assertThat(ForeignUrls.toOurs(theirs)).contains(ours);
         assertThat(BrokerUrl.parse(theirs))
-                .isEqualTo(BrokerUrl.parse(ours + (ours.contains("?") ? "&" : "?") + "routing=true"));
+                .isEqualTo(BrokerUrl.parse(ours + (ours.contains("?") ? "&" : "?") + "routing=true"
+                        + (ForeignUrls.mayBeClassic(theirs) ? "&strictPropertyNames=false" : "")));
         assertThat(new CorduroyConnectionFactory(theirs).getUrl()).isEqualTo(theirs);
     }
 

@@ -233,6 +233,68 @@ class MigratedApplicationTest {
         }
     }
 
+    /** Sends a text, and returns the oldest one without consuming it. */
+    private static String sendAndPeek(String url, String text) {
+        try (JMSContext context = factory(url).createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
+            context.createProducer().send(context.createQueue("q"), text);
+            return context.createConsumer(context.createQueue("q")).receiveBody(String.class, WAIT_MS);
+        }
+    }
+
+    @Test
+    void aSystemPropertyStopsAVmBrokerWithItsLastConnection() throws JMSException {
+        String url = "vm://tests?broker.persistent=false&broker.useJmx=false";
+        System.setProperty("corduroy.vm.keep-open", "false");
+        try {
+            Connection last = connect(url);
+            sendAndPeek(url, "first");
+            assertThat(sendAndPeek("vm://tests?create=false", "second")).isEqualTo("first");
+
+            last.close();
+
+            assertThat(sendAndPeek(url, "third")).isEqualTo("third");
+        } finally {
+            System.clearProperty("corduroy.vm.keep-open");
+        }
+    }
+
+    @Test
+    void theNextUrlConfiguresAVmBrokerThatHasStopped(@TempDir Path directory) {
+        String url = "vm://again?node.keep-open=false&broker.dataDirectory=" + directory;
+        sendAndPeek(url + "&broker.persistent=false", "discarded");
+        sendAndPeek(url, "stored");
+
+        assertThat(sendAndPeek(url, "later")).isEqualTo("stored");
+    }
+
+    @Test
+    void aClassicUrlAllowsClassicsPropertyNames() throws JMSException {
+        try (Connection connection = connect("tcp://HOST")) {
+            Session session = connection.createSession();
+            Message message = session.createMessage();
+            message.setStringProperty("content-type", "text");
+
+            assertThat(roundTrip(session, message).getStringProperty("content-type"))
+                    .isEqualTo("text");
+        }
+        assertThat(List.of("corduroy://HOST", "tcp://HOST?ha=true", "tcp://HOST?strictPropertyNames=true"))
+                .allMatch(url -> factory(url).getOption("strictPropertyNames").equals("true"));
+    }
+
+    @Test
+    void aFactoryThatIsBuiltAsForAnotherBrokerConnects() throws JMSException {
+        try (CorduroyConnectionFactory factory = new CorduroyConnectionFactory("tcp://" + address, "shop", "secret")) {
+            factory.setClientID(null);
+            factory.setTrustAllPackages(false);
+            factory.setTrustedPackages(List.of("com.acme"));
+            factory.setExceptionListener(failure -> {});
+
+            try (Connection connection = factory.createConnection()) {
+                assertThat(connection.getExceptionListener()).isNotNull().isSameAs(factory.getExceptionListener());
+            }
+        }
+    }
+
     @Test
     void onlyTheOptionKeepsTheJvmAliveAndOnlyUntilClose() throws Exception {
         Connection plain = connect("tcp://HOST");

@@ -96,6 +96,9 @@ public record BrokerUrl(
         Map<String, String> nodeOptions = new LinkedHashMap<>();
         if (translated.isPresent()) {
             options.put(RoutingMode.OPTION, "true");
+            if (ForeignUrls.mayBeClassic(written)) {
+                options.put("strictPropertyNames", "false");
+            }
         }
         for (Map.Entry<String, String> option :
                 query(question < 0 ? "" : url.substring(question + 1)).entrySet()) {

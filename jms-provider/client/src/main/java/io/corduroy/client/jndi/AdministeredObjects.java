@@ -4,10 +4,13 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.CorduroyTopic;
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.naming.JndiReferences;
+import io.corduroy.client.url.ForeignOptions;
 import java.util.Enumeration;
 import java.util.Hashtable;
 import java.util.Map;
+import java.util.TreeMap;
 import javax.naming.Context;
 import javax.naming.Name;
 import javax.naming.NamingException;
@@ -76,15 +79,20 @@ public final class AdministeredObjects implements ObjectFactory {
     }
 
     private static CorduroyConnectionFactory configured(CorduroyConnectionFactory factory, Reference reference) {
+        Map<String, String> classic = new TreeMap<>();
         for (Enumeration<RefAddr> all = reference.getAll(); all.hasMoreElements(); ) {
             RefAddr each = all.nextElement();
             String value = String.valueOf(each.getContent());
-            if (each.getType().equals(JndiReferences.URL)) {
+            if (each.getType().equals(JndiReferences.URL) || each.getType().equals("brokerURL")) {
                 factory.setUrl(value);
+            } else if (ClientOptions.defaultOf(each.getType()).isEmpty()
+                    && ForeignOptions.isFactoryProperty(each.getType())) {
+                classic.put(each.getType(), value);
             } else if (!isContainers(each.getType())) {
                 factory.setOption(each.getType(), value);
             }
         }
+        ForeignOptions.ofFactoryProperties(classic).forEach(factory::setOption);
         return factory;
     }
 

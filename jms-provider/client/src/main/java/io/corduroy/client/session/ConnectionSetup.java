@@ -58,6 +58,9 @@ public record ConnectionSetup(
                 request.factory() instanceof CorduroyConnectionFactory factory ? factory.getConnectionListener() : null;
         C connection = kind.apply(new ConnectionSetup(
                 client, clientId, options, allowList, request.domain(), request.temporaryFactory(), listener));
+        if (request.factory() instanceof CorduroyConnectionFactory factory) {
+            connection.exceptions.listener = factory.getExceptionListener();
+        }
         client.add(connection);
         return connection;
     }

@@ -17,6 +17,7 @@ public final class ForeignOptions {
     private static final Pattern SSL_ENABLED = Pattern.compile("(?:\\w+\\.)*sslenabled");
 
     private final Map<String, String> translated = new LinkedHashMap<>();
+    private final List<Map.Entry<String, String>> given = new ArrayList<>();
     private final ForeignValues values = new ForeignValues();
     private final List<String> rejected = new ArrayList<>();
     private final Consumer<String> warnings;
@@ -47,11 +48,15 @@ public final class ForeignOptions {
                 options.rejected.add(name);
             }
         });
-        if (!options.rejected.isEmpty()) {
+        return options.ofProperties();
+    }
+
+    private Map<String, String> ofProperties() {
+        if (!rejected.isEmpty()) {
             throw new IllegalArgumentException(
-                    "unsupported properties: " + String.join(", ", options.rejected) + "; see docs/migration.md");
+                    "unsupported properties: " + String.join(", ", rejected) + "; see docs/migration.md");
         }
-        return options.toOurs(false);
+        return toOurs(false);
     }
 
     /**
@@ -82,7 +87,20 @@ public final class ForeignOptions {
         return name.toLowerCase(Locale.ROOT);
     }
 
+    /** The Corduroy options that change if these foreign options are added, or replace those of the same name. */
+    Map<String, String> changesBy(Map<String, String> overrides) {
+        ForeignOptions changed = new ForeignOptions(warnings);
+        given.stream()
+                .filter(option -> overrides.keySet().stream().noneMatch(option.getKey()::equalsIgnoreCase))
+                .forEach(option -> changed.add(option.getKey(), option.getValue()));
+        overrides.forEach(changed::add);
+        Map<String, String> ours = changed.ofProperties();
+        ours.entrySet().removeAll(toOurs(false).entrySet());
+        return ours;
+    }
+
     void add(String name, String value) {
+        given.add(Map.entry(name, value));
         String shown = UrlText.withoutPasswords(name + "=" + UrlText.encode(value));
         try {
             if (!accept(name, value)) {

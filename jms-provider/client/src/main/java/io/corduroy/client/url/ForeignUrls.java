@@ -50,20 +50,38 @@ public final class ForeignUrls {
     }
 
     static Optional<String> toOurs(String url, Consumer<String> warnings) {
-        String text = url.strip();
-        Matcher failover = FAILOVER.matcher(text);
+        return new ForeignUrls(url.strip(), warnings).translate();
+    }
+
+    /**
+     * Returns the Corduroy options that change if foreign options are added to a URL of any syntax.
+     *
+     * @throws IllegalArgumentException if an option is unsupported
+     */
+    public static Map<String, String> changesBy(Map<String, String> overrides, String url) {
+        ForeignUrls parsed = new ForeignUrls(url.strip(), UrlWarnings::once);
+        parsed.translate();
+        return parsed.options.changesBy(overrides);
+    }
+
+    /** Whether a foreign URL could be one of Classic. */
+    public static boolean mayBeClassic(String url) {
+        return !ONLY_ARTEMIS.matcher(url.strip()).matches();
+    }
+
+    private Optional<String> translate() {
+        Matcher failover = FAILOVER.matcher(url);
         if (failover.lookingAt()) {
-            return Optional.of(new ForeignUrls(text, warnings).remote(text.substring(failover.end()), true));
+            return Optional.of(remote(url.substring(failover.end()), true));
         }
-        if (text.startsWith(VM)) {
-            return Optional.of(new ForeignUrls(text, warnings).embedded());
+        if (url.startsWith(VM)) {
+            return Optional.of(embedded());
         }
-        if (text.startsWith("vm:")) {
-            throw new ForeignUrls(text, warnings)
-                    .invalid("is not supported, expected vm://name or vm://name?broker.persistent=false");
+        if (url.startsWith("vm:")) {
+            throw invalid("is not supported, expected vm://name or vm://name?broker.persistent=false");
         }
-        boolean isForeign = text.startsWith("(") || (isAddress(text) && !text.startsWith("corduroy"));
-        return isForeign ? Optional.of(new ForeignUrls(text, warnings).remote(text, false)) : Optional.empty();
+        boolean isForeign = url.startsWith("(") || (isAddress(url) && !url.startsWith("corduroy"));
+        return isForeign ? Optional.of(remote(url, false)) : Optional.empty();
     }
 
     /** Whether an Artemis URL asks JNDI for an XA factory, as {@code type=XA_CF} does. */
@@ -99,6 +117,9 @@ public final class ForeignUrls {
             schemes.add(schemeOf(address));
             hosts.add(readAddress(address));
         }
+        if (options.values().has("node.keep-open")) {
+            throw invalid("has the option node.keep-open, but names no embedded broker");
+        }
         Map<String, String> ours = options.toOurs(failover);
         boolean tls = usesTls(schemes, ours);
         if (options.disablesTls()) {
@@ -129,11 +150,14 @@ public final class ForeignUrls {
             throw invalid("asks for TLS, but names an embedded broker");
         }
         ForeignValues values = options.values();
-        boolean persistent = values.flag("broker.persistent", !name.matches("\\d+") && values.flag("create", true));
+        boolean startedByUrl = !name.matches("\\d+") && values.flag("create", true);
+        boolean persistent = values.flag("broker.persistent", startedByUrl);
         String directory = persistent ? values.text("broker.datadirectory", "corduroy-data") + "/" + name : "";
         Map<String, String> ours = options.toOurs(false);
         ours.put("node.name", VmBrokers.NAME_PREFIX + name);
-        ours.put("node.keep-open", "true");
+        ours.put(
+                "node.keep-open",
+                Boolean.toString(values.flag("node.keep-open", !startedByUrl || VmBrokers.keepsOpenByDefault())));
         return result("corduroy:embedded:" + UrlText.encode(directory), ours);
     }
 
@@ -193,7 +217,7 @@ public final class ForeignUrls {
                     + "; see docs/migration.md, or to go without them write \"" + UrlText.withoutPasswords(translated)
                     + "\"");
         }
-        if (!ONLY_ARTEMIS.matcher(url).matches()) {
+        if (mayBeClassic(url)) {
             ForeignRedelivery.warnIfUnstated(ours, warnings);
         }
         return translated;

@@ -13,6 +13,7 @@ final class ForeignValues {
             POLICY + "useexponentialbackoff",
             ForeignRedelivery.NON_BLOCKING,
             "broker.persistent",
+            "node.keep-open",
             "create");
     private static final Set<String> FACTORS = Set.of(
             "reconnectdelayexponent", "backoffmultiplier", "retryintervalmultiplier", POLICY + "backoffmultiplier");

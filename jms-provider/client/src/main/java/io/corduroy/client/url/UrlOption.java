@@ -95,7 +95,7 @@ public record UrlOption(String name, String defaultValue, String description) {
                     "strictPropertyNames",
                     "true",
                     "Whether property names must be selector identifiers. Set it to false for names such as "
-                            + "content-type."),
+                            + "content-type. With a URL that may be Classic's, the default is false."),
             new UrlOption(
                     "routing",
                     "",

@@ -1,10 +1,17 @@
 package io.corduroy.client.url;
 
+import io.corduroy.protocol.BooleanText;
 import io.corduroy.protocol.EmbeddedNodes;
+import io.corduroy.protocol.frame.Frame;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.Log;
+import io.corduroy.transport.Loop;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** Makes all {@code vm://NAME} URLs of a name reach one broker. As in ActiveMQ, the first connection configures it. */
 public final class VmBrokers {
@@ -12,9 +19,16 @@ public final class VmBrokers {
     static final String NAME_PREFIX = "vm:";
 
     private static final Log LOG = Log.of(VmBrokers.class);
-    private static final Map<String, String> DIRECTORIES = new HashMap<>(); // guarded by itself
+    private static final String KEEP_OPEN_PROPERTY = "corduroy.vm.keep-open";
+    private static final Map<String, Running> RUNNING = new HashMap<>(); // guarded by itself
 
     private VmBrokers() {}
+
+    /** Classic stops the broker with its last connection. That is no default here, because programs rely on the messages staying. */
+    static boolean keepsOpenByDefault() {
+        return BooleanText.require(
+                "the system property " + KEEP_OPEN_PROPERTY, System.getProperty(KEEP_OPEN_PROPERTY, "true"));
+    }
 
     /** Like {@link EmbeddedNodes#open}, but a {@code vm://} broker keeps the directory it was started with. */
     public static EmbeddedNodes.Share open(EmbeddedNodes nodes, String directory, Map<String, String> options)
@@ -23,12 +37,48 @@ public final class VmBrokers {
         if (!name.startsWith(NAME_PREFIX)) {
             return nodes.open(directory, options);
         }
-        synchronized (DIRECTORIES) {
-            EmbeddedNodes.Share share = nodes.open(DIRECTORIES.getOrDefault(name, directory), options);
-            if (DIRECTORIES.putIfAbsent(name, directory) == null && directory.isEmpty()) {
-                LOG.warn("embedded broker {} keeps messages in memory only; broker.persistent=true stores them", name);
+        boolean keptOpen = Boolean.parseBoolean(options.get("keep-open"));
+        synchronized (RUNNING) {
+            Running broker = RUNNING.getOrDefault(name, new Running(name, directory, keptOpen, new HashSet<>()));
+            EmbeddedNodes.Share share = nodes.open(broker.directory(), options);
+            broker.shares().add(share);
+            if (RUNNING.putIfAbsent(name, broker) == null && directory.isEmpty() && keptOpen) {
+                LOG.warn(
+                        "embedded broker {} keeps messages in memory only, until the JVM exits; broker.persistent=true stores them,"
+                                + " and node.keep-open=false discards them with the last connection, as ActiveMQ Classic does",
+                        name);
             }
-            return share;
+            return new Handle(broker, share);
+        }
+    }
+
+    private record Running(String name, String directory, boolean keptOpen, Set<EmbeddedNodes.Share> shares) {}
+
+    /** Frees the name when its broker stops, so that the next URL configures a new one. */
+    private record Handle(Running broker, EmbeddedNodes.Share share) implements EmbeddedNodes.Share {
+        @Override
+        public Link<Frame> connect(Loop loop, LinkHandler<Frame> handler) {
+            return share.connect(loop, handler);
+        }
+
+        @Override
+        public long clockOffsetMs() {
+            return share.clockOffsetMs();
+        }
+
+        @Override
+        public boolean isRestartable() {
+            return share.isRestartable();
+        }
+
+        @Override
+        public void close() {
+            synchronized (RUNNING) {
+                if (broker.shares().remove(share) && broker.shares().isEmpty() && !broker.keptOpen()) {
+                    RUNNING.remove(broker.name());
+                }
+                share.close();
+            }
         }
     }
 }
