@@ -261,6 +261,16 @@
             </dependency>
             <dependency>
                 <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-client-javax-shaded</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-client-shaded</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
                 <artifactId>corduroy-ra</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -20,6 +20,7 @@
         <module>client-engine</module>
         <module>client</module>
         <module>client-javax</module>
+        <module>client-shaded</module>
         <module>http</module>
         <module>kafka</module>
         <module>gateway</module>

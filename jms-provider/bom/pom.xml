@@ -74,6 +74,16 @@
             </dependency>
             <dependency>
                 <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-client-javax-shaded</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-client-shaded</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
                 <artifactId>corduroy-http</artifactId>
                 <version>${project.version}</version>
             </dependency>

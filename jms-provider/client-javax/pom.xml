@@ -24,17 +24,10 @@
             <artifactId>corduroy-client</artifactId>
             <scope>provided</scope>
         </dependency>
+        <!-- It brings the transport. Declared here, that would put our Netty ahead of the application's; see the transport's decisions/0001. -->
         <dependency>
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-client-engine</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.corduroy</groupId>
-            <artifactId>corduroy-protocol</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.corduroy</groupId>
-            <artifactId>corduroy-transport</artifactId>
         </dependency>
         <!-- Version 2 of it is javax.jms. -->
         <dependency>

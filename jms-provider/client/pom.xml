@@ -16,17 +16,10 @@
     </properties>
 
     <dependencies>
+        <!-- It brings the transport. Declared here, that would put our Netty ahead of the application's; see the transport's decisions/0001. -->
         <dependency>
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-client-engine</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.corduroy</groupId>
-            <artifactId>corduroy-protocol</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.corduroy</groupId>
-            <artifactId>corduroy-transport</artifactId>
         </dependency>
         <dependency>
             <groupId>jakarta.jms</groupId>

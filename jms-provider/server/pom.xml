@@ -20,13 +20,16 @@
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-broker</artifactId>
         </dependency>
+        <!-- It brings the transport. Declared here, that would put our Netty ahead of the application's; see the transport's decisions/0001. -->
         <dependency>
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-client-engine</artifactId>
         </dependency>
         <dependency>
-            <groupId>io.corduroy</groupId>
-            <artifactId>corduroy-transport</artifactId>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-transport-native-epoll</artifactId>
+            <classifier>linux-x86_64</classifier>
+            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>io.corduroy</groupId>

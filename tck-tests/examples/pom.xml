@@ -42,6 +42,14 @@
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-client-javax</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client-javax-shaded</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client-shaded</artifactId>
+        </dependency>
         <!-- The server for the runs over TCP. -->
         <dependency>
             <groupId>io.corduroy</groupId>
@@ -85,6 +93,8 @@
                             <useManifestOnlyJar>false</useManifestOnlyJar>
                             <classpathDependencyExcludes>
                                 <exclude>io.corduroy:corduroy-client-javax</exclude>
+                                <exclude>io.corduroy:corduroy-client-javax-shaded</exclude>
+                                <exclude>io.corduroy:corduroy-client-shaded</exclude>
                             </classpathDependencyExcludes>
                             <systemPropertyVariables>
                                 <examples.jdk>${examples.jdk}</examples.jdk>

@@ -4,7 +4,7 @@ module io.corduroy.transport {
     requires io.netty.common;
     requires io.netty.handler;
     requires io.netty.transport;
-    requires io.netty.transport.classes.epoll;
+    requires static io.netty.transport.classes.epoll;
     requires java.net.http;
     requires org.slf4j;
     requires static org.jspecify;

@@ -37,9 +37,8 @@ final class EventLoopGroups {
     /** Netty 4.1 gives tasks as much time as I/O took, so its turns are short without help. */
     @SuppressWarnings("deprecation") // the replacements exist in 4.2 only
     private static EventLoopGroup startOnNetty41(Sockets sockets, int count, ThreadFactory threads) {
-        // For a conditional expression, javac 25 records the common superclass, which only 4.2 has.
         if (sockets == Sockets.EPOLL) {
-            return new io.netty.channel.epoll.EpollEventLoopGroup(count, threads);
+            return EpollSockets.startOnNetty41(count, threads);
         }
         return new io.netty.channel.nio.NioEventLoopGroup(count, threads);
     }

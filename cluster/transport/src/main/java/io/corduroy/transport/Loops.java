@@ -60,6 +60,7 @@ public final class Loops implements AutoCloseable {
         if (count < 1) {
             throw new IllegalArgumentException("a loop count of " + count + ", at least 1 is needed");
         }
+        NettyVersions.warnOnceIfMixed();
         LoopFailure failure = new LoopFailure(onFailure);
         EventLoopGroup group = EventLoopGroups.start(sockets, count, daemonThreads(name, failure), failure);
         return new Loops(group, sockets, failure);

@@ -2,7 +2,6 @@ package io.corduroy.transport;
 
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -12,19 +11,17 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
  * calls for each message and a wake-up for each task; the JDK's elsewhere.
  */
 enum Sockets {
-    EPOLL(EpollServerSocketChannel.class),
-    NIO(NioServerSocketChannel.class);
+    EPOLL,
+    NIO;
 
     private static final Log LOG = Log.of(Sockets.class);
 
-    final Class<? extends ServerSocketChannel> listening;
-
-    Sockets(Class<? extends ServerSocketChannel> listening) {
-        this.listening = listening;
+    Class<? extends ServerSocketChannel> listening() {
+        return this == EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
     SocketChannel newChannel() {
-        return this == EPOLL ? new EpollSocketChannel() : new JdkChannel();
+        return this == EPOLL ? EpollSockets.newChannel() : new JdkChannel();
     }
 
     /** The default of this process. */
@@ -37,6 +34,15 @@ enum Sockets {
         static final Sockets SOCKETS = choose();
 
         private static Sockets choose() {
+            try {
+                return chooseWithEpollModule();
+            } catch (LinkageError e) {
+                LOG.debug("using JDK sockets: Netty's epoll module is missing or does not fit: {}", e.toString());
+                return NIO;
+            }
+        }
+
+        private static Sockets chooseWithEpollModule() {
             if (!isAlone() || !mayLoadLibraries()) {
                 LOG.debug(
                         "using JDK sockets: epoll needs Netty on the class path, and --enable-native-access=ALL-UNNAMED");

@@ -93,7 +93,7 @@ public final class TcpTransport<F> {
         RefusalLog refusals = new RefusalLog();
         ChannelFuture bound = KeepAlive.enable(new ServerBootstrap(), loops.sockets())
                 .group(loops.group())
-                .channel(loops.sockets().listening)
+                .channel(loops.sockets().listening())
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .handler(limit.gate(refusals))
                 .childOption(ChannelOption.TCP_NODELAY, options.tcpNoDelay())

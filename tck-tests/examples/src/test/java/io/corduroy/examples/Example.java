@@ -18,7 +18,7 @@ record Example(Path directory) {
     private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
     private static final String SERIAL_GC = "-XX:+UseSerialGC";
 
-    static Example build(String name, Path repository) throws IOException, InterruptedException {
+    static Example build(String name, Path repository, String... options) throws IOException, InterruptedException {
         Path source = Path.of("src/applications", name);
         Path copy = Files.createTempDirectory(Path.of("target").toAbsolutePath(), name + "-")
                 .resolve(name);
@@ -36,6 +36,7 @@ record Example(Path directory) {
                 "-Djvm=" + java(),
                 "-DargLine=" + QUICK_START + " " + SERIAL_GC,
                 "package"));
+        command.addAll(List.of(options));
         String settings = System.getProperty("examples.settings", "");
         if (Files.isRegularFile(Path.of(settings))) {
             command.addAll(List.of("--settings", settings));
@@ -50,8 +51,13 @@ record Example(Path directory) {
 
     /** Runs the selected JDK's {@code java}, which has to exit by itself with status 0, and returns its output. */
     String run(String... arguments) throws IOException, InterruptedException {
+        return runOn(java(), arguments);
+    }
+
+    /** Like {@link #run}, with another {@code java}. */
+    String runOn(String java, String... arguments) throws IOException, InterruptedException {
         return execute(
-                Stream.concat(Stream.of(java(), QUICK_START, SERIAL_GC), Stream.of(arguments))
+                Stream.concat(Stream.of(java, QUICK_START, SERIAL_GC), Stream.of(arguments))
                         .toList(),
                 Duration.ofMinutes(3));
     }

@@ -1,18 +1,25 @@
 package io.corduroy.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.transport.LocalPorts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each application runs with the library versions of its own parent POM, once embedded and once over TCP. */
 @Tag("slow")
@@ -25,6 +32,9 @@ class ExamplesTest {
     private static final String[] LINKAGE_PROBLEMS = {
         "NoSuchMethodError", "NoClassDefFoundError", "NoSuchFieldError", "AbstractMethodError"
     };
+
+    private static final int OPENWIRE_PORT = LocalPorts.reserve();
+    private static final int AMQP_PORT = LocalPorts.reserve();
 
     @TempDir
     static Path repository;
@@ -39,7 +49,13 @@ class ExamplesTest {
                 Path.of("target/installed").toAbsolutePath(),
                 Path.of(System.getProperty("examples.repository")));
         BrokerProcess started = new BrokerProcess(
-                directory.resolve("data"), List.of("-XX:TieredStopAtLevel=1"), List.of("--set", "node.partitions=3"));
+                directory.resolve("data"),
+                List.of("-XX:TieredStopAtLevel=1"),
+                List.of(
+                        "--set",
+                        "node.partitions=3",
+                        "--set=openwire.address=127.0.0.1:" + OPENWIRE_PORT,
+                        "--set=amqp.address=127.0.0.1:" + AMQP_PORT));
         server = started;
         started.start();
         url = started.url();
@@ -151,5 +167,101 @@ class ExamplesTest {
         assertThat(example.runImage("example/example.Orders", url + "?compression=lz4&compressionMinBytes=1"))
                 .contains("received: order 1")
                 .doesNotContain(LINKAGE_PROBLEMS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"corduroy-client", "corduroy-client-shaded"})
+    void theApplicationsNetty41AndOurTlsBothWork(String client, @TempDir Path directory) throws Exception {
+        assertSharesTheProcess(client, "1.2.18", "4.1.", directory);
+    }
+
+    @ParameterizedTest
+    @Tag("full")
+    @CsvSource({
+        "corduroy-client,1.3.0,4.2.",
+        "corduroy-client-javax,1.2.18,4.1.",
+        "corduroy-client-javax-shaded,1.2.18,4.1."
+    })
+    void soDoOtherClientsAndVersions(String client, String reactor, String netty, @TempDir Path directory)
+            throws Exception {
+        assertSharesTheProcess(client, reactor, netty, directory);
+    }
+
+    private static void assertSharesTheProcess(String client, String reactor, String netty, Path directory)
+            throws Exception {
+        Example example =
+                Example.build("own-netty", repository, "-Dclient=" + client, "-Dreactor-netty.version=" + reactor);
+        List<String> jars =
+                List.of(example.directory().resolve("target/lib").toFile().list());
+        assertThat(jars.stream()
+                        .filter(jar -> jar.startsWith("netty-"))
+                        .map(jar -> jar.replaceAll("^.*?-(?=\\d)|Final.*", ""))
+                        .distinct())
+                .singleElement()
+                .asString()
+                .startsWith(netty);
+        if (client.endsWith("-shaded")) {
+            List<String> ours =
+                    jars.stream().filter(jar -> jar.startsWith("corduroy-")).toList();
+            assertThat(ours).hasSize(1);
+            try (ZipFile jar = new ZipFile(
+                    example.directory().resolve("target/lib/" + ours.get(0)).toFile())) {
+                assertThat(jar.stream().map(ZipEntry::getName))
+                        .contains("META-INF/LICENSE", "META-INF/NOTICE")
+                        .allMatch(name -> name.matches("io/|(io/corduroy|corduroy|META-INF)/.*"));
+            }
+        }
+        Path store = Path.of("../../cluster/transport/src/test/resources/tls/listener.p12")
+                .toAbsolutePath();
+        List<String> tls = List.of(
+                "--set=tls.enabled=true", "--set=tls.key-store=" + store, "--set=tls.key-store-password=changeit");
+        try (BrokerProcess secure =
+                new BrokerProcess(directory.resolve("data"), List.of("-XX:TieredStopAtLevel=1"), tls)) {
+            secure.start();
+            String secureUrl = secure.url().replace("://", "+ssl://")
+                    + "?connectTimeoutMs=60000&compression=lz4&compressionMinBytes=1"
+                    + "&tls.trustStorePassword=changeit&tls.trustStore=" + store;
+
+            assertThat(example.run("-jar", JAR, secureUrl))
+                    .contains("received: pong")
+                    .doesNotContain("mixes Netty")
+                    .doesNotContain(LINKAGE_PROBLEMS);
+        }
+    }
+
+    @ParameterizedTest
+    @Tag("full")
+    @CsvSource({"8,0.61.0", "11,1.13.0"})
+    void qpidOnAnOlderJava(int java, String version) throws Exception {
+        assertRunsOn(
+                java,
+                "org.apache.qpid.jms.JmsConnectionFactory",
+                "failover:(amqp://127.0.0.1:" + AMQP_PORT + ")",
+                "-Dclient.version=" + version);
+    }
+
+    @ParameterizedTest
+    @Tag("full")
+    @CsvSource({"8,5.16.7", "11,5.18.7"})
+    void classicOnAnOlderJava(int java, String version) throws Exception {
+        assertRunsOn(
+                java,
+                "org.apache.activemq.ActiveMQConnectionFactory",
+                "failover:(tcp://127.0.0.1:" + OPENWIRE_PORT + ")",
+                "-Dclient.group=org.apache.activemq",
+                "-Dclient.artifact=activemq-client",
+                "-Dclient.version=" + version);
+    }
+
+    private static void assertRunsOn(int java, String factory, String broker, String... options) throws Exception {
+        String variable = "JAVA" + java + "_HOME";
+        String home = System.getenv().getOrDefault(variable, "");
+        assumeTrue(!home.isEmpty(), "SKIPPED: set " + variable + " to an installation of that Java");
+
+        Example example = Example.build("older-java", repository, options);
+
+        assertThat(example.runOn(Path.of(home, "bin", "java").toString(), "-jar", JAR, factory, broker))
+                .containsPattern("Java (1\\.)?" + java)
+                .contains(REDELIVERED);
     }
 }

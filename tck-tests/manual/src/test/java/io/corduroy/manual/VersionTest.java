@@ -1,6 +1,7 @@
 package io.corduroy.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import jakarta.jms.ConnectionMetaData;
@@ -43,6 +44,7 @@ class VersionTest {
 
         assertThat(Checkout.files("pom.xml"))
                 .filteredOn(pom -> pom.startsWith(examples))
+                .filteredOn(pom -> contentOf(pom.toFile()).contains("io.corduroy"))
                 .isNotEmpty()
                 .allSatisfy(pom -> assertThat(pom).content().contains("<corduroy.version>" + VERSION + "<"));
     }
