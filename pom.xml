@@ -108,6 +108,8 @@
         <!-- The modules of that GlassFish are not published separately. -->
         <glassfish-modules.version>7.0.0</glassfish-modules.version>
         <tomee.version>9.0.0</tomee.version>
+        <!-- As in that TomEE. -->
+        <tomee-xml-bind.version>3.0.1</tomee-xml-bind.version>
         <geronimo.version>3.1.5</geronimo.version>
         <xbean.version>4.22</xbean.version>
         <wildfly.version>39.0.1.Final</wildfly.version>

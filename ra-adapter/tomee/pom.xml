@@ -93,6 +93,12 @@
             <version>${xbean.version}</version>
             <scope>provided</scope>
         </dependency>
+        <dependency>
+            <groupId>jakarta.xml.bind</groupId>
+            <artifactId>jakarta.xml.bind-api</artifactId>
+            <version>${tomee-xml-bind.version}</version>
+            <scope>provided</scope>
+        </dependency>
     </dependencies>
 
     <build>
