@@ -73,6 +73,8 @@ public class CorduroyConnectionFactory extends CorduroyMigrationSetters
     /** Keeps the token between connections. */
     private transient volatile @Nullable TokenCache tokens;
 
+    private transient volatile boolean shuttingDown;
+
     /** Creates a factory for {@link #DEFAULT_URL}. */
     public CorduroyConnectionFactory() {
         this.url = DEFAULT_URL;
@@ -540,6 +542,19 @@ public class CorduroyConnectionFactory extends CorduroyMigrationSetters
                 ? CorduroyXAConnectionFactory.class
                 : CorduroyConnectionFactory.class;
         return JndiReferences.toFactory(type, getUrl(), optionsOfSetters());
+    }
+
+    /**
+     * Tells this factory's connections that the application is stopping. From now on, a connection fails once an outage has lasted
+     * for {@code closeTimeoutMs}, which ends the calls that wait for the broker. Connections to a reachable broker keep working.
+     */
+    public void beginShutdown() {
+        shuttingDown = true;
+    }
+
+    /** Returns whether {@link #beginShutdown} was called. */
+    public boolean isShuttingDown() {
+        return shuttingDown;
     }
 
     /** Exists for code that closes Artemis's factory. This factory holds no resources, and its connections stay open. */

@@ -15,15 +15,23 @@ import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
 
 /** The broker of an application context. It keeps an embedded one running until the context closes. */
-final class ConfiguredBroker implements AutoCloseable, MeterBinder {
+final class ConfiguredBroker
+        implements AutoCloseable, MeterBinder, ApplicationContextAware, ApplicationListener<ContextClosedEvent> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConfiguredBroker.class);
 
@@ -35,6 +43,12 @@ final class ConfiguredBroker implements AutoCloseable, MeterBinder {
     private final Optional<EmbeddedBroker> own;
     /** Present if the configured URL names an embedded broker. */
     private final Optional<EmbeddedNodes.Share> shared;
+
+    /** Weak, because each health check makes a factory. */
+    private final Set<CorduroyConnectionFactory> factories =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    private @Nullable ApplicationContext context;
 
     private ConfiguredBroker(
             CorduroyProperties properties,
@@ -130,7 +144,21 @@ final class ConfiguredBroker implements AutoCloseable, MeterBinder {
         Optional.ofNullable(properties.password()).ifPresent(factory::setPassword);
         factory.setTokenProvider(tokens);
         factory.setConnectionListener(listener);
+        factories.add(factory);
         return factory;
+    }
+
+    @Override
+    public void setApplicationContext(ApplicationContext owner) {
+        context = owner;
+    }
+
+    /** Spring waits for its listener threads before it closes their connections, so they must not wait out a whole reconnect. */
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+        if (event.getApplicationContext().equals(context)) { // the events of child contexts arrive here too
+            factories.forEach(CorduroyConnectionFactory::beginShutdown);
+        }
     }
 
     /** Connects and authenticates on a new link: a cached connection looks healthy while it is reconnecting. */

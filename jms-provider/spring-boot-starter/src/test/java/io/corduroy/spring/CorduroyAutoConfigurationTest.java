@@ -30,6 +30,7 @@ import org.springframework.boot.autoconfigure.jms.JmsAutoConfiguration;
 import org.springframework.boot.jms.XAConnectionFactoryWrapper;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jms.connection.CachingConnectionFactory;
 import org.springframework.jms.core.JmsTemplate;
 
@@ -55,6 +56,22 @@ class CorduroyAutoConfigurationTest {
                 assertRoundTrip(context.getBean(JmsTemplate.class));
             });
         }
+    }
+
+    @Test
+    void closingTheContextButNotItsChildBeginsTheFactorysShutdown() {
+        runner.withPropertyValues("spring.jms.cache.enabled=false").run(context -> {
+            CorduroyConnectionFactory factory = context.getBean(CorduroyConnectionFactory.class);
+            try (GenericApplicationContext child =
+                    new GenericApplicationContext(context.getSourceApplicationContext())) {
+                child.refresh();
+            }
+            assertThat(factory.isShuttingDown()).isFalse();
+
+            context.close();
+
+            assertThat(factory.isShuttingDown()).isTrue();
+        });
     }
 
     @Test

@@ -39,6 +39,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +93,7 @@ public final class ConnectionCore implements EngineOutbox {
 
     private final ConnectionStatus status = new ConnectionStatus();
     private volatile boolean ended;
+    private volatile LongSupplier maxOutageMs = () -> Long.MAX_VALUE;
     private volatile JmsxProperties.Sender sender = new JmsxProperties.Sender("", false, true);
     private volatile Limits limits = new Limits(1 << 20, Long.MAX_VALUE, 1 << 20, 1 << 20);
 
@@ -365,6 +367,11 @@ public final class ConnectionCore implements EngineOutbox {
         }
     }
 
+    /** Sets the limit for a stopping application. The connection fails at its first retry after an outage has exceeded it. */
+    public void limitOutages(LongSupplier limitMs) {
+        maxOutageMs = limitMs;
+    }
+
     public ConnectionStatus status() {
         return status;
     }
@@ -513,6 +520,9 @@ public final class ConnectionCore implements EngineOutbox {
             if (executor.enter()) {
                 links.onTimer();
                 engine.onTimer(nowMs());
+                if (status.outageMs() > maxOutageMs.getAsLong() && !status.isEnding()) {
+                    abort("the application is stopping, and the broker was unavailable for closeTimeoutMs");
+                }
             }
         } catch (Error e) {
             onError(e);

@@ -122,6 +122,10 @@ public final class ConnectionStatus {
         }
     }
 
+    boolean isEnding() {
+        return end != null;
+    }
+
     /** Throws once the connection has failed permanently or was shut down. */
     public void requireAlive() throws jakarta.jms.IllegalStateException {
         Failure why = end;

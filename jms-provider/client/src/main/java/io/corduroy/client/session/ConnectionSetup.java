@@ -88,6 +88,9 @@ public record ConnectionSetup(
                 FIRST_BACKOFF_MS,
                 MAX_BACKOFF_MS);
         BrokerClient client = BrokerClient.connect(connector, request.factory(), config, tokens);
+        if (request.factory() instanceof CorduroyConnectionFactory factory) {
+            client.core().limitOutages(() -> factory.isShuttingDown() ? options.closeTimeoutMs() : Long.MAX_VALUE);
+        }
         if (options.keepJvmAlive()) {
             client.core().status().keepJvmAlive();
         }

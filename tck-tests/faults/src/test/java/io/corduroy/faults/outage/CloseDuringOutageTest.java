@@ -1,6 +1,7 @@
 package io.corduroy.faults.outage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyXAConnectionFactory;
@@ -157,6 +158,21 @@ class CloseDuringOutageTest extends OutageFixture {
         proxy.end();
 
         closing.get();
+    }
+
+    @Test
+    void aStoppingApplicationsCallsWorkButDoNotWaitOutAReconnect() throws Exception {
+        CorduroyConnectionFactory factory = new CorduroyConnectionFactory(proxy.url(CLOSE_TIMEOUT));
+        Session session = started(factory.createConnection()).createSession();
+        factory.beginShutdown();
+        MessageProducer producer = session.createProducer(queue);
+        producer.send(session.createMessage());
+
+        proxy.begin(Outage.CLOSED);
+
+        assertReturns(() -> assertThatThrownBy(() -> producer.send(session.createMessage()))
+                .isInstanceOf(JMSException.class)
+                .hasMessageContaining("the application is stopping"));
     }
 
     @Test
