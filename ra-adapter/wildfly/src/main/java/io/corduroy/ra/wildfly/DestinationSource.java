@@ -14,7 +14,7 @@ final class DestinationSource extends ResourceDefinitionInjectionSource {
     private final boolean topic;
     private final String name;
 
-    /** With an empty name, the destination gets the name that WildFly generates for its built-in broker. */
+    /** With an empty name, the destination is named after its JNDI name. */
     DestinationSource(String jndiName, boolean topic, String name) {
         super(jndiName);
         this.topic = topic;
@@ -28,8 +28,20 @@ final class DestinationSource extends ResourceDefinitionInjectionSource {
             ServiceBuilder<?> binder,
             DeploymentPhaseContext phase,
             org.jboss.msc.inject.Injector<ManagedReferenceFactory> injector) {
-        String onBroker = name.isEmpty() ? uniqueName(context) : name;
+        String onBroker = name.isEmpty() ? scope(context) + jndiName : name;
         injector.inject(() -> new ImmediateManagedReference(Adapter.destination(topic, onBroker)));
+    }
+
+    /** A prefix that keeps equal JNDI names of different applications, modules and components apart. */
+    private String scope(ResolutionContext context) {
+        String application = context.getApplicationName() + "_";
+        String module = application + context.getModuleName() + "_";
+        return switch (jndiName.substring(0, jndiName.indexOf('/') + 1)) {
+            case "java:app/" -> application;
+            case "java:module/" -> module;
+            case "java:comp/" -> context.isCompUsesModule() ? module : module + context.getComponentName() + "_";
+            default -> "";
+        };
     }
 
     /** WildFly accepts a second definition of a JNDI name if it equals the first. */
