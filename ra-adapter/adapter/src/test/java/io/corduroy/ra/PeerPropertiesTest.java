@@ -122,6 +122,14 @@ class PeerPropertiesTest extends DeployedBeans {
     }
 
     @Test
+    void beansThatShareASubscriptionWithoutAskingAreTold() throws Exception {
+        deploy("destination=news", TOPIC, DURABLE, "subscriptionName=reader");
+        deploy("destination=news", TOPIC, DURABLE, "subscriptionName=reader");
+
+        assertThat(awaitLog("shares its subscription")).contains("shareSubscriptions=true");
+    }
+
+    @Test
     void aSubscriptionThatWasCreatedWithoutTheClientIdKeepsItsMessages() throws Exception {
         outside.createSharedDurableConsumer(new CorduroyTopic("news"), "reader").close();
         publish("news", "kept");

@@ -37,6 +37,13 @@ final class BrokerCatalog implements AutoCloseable {
                 .toList();
     }
 
+    /** Whether the subscription with this name and no client identifier has more than one consumer. */
+    boolean isSharedWithOthers(String topic, String name) throws JMSException {
+        return ask(AdminVerb.SUBSCRIPTION_LIST, Map.of("topic", topic)).stream()
+                .filter(row -> name.equals(row.get("subscription")) && "".equals(row.get("client-id")))
+                .anyMatch(row -> Integer.parseInt(row.getOrDefault("consumers", "0")) > 1);
+    }
+
     private List<Map<String, String>> ask(AdminVerb verb, Map<String, String> arguments) throws JMSException {
         if (connection == null) {
             connection = (AdminConnection) factory.createConnection();

@@ -70,6 +70,7 @@ final class EndpointConnector {
                     onLost.accept(connection, why);
                 }
             });
+            warnIfSharedUnasked(factory, source);
             connection.start();
             LOG.info("message-driven bean connected: {}: {}", bean, source.destinationName());
             return new ConnectedEndpoint(connection, pool, consumer);
@@ -152,6 +153,28 @@ final class EndpointConnector {
                     bean);
         } else {
             factory.setClientID(clientId);
+        }
+    }
+
+    /** OpenMQ gives each durable bean without a client identifier its own subscription, whatever its name. */
+    private void warnIfSharedUnasked(CorduroyXAConnectionFactory factory, CorduroyDestination source) {
+        String name = bean.subscriptionName;
+        if (!(source instanceof Topic topic)
+                || name == null
+                || !bean.isDurable
+                || bean.isShared
+                || !factory.getClientID().isEmpty()) {
+            return;
+        }
+        try (BrokerCatalog broker = new BrokerCatalog(factory)) {
+            if (broker.isSharedWithOthers(topic.getTopicName(), name)) {
+                LOG.warn(
+                        "message-driven bean shares its subscription with another consumer, so each gets a part of the messages;"
+                                + " give it its own subscriptionName or clientId, or confirm this with shareSubscriptions=true: {}",
+                        bean);
+            }
+        } catch (JMSException e) {
+            LOG.debug("cannot count the consumers of the subscription: {}", bean, e);
         }
     }
 

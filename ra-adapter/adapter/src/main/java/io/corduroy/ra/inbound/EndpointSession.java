@@ -10,6 +10,7 @@ import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.resource.spi.work.WorkException;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -127,7 +128,7 @@ final class EndpointSession implements ContainerServerSession, MessageListener {
             bean.onMessage(present);
         } catch (RuntimeException | Error e) {
             failed = true;
-            if (BEAN_IS_STOPPING.contains(e.getClass().getName())) {
+            if (isBeanStopping(e)) {
                 message = null;
             }
             deliveries.onFailed(e);
@@ -137,6 +138,13 @@ final class EndpointSession implements ContainerServerSession, MessageListener {
             }
             LOG.debug("message-driven bean failed; its transaction is rolled back", e);
         }
+    }
+
+    /** The server may wrap the exception once. */
+    private static boolean isBeanStopping(Throwable failure) {
+        return Stream.of(failure, failure.getCause())
+                .anyMatch(each -> each != null
+                        && BEAN_IS_STOPPING.contains(each.getClass().getName()));
     }
 
     private void recordOutcome(boolean ended) {
