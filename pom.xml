@@ -81,6 +81,7 @@
         <mock-oauth2-server.version>3.0.3</mock-oauth2-server.version>
         <jose4j.version>0.9.7</jose4j.version>
         <jazzer.version>0.30.0</jazzer.version>
+        <postgresql.version>42.7.15</postgresql.version>
         <artemis.version>2.56.0</artemis.version>
         <artemis-amqp.version>2.57.0</artemis-amqp.version>
         <artemis-javax.version>2.42.0</artemis-javax.version>

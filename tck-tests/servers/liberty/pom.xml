@@ -96,6 +96,12 @@
                                     <outputDirectory>${server.directory}/derby</outputDirectory>
                                     <destFileName>derbyclient.jar</destFileName>
                                 </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.postgresql</groupId>
+                                    <artifactId>postgresql</artifactId>
+                                    <version>${postgresql.version}</version>
+                                    <outputDirectory>${server.directory}/lib/global</outputDirectory>
+                                </artifactItem>
                             </artifactItems>
                         </configuration>
                     </execution>

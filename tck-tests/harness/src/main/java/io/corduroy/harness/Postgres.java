@@ -1,7 +1,5 @@
-package io.corduroy.interop.connect;
+package io.corduroy.harness;
 
-import io.corduroy.harness.Await;
-import io.corduroy.harness.Program;
 import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,26 +9,26 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.kafka.common.utils.Utils;
 
-/** Debian's PostgreSQL in a child process, on a loopback port, with logical replication and the user {@code test}. */
-final class Postgres implements AutoCloseable {
+/** Debian's PostgreSQL in a child process, on a loopback port, with logical replication, XA and the user {@code test}. The caller brings the JDBC driver. */
+public final class Postgres implements AutoCloseable {
     private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
 
     /** PostgreSQL refuses to run as root. */
     private static final boolean ROOT = System.getProperty("user.name").equals("root");
 
-    final int port = LocalPorts.reserve();
+    public final int port = LocalPorts.reserve();
 
     private final Path logs;
     private final Path programs;
     private final Path data;
     private final Program server;
 
-    Postgres(Path logs) throws Exception {
+    public Postgres(Path logs) throws Exception {
         this.logs = logs;
         programs =
                 findPrograms().orElseThrow(() -> new AssertionError("install PostgreSQL (apt-get install postgresql)"));
@@ -47,13 +45,17 @@ final class Postgres implements AutoCloseable {
                 "--listen_addresses=127.0.0.1",
                 "--port=" + port,
                 "--unix_socket_directories=",
+                "--max_prepared_transactions=100",
                 "--wal_level=logical");
         Await.until("PostgreSQL accepts connections", this::isReady);
     }
 
-    void execute(String sql) throws SQLException {
-        try (Connection connection =
-                        DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=test");
+    public Connection connect() throws SQLException {
+        return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=test");
+    }
+
+    public void execute(String sql) throws SQLException {
+        try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
@@ -99,6 +101,10 @@ final class Postgres implements AutoCloseable {
                 Program stop = start("pg_ctl", "stop", "--mode=immediate")) {
             Await.until("PostgreSQL has stopped", () -> !stop.isRunning());
         }
-        Utils.delete(data.toFile());
+        try (Stream<Path> files = Files.walk(data)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
     }
 }

@@ -66,6 +66,19 @@ final class Application {
             Dependencies: deployment.corduroy-ra.rar
             """;
 
+    /** A system property with the {@code longestPauseMs} of the bean for orders. */
+    static final String BACK_OFF = "orders.back-off-ms";
+
+    private static final String EJB_JAR_XML = """
+            <ejb-jar xmlns="http://xmlns.jcp.org/xml/ns/javaee" version="3.2"><enterprise-beans><message-driven>
+                <ejb-name>OrderBean</ejb-name>
+                <activation-config><activation-config-property>
+                    <activation-config-property-name>longestPauseMs</activation-config-property-name>
+                    <activation-config-property-value>%s</activation-config-property-value>
+                </activation-config-property></activation-config>
+            </message-driven></enterprise-beans></ejb-jar>
+            """;
+
     private Application() {}
 
     /** @param build what the servlet of calls says of it */
@@ -75,6 +88,8 @@ final class Application {
                 .addClasses(definitions())
                 .addAsWebInfResource(new StringAsset("<beans bean-discovery-mode=\"all\"/>"), "beans.xml")
                 .addAsWebInfResource(new StringAsset(forGlassfish()), "glassfish-ejb-jar.xml")
+                .addAsWebInfResource(
+                        new StringAsset(EJB_JAR_XML.formatted(System.getProperty(BACK_OFF, "0"))), "ejb-jar.xml")
                 .setManifest(new StringAsset(FOR_WILDFLY))
                 .setWebXML(new StringAsset(WEB_XML.formatted(
                         System.getProperty("connection.factory"),

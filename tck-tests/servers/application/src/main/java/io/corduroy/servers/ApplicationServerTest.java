@@ -80,7 +80,6 @@ class ApplicationServerTest {
     }
 
     @Test
-    @DisabledIfSystemProperty(named = "server.home", matches = ".*tomee.*", disabledReason = "TomEE leaves it out")
     void aContextThatIsOpenedBeforeATransactionIsInIt(@ArquillianResource URL application) throws Exception {
         assertThat(answer(application, "early?text=first&commit=false")).isEqualTo("ok");
         assertThat(answer(application, "early?text=second&commit=true")).isEqualTo("ok");
@@ -129,6 +128,14 @@ class ApplicationServerTest {
                 .isEqualTo("ok");
 
         assertThat(next("defined")).isEqualTo("immediate");
+    }
+
+    @Test
+    void contextsAndXaSessionsOutliveTransactions(@ArquillianResource URL application) throws Exception {
+        assertThat(answer(application, "handles")).isEqualTo("ok");
+
+        assertThat(Arrays.asList(next("handles"), next("handles"), next("handles"), next("handles")))
+                .containsExactly("before", "committed", "outside", "after");
     }
 
     @Test

@@ -7,7 +7,7 @@ import jakarta.jms.JMSContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A bean that fails on every message because its database rejects writes is paused, and no order is lost. */
+/** With a back-off, a bean that fails on every message because its database rejects writes is paused, and no order is lost. */
 @Timeout(300)
 class FailingBeanTest {
 
@@ -15,6 +15,7 @@ class FailingBeanTest {
 
     @Test
     void noOrderIsGivenUp() throws Exception {
+        System.setProperty(Application.BACK_OFF, "10000");
         Database.start();
         try (BrokerProcess broker = Brokers.one();
                 ServerProcess server = new ServerProcess()) {

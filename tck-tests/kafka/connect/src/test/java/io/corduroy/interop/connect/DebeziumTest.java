@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.corduroy.harness.Postgres;
 import io.corduroy.interop.Checkout;
 import io.corduroy.interop.Cluster;
 import io.corduroy.interop.CommittedRecords;
