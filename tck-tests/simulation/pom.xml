@@ -42,6 +42,14 @@
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-openwire</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-amqp</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-stomp</artifactId>
+        </dependency>
     </dependencies>
 
     <build>

@@ -1,5 +1,7 @@
 package io.corduroy.transport;
 
+import java.util.concurrent.atomic.AtomicLong;
+
 /**
  * The memory that all links of one listener may hold in unfinished frames and unwritten output. Links that have a budget
  * also share their loop's time. See {@code decisions/0004-budgets.md}. Any thread.
@@ -20,14 +22,18 @@ public final class BufferBudget {
 
     private final MemoryPool pool;
     private final MemoryPool.Account output;
+
+    /** Messages that have not reached their link's queue. They count double as output. */
+    private final AtomicLong heldBytes = new AtomicLong();
+
     private final MemoryPool.Account handshakes;
 
     /**
      * A budget of which nothing is used.
      *
      * @param inputBytes for unfinished frames, besides one of any length; further frames wait
-     * @param outputBytes for unwritten output; from half of it on links become unwritable sooner, and beyond it a link
-     *     is closed when its backlog grows
+     * @param outputBytes for unwritten output; from half of it on links become unwritable sooner, and messages
+     *     wait for {@link DispatchRoom}
      */
     public BufferBudget(long inputBytes, long outputBytes) {
         this(inputBytes, outputBytes, STALL_MS);
@@ -58,6 +64,21 @@ public final class BufferBudget {
     /** The limit for output at this moment. */
     public long outputLimitBytes() {
         return output.limitBytes();
+    }
+
+    void hold(long bytes) {
+        heldBytes.addAndGet(bytes);
+        output.add(2 * bytes);
+    }
+
+    /** Held messages count for at most half of the limit here, because they may be waiting behind that body. */
+    long freeBytesForBody() {
+        long held = heldBytes.get();
+        return freeOutputBytes() + 2 * held - Math.min(held, output.limitBytes() / 2);
+    }
+
+    long freeOutputBytes() {
+        return output.limitBytes() - output.usedBytes();
     }
 
     /** Counts a handler's copy of a frame as input, or releases it if negative. */

@@ -3,6 +3,7 @@ package io.corduroy.transport;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -25,6 +26,16 @@ public interface Link<F> {
         public static Transmission of(Link<?> link) {
             return link.isOpen() ? TRANSMITTED : CLOSED;
         }
+    }
+
+    /** The outcome of {@link #whenWriteEnds}. */
+    enum WriteOutcome {
+        /** The socket has taken all of the frame. */
+        WRITTEN,
+        /** The link has closed during a write of several frames, so the peer may have this one. */
+        IN_DOUBT,
+        /** The peer cannot have the whole frame. */
+        DROPPED
     }
 
     /** The loop that owns this link. */
@@ -81,6 +92,16 @@ public interface Link<F> {
      */
     default void whenWritten(Runnable action) {
         action.run();
+    }
+
+    /** Like {@link #whenWritten}, with the outcome of the frame that was just sent. Call both on the loop. */
+    default void whenWriteEnds(Consumer<WriteOutcome> listener) {
+        whenWritten(() -> listener.accept(isOpen() ? WriteOutcome.WRITTEN : WriteOutcome.IN_DOUBT));
+    }
+
+    /** The memory for messages to this link's socket. */
+    default DispatchRoom dispatchRoom() {
+        return DispatchRoom.UNLIMITED;
     }
 
     /**

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What one accepted link may take of its loop's time and of a {@link BufferBudget}. It holds the link's input back, and
- * closes a link that sits on memory which others need. On the loop only.
+ * closes a link whose own frames or unread responses keep memory from others. On the loop only.
  */
 final class LinkAllowance {
     /** The least input that counts as progress. */
@@ -22,6 +22,9 @@ final class LinkAllowance {
 
         /** The peer is alive, although its input is held back. */
         void onPeerActive();
+
+        /** The peer does not read its messages, and memory is scarce. */
+        void onStalled();
 
         void evict(String reason);
     }
@@ -141,8 +144,9 @@ final class LinkAllowance {
 
     /** The socket has not taken all output. */
     void onBacklog() {
-        if (budget.isOutputExhausted()) {
-            owner.evict("the memory for unsent data is used up; the peer reads too slowly, or the heap is too small");
+        if (budget.isOutputExhausted() && sender.hasResponseBacklog()) {
+            owner.evict(
+                    "the memory for unsent data is used up, and the peer does not read the responses to its requests");
         } else if (outputTimer == null) {
             watchOutput();
         }
@@ -156,9 +160,13 @@ final class LinkAllowance {
             if (!stalled && isOutputFull()) {
                 owner.onPeerActive();
             }
-            if (sender.hasBacklog() && stalled && budget.isOutputScarce()) {
-                owner.evict("it has stopped reading while the memory for unsent data is scarce");
-            } else if (sender.hasBacklog()) {
+            boolean blocksOthers = sender.hasBacklog() && stalled && budget.isOutputScarce();
+            if (blocksOthers && sender.hasResponseBacklog()) {
+                owner.evict("it has stopped reading its responses while the memory for unsent data is scarce");
+            } else if (blocksOthers) {
+                owner.onStalled();
+            }
+            if (sender.hasBacklog()) {
                 watchOutput();
             }
         });

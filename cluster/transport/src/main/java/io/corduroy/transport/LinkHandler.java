@@ -19,7 +19,7 @@ public interface LinkHandler<F> {
     /** The burst of frames that could be read at once has been handled: a good moment to seal what they have added to. */
     default void onTurnEnd(Link<F> link) {}
 
-    /** {@link Link#isWritable()} was false and is true again. */
+    /** {@link Link#isWritable()} was false and is true again, or {@link DispatchRoom#admits} may be asked again. */
     default void onWritable(Link<F> link) {}
 
     /** Nothing was sent for {@link LinkOptions#writeIdleMs()}: the owner may send a heartbeat. Never called in-VM. */

@@ -66,7 +66,7 @@ final class SendQueue<F> {
     void offer(F frame, int bytes) {
         Entry<F> entry = new Entry<>(frame, bytes);
         long queued = add(bytes);
-        if (queued > highBytes || (queued > BufferBudget.BACKLOG_BYTES && isMemoryScarce())) {
+        if (queued > highBytes || (queued > BufferBudget.FREE_BYTES && isMemoryScarce())) {
             // Before the entry can be taken: so its release, at the latest, sees the flag and lifts it.
             blocked = true;
         }

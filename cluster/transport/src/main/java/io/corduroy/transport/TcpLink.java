@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     private final HandlerCalls<F> handler;
     private final TcpSender<F> sender;
     private final @Nullable LinkAllowance allowance;
+    private final DispatchRoom room;
     private final @Nullable RefusalLog refusals; // only an accepted link has one
     private volatile String peer;
     private volatile boolean opened;
@@ -83,6 +85,13 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         // A sender that heeds isWritable stays below this.
         long maxQueuedBytes = 2L * options.highWaterMarkBytes() + codec.maxFrameBytes();
         this.allowance = budget == null ? null : new LinkAllowance(loop, budget, sender, maxQueuedBytes, this);
+        this.room = budget == null
+                ? DispatchRoom.UNLIMITED
+                : new DispatchRoom(
+                        budget,
+                        (delayMs, task) -> loop.executeIfRunning(() -> loop.schedule(delayMs, task)),
+                        this::retryDispatch,
+                        sender::onDispatch);
         this.readIdle = new IdleTimer(loop, options.readIdleMs(), this::onReadIdle);
         this.writeIdle = new IdleTimer(loop, options.writeIdleMs(), this::onWriteIdle);
         this.handler = handler.apply(this);
@@ -168,6 +177,20 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         } else {
             loop.runOnLoop(() -> sender.whenWritten(action));
         }
+    }
+
+    @Override
+    public void whenWriteEnds(Consumer<WriteOutcome> listener) {
+        if (ending) {
+            listener.accept(WriteOutcome.DROPPED);
+        } else {
+            sender.whenWriteEnds(listener);
+        }
+    }
+
+    @Override
+    public DispatchRoom dispatchRoom() {
+        return room;
     }
 
     @Override
@@ -355,6 +378,12 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         }
     }
 
+    private void retryDispatch() {
+        if (isWritable()) {
+            onWritable();
+        }
+    }
+
     @Override
     public void onDrained() {
         writeIdle.touch();
@@ -366,6 +395,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     @Override
     public void onBacklog() {
         if (allowance != null) {
+            room.onBacklog();
             allowance.onBacklog();
         }
     }
@@ -378,6 +408,17 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     @Override
     public void onPeerActive() {
         readIdle.touch();
+    }
+
+    @Override
+    public void onStalled() {
+        Objects.requireNonNull(refusals)
+                .admit(Kind.READ_IDLE, System.nanoTime())
+                .ifPresent(suppressed -> LOG.warn(
+                        "a consumer is not reading while the memory for unsent data is scarce; lower its prefetch, or raise the heap: peer={} unsentBytes={} suppressed={}",
+                        peer,
+                        sender.queuedBytes(),
+                        suppressed));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.corduroy.transport;
 
+import io.corduroy.transport.Link.WriteOutcome;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,13 +69,21 @@ final class TcpSender<F> {
     private final List<F> single = new ArrayList<>(0); // guarded by that lock
     private volatile @Nullable DirectWriter direct;
 
+    /** The value of {@code writtenBytes} when the last dispatched message is written. */
+    private final AtomicLong dispatchedEndBytes = new AtomicLong();
+
     /** How much of the first queued frame was written directly. */
     private volatile int headWrittenBytes;
 
     // Owned by the loop.
     private @Nullable ChannelHandlerContext ctx;
     private final ArrayDeque<Waiter> waiters = new ArrayDeque<>(1);
-    private long writtenBytes;
+    private volatile long writtenBytes; // other threads read it
+    private long batchedBytes;
+
+    /** Where the first batch that has failed ends. */
+    private long failedEndBytes = Long.MAX_VALUE;
+
     private int batchesUnderWay;
     private boolean flushAsked;
     private boolean flushing;
@@ -183,6 +194,16 @@ final class TcpSender<F> {
                 && !ctx.channel().isWritable();
     }
 
+    /** What is queued, and so many further bytes, are messages that the server has chosen to send. Any thread. */
+    void onDispatch(long furtherBytes) {
+        dispatchedEndBytes.accumulateAndGet(queue.queuedBytes() + writtenBytes + furtherBytes, Math::max);
+    }
+
+    /** Whether much is queued behind the last dispatched message. */
+    boolean hasResponseBacklog() {
+        return queue.queuedBytes() - Math.max(0, dispatchedEndBytes.get() - writtenBytes) > BufferBudget.BACKLOG_BYTES;
+    }
+
     long writtenBytes() {
         return writtenBytes;
     }
@@ -211,6 +232,16 @@ final class TcpSender<F> {
     void whenWritten(Runnable action) {
         waiters.add(new Waiter(writtenBytes + queue.queuedBytes(), action));
         runWaiters();
+    }
+
+    void whenWriteEnds(Consumer<WriteOutcome> listener) {
+        long endBytes = writtenBytes + queue.queuedBytes();
+        whenWritten(() -> listener.accept(
+                endBytes <= writtenBytes
+                        ? WriteOutcome.WRITTEN
+                        : endBytes < Math.min(failedEndBytes, batchedBytes)
+                                ? WriteOutcome.IN_DOUBT
+                                : WriteOutcome.DROPPED));
     }
 
     private void runWaiters() {
@@ -297,6 +328,7 @@ final class TcpSender<F> {
                     CloseReason.Kind.HANDLER_ERROR, "an outgoing frame could not be encoded: " + e.getMessage()));
             return queuedBytes;
         }
+        batchedBytes += queuedBytes;
         int written = headWrittenBytes;
         if (written > 0) {
             headWrittenBytes = 0;
@@ -321,6 +353,7 @@ final class TcpSender<F> {
     @SuppressWarnings("FutureReturnValueIgnored") // the last write reports the result of all
     private void write(ChannelHandlerContext socket, List<ByteBuf> chunks, long queuedBytes) {
         batchesUnderWay++;
+        long endBytes = batchedBytes;
         int last = chunks.size() - 1;
         for (int i = 0; i < last; i++) {
             socket.write(chunks.get(i), socket.voidPromise());
@@ -328,12 +361,17 @@ final class TcpSender<F> {
         ChannelPromise written = socket.newPromise();
         written.addListener(done -> {
             batchesUnderWay--;
+            failedEndBytes = done.isSuccess() ? failedEndBytes : Math.min(failedEndBytes, endBytes);
             onWritten(done.cause(), queuedBytes);
         });
         socket.writeAndFlush(chunks.get(last), written);
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only the loop writes it
     private void onWritten(@Nullable Throwable failure, long queuedBytes) {
+        if (failure == null) {
+            writtenBytes += queuedBytes; // before the release, so that onDispatch never sees too little
+        }
         boolean writableAgain = queue.release(queuedBytes);
         if (stopped) {
             runWaiters();
@@ -343,7 +381,6 @@ final class TcpSender<F> {
             listener.onSocketFailed(failure);
             return;
         }
-        writtenBytes += queuedBytes;
         runWaiters();
         if (writableAgain) {
             listener.onWritable();

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.corduroy.transport.Link.WriteOutcome;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -142,6 +143,55 @@ class BufferBudgetTest {
     @Test
     void aStalledBacklogIsEvictedWhenMemoryIsScarce() throws Exception {
         assertEvicted(new BufferBudget(MIB, 65L * MIB, 20), "stopped reading");
+    }
+
+    @Test
+    void unreadMessagesCloseNoLinkAndOnlySmallOnesAreAdmittedBesideThem() throws Exception {
+        BufferBudget budget = new BufferBudget(MIB, MIB, 1);
+        CompletableFuture<DispatchRoom> room = new CompletableFuture<>();
+        listen(budget, (link, note) -> {
+            for (int i = 0; i < 64; i++) {
+                link.send(Note.ofBytes(1, MIB / 2));
+            }
+            link.dispatchRoom().onDispatched();
+            link.loop().schedule(20, () -> room.complete(link.dispatchRoom()));
+        });
+        Peer peer = connect();
+
+        peer.write(frames(1, 1));
+
+        assertThat(room.get().admits(BufferBudget.FREE_BYTES)).isTrue();
+        assertThat(room.get().admits(BufferBudget.FREE_BYTES + 1)).isFalse();
+        DataInputStream in = new DataInputStream(peer.socket.getInputStream());
+        for (int i = 0; i < 64; i++) {
+            in.skipNBytes(in.readInt());
+        }
+        await(() -> budget.usedBytes() == 0);
+        assertThat(room.get().admits(MIB)).isTrue();
+    }
+
+    @Test
+    void theOutcomeOfAWriteSaysWhetherThePeerCanHaveTheFrame() throws Exception {
+        int count = 3_000;
+        BlockingQueue<WriteOutcome> outcomes = new LinkedBlockingQueue<>();
+        listen(new BufferBudget(MIB, Long.MAX_VALUE), (link, note) -> {
+            for (int i = 0; i < count; i++) {
+                link.send(Note.ofBytes(1, 10_000));
+                link.whenWriteEnds(outcomes::add);
+            }
+            link.loop().schedule(20, () -> link.close("enough"));
+        });
+        Peer peer = connect();
+
+        peer.write(frames(1, 1));
+
+        await(() -> outcomes.size() == count);
+        ByteBuffer arrived = ByteBuffer.wrap(peer.socket.getInputStream().readAllBytes());
+        int whole = arrived.hasRemaining() ? arrived.remaining() / (Integer.BYTES + arrived.getInt(0)) : 0;
+        List<WriteOutcome> all = List.copyOf(outcomes);
+        assertThat(all.subList(0, whole)).doesNotContain(WriteOutcome.DROPPED);
+        assertThat(all.subList(whole, count)).doesNotContain(WriteOutcome.WRITTEN);
+        assertThat(all).filteredOn(WriteOutcome.IN_DOUBT::equals).hasSizeLessThan(30);
     }
 
     @Test

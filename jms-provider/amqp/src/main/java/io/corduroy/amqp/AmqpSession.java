@@ -1,6 +1,5 @@
 package io.corduroy.amqp;
 
-import io.corduroy.gateway.Gateway;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +32,7 @@ final class AmqpSession {
     final SentDeliveries sent = new SentDeliveries();
 
     /** Chooses the queue partition. */
-    final int senderKey = Gateway.randomSenderKey();
+    final int senderKey;
 
     private final int channel;
     private final Map<Long, AmqpLink> links = new LinkedHashMap<>(2);
@@ -46,6 +45,7 @@ final class AmqpSession {
     AmqpSession(AmqpConnection connection, int channel, Begin begin) {
         this.connection = connection;
         this.channel = channel;
+        senderKey = connection.socket.gateway.newSenderKey();
         nextIncomingId = (int) begin.getNextOutgoingId();
         clientWindow = begin.getIncomingWindow();
     }

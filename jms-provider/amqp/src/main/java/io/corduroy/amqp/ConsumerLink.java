@@ -213,7 +213,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
         }
         if (!write(next)) {
             unsent = next;
-            connection.calls.addHandles(next.handles());
+            connection.socket.link.dispatchRoom().park(next.sizeBytes);
             passCredit();
         }
     }
@@ -231,6 +231,7 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
             dropUnsent();
             passCredit();
         }
+        connection.socket.link.dispatchRoom().onDispatched();
     }
 
     /** Returns whether the last frame is written. */
@@ -239,8 +240,8 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
             if (message.writeFrame(session, message.hasBegun() ? new Transfer().setHandle(handle) : begin(message))) {
                 if (presettles) {
                     connection.socket.onConsumedByWriting();
-                    receiver().settle(List.of(message.held), Outcome.ACCEPTED, Completion.ignored());
                 }
+                message.held.onSent(presettles);
                 return true;
             }
         }
@@ -255,7 +256,9 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
             SentDelivery delivery = new SentDelivery(this, message, number);
             unsettled.add(delivery);
             session.sent.await(delivery);
-            connection.calls.addHandles(browses ? 1 : 0); // the gateway counts the others
+            if (browses) {
+                receiver().countBrowsed(1);
+            }
         }
         return new Transfer()
                 .setHandle(handle)
@@ -265,14 +268,21 @@ final class ConsumerLink extends AmqpLink implements Receiver.Listener {
                 .setSettled(presettles);
     }
 
+    @Override
+    void dropUnfinished() {
+        dropUnsent();
+    }
+
     private void dropUnsent() {
-        connection.calls.addHandles(unsent == null ? 0 : -unsent.handles());
+        connection.socket.link.dispatchRoom().park(unsent == null ? 0 : -unsent.sizeBytes);
         unsent = null;
     }
 
     void forget(SentDelivery delivery) {
         session.sent.remove(delivery);
-        connection.calls.addHandles(unsettled.remove(delivery) && browses ? -1 : 0);
+        if (unsettled.remove(delivery) && browses) {
+            receiver().countBrowsed(-1);
+        }
     }
 
     /** Deliveries that the client has settled have failed. It still holds the others (4.4.4.2). */

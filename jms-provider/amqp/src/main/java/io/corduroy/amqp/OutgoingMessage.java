@@ -1,6 +1,5 @@
 package io.corduroy.amqp;
 
-import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.InboundMessage;
 import io.corduroy.gateway.Unsettled;
 import java.nio.ByteBuffer;
@@ -32,11 +31,6 @@ final class OutgoingMessage {
 
     boolean hasBegun() {
         return leftBytes < sizeBytes;
-    }
-
-    /** What it counts as while it waits. */
-    int handles() {
-        return (int) (sizeBytes / Gateway.HANDLE_BYTES);
     }
 
     /** Returns whether that was the last frame. */

@@ -101,6 +101,11 @@ public interface PartitionShell {
     /** Whether the client's link takes deliveries now; if not, {@link PartitionEngine#onWritable} follows. */
     boolean isWritable(ClientInstanceId client);
 
+    /** Whether there is memory for a message or a chunk. If not, the link is reported as writable when it is time to ask again. */
+    default boolean hasRoomFor(ClientInstanceId client, int bytes, boolean chunk) {
+        return true;
+    }
+
     /** Calls {@link PartitionEngine#onTimer} at that time or soon after; an earlier time asked for replaces it. */
     void wakeAt(long timeMs);
 

@@ -112,6 +112,11 @@ record ShellEffects(int partition, PartitionShell shell) implements Effects {
     }
 
     @Override
+    public boolean hasRoomFor(ClientInstanceId client, int bytes, boolean chunk) {
+        return shell.hasRoomFor(client, bytes, chunk);
+    }
+
+    @Override
     public void continueSoon() {
         shell.continueSoon();
     }

@@ -52,6 +52,10 @@ final class Backlog {
         }
     }
 
+    int calls() {
+        return calls;
+    }
+
     boolean isPaused() {
         return paused;
     }

@@ -28,14 +28,24 @@ public final class Gateway {
 
     private static final int FEW_HANDLES = 32;
 
+    /** A receiver may hold so many messages whatever the others hold. */
+    private static final int GUARANTEED_DELIVERIES = 8;
+
     /** What all listeners of a node have taken of its pool. */
-    private record Memory(Upload.Pool uploads, Account assembling, Account unread, Account logins, Account handles) {
+    private record Memory(
+            Upload.Pool uploads,
+            Account assembling,
+            Account unread,
+            Account logins,
+            Account handles,
+            Account deliveries) {
         Memory(Heap heap, BufferBudget buffers, MemoryPool pool) {
             this(
                     new Upload.Pool(pool.open(heap.bytes(Share.GATEWAY_UPLOADS)), buffers),
                     pool.open(heap.bytes(Share.GATEWAY_ASSEMBLY)),
                     pool.open(heap.bytes(Share.GATEWAY_UNREAD)),
                     pool.open(heap.bytes(Share.GATEWAY_LOGINS)),
+                    pool.open(heap.bytes(Share.GATEWAY_HANDLES)),
                     pool.open(heap.bytes(Share.GATEWAY_HANDLES)));
         }
     }
@@ -102,6 +112,11 @@ public final class Gateway {
     }
 
     /** Spreads the senders of a protocol without producer IDs over the queue partitions. */
+    public int newSenderKey() {
+        return context.newSenderKey();
+    }
+
+    /** A random key for a sender. */
     public static int randomSenderKey() {
         return ThreadLocalRandom.current().nextInt();
     }
@@ -128,7 +143,33 @@ public final class Gateway {
 
     /** Whether connections should drop the state that they can do without. */
     public boolean isCrowded() {
-        return memory.handles.usedBytes() / HANDLE_BYTES > maxHandles / 2;
+        return usedHandles() > maxHandles / 2;
+    }
+
+    private long usedHandles() {
+        return (memory.handles.usedBytes() + memory.deliveries.usedBytes()) / HANDLE_BYTES;
+    }
+
+    /** Whether the memory for unsettled messages is used up. */
+    public boolean isFull() {
+        return usedHandles() >= 2 * maxHandles;
+    }
+
+    /** Whether so much more is in use that only what is guaranteed may be added. */
+    boolean isOverfull() {
+        return usedHandles() > 3 * maxHandles;
+    }
+
+    /**
+     * How many unsettled messages one receiver may hold now: as many as are free. Busy receivers thus end up with equal parts, and
+     * leave one more for a newcomer.
+     */
+    public long deliveryShare() {
+        return Math.max(GUARANTEED_DELIVERIES, 2 * maxHandles - usedHandles());
+    }
+
+    void addDeliveryHandles(long count) {
+        memory.deliveries.add(count * HANDLE_BYTES);
     }
 
     /** Whether over half of the memory for clients' input is in use. */
@@ -143,7 +184,8 @@ public final class Gateway {
                 + memory.unread.usedBytes()
                 + memory.logins.usedBytes()
                 + memory.assembling.usedBytes()
-                + memory.handles.usedBytes();
+                + memory.handles.usedBytes()
+                + memory.deliveries.usedBytes();
     }
 
     /** Messages that wait to be inflated do not count, or they could wait for each other. */
@@ -176,9 +218,11 @@ public final class Gateway {
         return !memory.logins.isExceeded();
     }
 
-    /** Counts unsettled messages and other small state; returns how many one connection may have now. */
+    /** Counts what clients have opened; returns how many one connection may have now. */
     long addHandles(long count) {
         long total = memory.handles.add(count * HANDLE_BYTES) / HANDLE_BYTES;
-        return total <= maxHandles ? maxHandles : total <= 2 * maxHandles ? ORDINARY_HANDLES : FEW_HANDLES;
+        return total <= maxHandles
+                ? maxHandles
+                : total <= 2 * maxHandles && !isOverfull() ? ORDINARY_HANDLES : FEW_HANDLES;
     }
 }

@@ -220,7 +220,7 @@ public final class GatewayConnection {
         host.steps.await(() -> mustWait(name), completion, (deleted, stepAside) -> {
             if (temporaries.remove(name)) {
                 host.onDestinationDeleted(name);
-                host.engine.deleteTemporary(name, deleted);
+                afterLastWrites(() -> host.engine.deleteTemporary(name, deleted));
             } else {
                 deleted.onFailed(
                         Failure.refused(ErrorCode.DESTINATION_UNKNOWN, "this connection has no temporary " + name));
@@ -241,7 +241,21 @@ public final class GatewayConnection {
     /** Deletes a durable subscription. */
     public void unsubscribe(SubscriptionSpec subscription, Completion<Nothing> completion) {
         host.steps.await(
-                () -> mustWait(null), completion, (done, stepAside) -> host.engine.unsubscribe(subscription, done));
+                () -> mustWait(null),
+                completion,
+                (done, stepAside) -> afterLastWrites(() -> host.engine.unsubscribe(subscription, done)));
+    }
+
+    /** A closed receiver holds the messages that it consumes by writing until they are written, which would fail a deletion. */
+    private void afterLastWrites(Runnable deletion) {
+        if (host.receivers.values().stream().anyMatch(each -> each.isClosed() && each.settlement.isWriting())) {
+            host.socket.whenWritten(() -> host.run(() -> {
+                host.engine.onTurnEnd();
+                deletion.run();
+            }));
+        } else {
+            deletion.run();
+        }
     }
 
     /** Runs an action after the earlier calls have taken effect or stepped aside. Their sends may still be unconfirmed. */
@@ -269,6 +283,21 @@ public final class GatewayConnection {
     /** Counts an adapter's own small objects against the memory limit, or releases them if negative. */
     public void addHandles(int count) {
         host.addHandles(count);
+    }
+
+    /** The same for objects that dispatch has caused. They never end the connection, so the adapter must limit them. */
+    public void addDeliveryHandles(int count) {
+        host.addDeliveryHandles(count);
+    }
+
+    /** How many messages the client holds. */
+    public int unsettledCount() {
+        return host.unsettledCount;
+    }
+
+    /** How many calls have not completed. */
+    public int unfinishedCalls() {
+        return host.backlog.calls();
     }
 
     boolean isBacklogged() {
@@ -300,6 +329,8 @@ public final class GatewayConnection {
         Cancellable timeout = host.schedule(CLOSE_TIMEOUT_MS, () -> end(false));
         onClientGone();
         limitWaiting();
+        awaitWrites();
+        List.copyOf(host.receivers.values()).forEach(each -> each.credit.end());
         host.steps.run(() -> {
             limitBlocking();
             host.engine.onTurnEnd();
@@ -312,6 +343,18 @@ public final class GatewayConnection {
                 end(true);
             }));
         });
+    }
+
+    /** The socket's last writes decide which messages count as delivered. A stopping server does not wait long for them. */
+    private void awaitWrites() {
+        if (host.receivers.values().stream().anyMatch(each -> each.settlement.isWriting())) {
+            host.steps.<Nothing>await(Completion.ignored(), done -> {
+                host.socket.whenWritten(() -> done.onDone(Nothing.NOTHING));
+                if (dismissed) {
+                    host.schedule(BLOCKED_AT_CLOSE_MS, () -> done.onDone(Nothing.NOTHING));
+                }
+            });
+        }
     }
 
     /** Sends no longer wait long for room. */

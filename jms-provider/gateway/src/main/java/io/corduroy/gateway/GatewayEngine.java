@@ -11,7 +11,6 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.listener.EngineHost;
-import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.Link;
 import java.util.ArrayList;
@@ -42,12 +41,6 @@ final class GatewayEngine extends EngineHost {
     /** Sessions are reused, so they count until the connection ends. */
     private static final int SESSION_HANDLES = 2;
 
-    /** With less, a client that reads is not closed for what others hold. */
-    private static final int FREE_UNSENT_BYTES = 4 << 20;
-
-    private static final String UNSENT_EXHAUSTED =
-            "the memory for unsent messages is used up; lower the prefetch, or give the server more heap";
-
     final Gateway gateway;
     final Link<?> socket;
     final Backlog backlog;
@@ -67,7 +60,10 @@ final class GatewayEngine extends EngineHost {
     private int lastSessionId;
     private int lastConsumerId;
     private long handles;
-    private long unsentBytes;
+    private long deliveryHandles;
+
+    /** The messages that its receivers have passed on and that are not settled. */
+    int unsettledCount;
 
     /** Whether the client gets no more messages or errors. */
     boolean closing;
@@ -130,22 +126,20 @@ final class GatewayEngine extends EngineHost {
         if (handles > gateway.addHandles(count) && count > 0) {
             onConnectionFailed(Failure.refused(
                     ErrorCode.RESOURCE_EXHAUSTED,
-                    "this connection has too many unacknowledged messages or open resources for the server's heap;"
-                            + " acknowledge sooner, lower the prefetch, or close what is unused"));
+                    "this connection has too many open resources for the server's heap; close what is unused"));
         }
     }
 
-    /** Counts deliveries that wait for the socket. They count double, because that budget is sized for direct memory. */
-    void addUnsent(long bytes) {
-        unsentBytes += bytes;
-        BufferBudget buffers = gateway.context.buffers();
-        buffers.chargeOutput(2 * bytes);
-        if (bytes > 0 && buffers.isOutputExhausted() && (!socket.isWritable() || unsentBytes > FREE_UNSENT_BYTES)) {
-            onConnectionFailed(Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, UNSENT_EXHAUSTED));
+    /** Counts state that dispatch has caused. It slows dispatch, and never ends the connection. */
+    void addDeliveryHandles(int count) {
+        if (!closing) {
+            deliveryHandles += count;
+            gateway.addDeliveryHandles(count);
         }
     }
 
     void beginClosing() {
+        addDeliveryHandles(Math.toIntExact(-deliveryHandles));
         onWritable();
         closing = true;
         gateway.addHandles(-handles);
@@ -160,24 +154,14 @@ final class GatewayEngine extends EngineHost {
     @Override
     public boolean deliver(Delivery delivery) {
         Receiver receiver = receivers.get(delivery.consumerId());
-        if (delivery.sizeBytes() > BufferBudget.FREE_BYTES && socket.isOpen() && isOutputOverdrawn()) {
-            gateway.refusals.refused(socket.peer(), ErrorCode.RESOURCE_EXHAUSTED, UNSENT_EXHAUSTED);
-            socket.close(UNSENT_EXHAUSTED);
-        }
-        return receiver != null && receiver.offer(delivery);
-    }
-
-    /** Sockets that are still writable may exceed the budget, but one message for each of many could fill the heap. */
-    private boolean isOutputOverdrawn() {
-        BufferBudget buffers = gateway.context.buffers();
-        return buffers.isOutputExhausted() && buffers.usedBytes() > buffers.outputLimitBytes() / 5 * 6;
+        return receiver != null && receiver.credit.offer(delivery);
     }
 
     /** What was written to the socket cannot be taken back. */
     @Override
     public List<LaneRange> revoke(int consumerId, Predicate<Delivery> which) {
         Receiver receiver = receivers.get(consumerId);
-        if (receiver != null && receiver.holdsAny(which)) {
+        if (receiver != null && receiver.settlement.deliveries().anyMatch(which)) {
             onConnectionFailed(
                     Failure.refused(
                             ErrorCode.NOT_LEADER,
@@ -194,7 +178,7 @@ final class GatewayEngine extends EngineHost {
     @Override
     public List<LaneRange> recall(int consumerId, Predicate<Delivery> which) {
         Receiver receiver = receivers.get(consumerId);
-        return receiver == null ? List.of() : receiver.recall(which);
+        return receiver == null ? List.of() : receiver.credit.recall(which);
     }
 
     @Override
@@ -208,12 +192,12 @@ final class GatewayEngine extends EngineHost {
     @Override
     public long bufferedBytes(int consumerId) {
         Receiver receiver = receivers.get(consumerId);
-        return receiver == null ? 0 : receiver.bufferedBytes();
+        return receiver == null ? 0 : receiver.prefetch.bytes();
     }
 
     @Override
     public void onBrowsed(int consumerId) {
-        tell(consumerId, Receiver::onBrowsed);
+        tell(consumerId, receiver -> receiver.credit.onBrowsed());
     }
 
     @Override
@@ -238,7 +222,7 @@ final class GatewayEngine extends EngineHost {
 
     @Override
     public void onGapAhead(int consumerId) {
-        tell(consumerId, receiver -> receiver.awaitGapReport(true));
+        tell(consumerId, receiver -> receiver.credit.awaitGapReport(true));
     }
 
     @Override
@@ -246,7 +230,7 @@ final class GatewayEngine extends EngineHost {
         List<DestinationName> affected = new ArrayList<>(gap.temporaryQueues());
         gap.subscribers().forEach(subscriber -> affected.add(subscriber.destination()));
         run(() -> listener.onGap(affected, gap.cause()));
-        gap.subscribers().forEach(each -> tell(each.consumerId(), receiver -> receiver.awaitGapReport(false)));
+        gap.subscribers().forEach(each -> tell(each.consumerId(), receiver -> receiver.credit.awaitGapReport(false)));
     }
 
     @Override

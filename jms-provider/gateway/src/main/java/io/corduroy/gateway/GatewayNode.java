@@ -37,6 +37,10 @@ public interface GatewayNode extends ListenerContext.Queries {
 
     ClientInstanceId newInstance();
 
+    default int newSenderKey() {
+        return Gateway.randomSenderKey();
+    }
+
     int number();
 
     /** Whether each of the cluster's other nodes is online. */

@@ -17,12 +17,14 @@ final class OversizedMessages {
 
     private final GatewayEngine host;
     private final Returns returns;
+    private final Settlement settlement;
     private LaneRangeSet kept = new LaneRangeSet();
     private @Nullable Cancellable timer;
     private int count;
     private int delayMs = FIRST_DELAY_MS;
 
-    OversizedMessages(GatewayEngine host, Returns returns) {
+    OversizedMessages(GatewayEngine host, Returns returns, Settlement settlement) {
+        this.settlement = settlement;
         this.host = host;
         this.returns = returns;
     }
@@ -35,7 +37,7 @@ final class OversizedMessages {
             timer = host.schedule(delayMs, this::offer);
             delayMs = Math.min(2 * delayMs, MAX_DELAY_MS);
         }
-        host.addHandles(1);
+        settlement.countKept(1);
         return first;
     }
 
@@ -56,7 +58,7 @@ final class OversizedMessages {
         kept = new LaneRangeSet();
         int released = count;
         count = 0;
-        host.addHandles(-released);
+        settlement.countKept(-released);
         return all;
     }
 }

@@ -99,7 +99,7 @@ final class Prefetch {
 
     private void count(int change) {
         bytes += change;
-        host.addUnsent(change);
+        host.socket.dispatchRoom().hold(change);
     }
 
     void add(Delivery delivery) {
@@ -146,9 +146,10 @@ final class Prefetch {
         if (first.pieces() == 0) {
             ByteBuffer body = head.body();
             int plainBytes = plainBytes(head, body);
-            return plainBytes <= host.welcome().wholeBytes() || assemble(plainBytes) != null
-                    ? plain(head, body, plainBytes)
-                    : null;
+            boolean hasRoom = plainBytes <= host.welcome().wholeBytes()
+                    ? head.compression() == 0 || host.socket.dispatchRoom().admitsBody(plainBytes)
+                    : assemble(plainBytes) != null;
+            return hasRoom ? plain(head, body, plainBytes) : null;
         }
         int storedBytes = limited(first.bodyBytes());
         Assembly large = assemble(head.compression() == 0 ? storedBytes : host.gateway.maxMessageBytes());
@@ -165,7 +166,9 @@ final class Prefetch {
     }
 
     private @Nullable Assembly assemble(int bytes) {
-        if (assembly == null && host.gateway.tryAssemble(bytes)) {
+        if (assembly == null && !host.socket.dispatchRoom().admitsBody(bytes)) {
+            return null;
+        } else if (assembly == null && host.gateway.tryAssemble(bytes)) {
             assembly = new Assembly(first());
             assembly.reservedBytes = bytes;
         } else if (assembly == null && !retries) {

@@ -101,7 +101,7 @@ public final class Transaction {
     }
 
     void onCommitted() {
-        accepted.forEach(Receiver::onCommitted);
+        accepted.forEach((receiver, messages) -> receiver.settlement.onCommitted(messages));
         end();
     }
 
@@ -112,7 +112,7 @@ public final class Transaction {
 
     private void returnMessages(Map<Integer, List<LaneRange>> stillHeld) {
         accepted.forEach((receiver, messages) ->
-                receiver.onRolledBack(messages, stillHeld.getOrDefault(receiver.id(), List.of())));
+                receiver.settlement.onRolledBack(messages, stillHeld.getOrDefault(receiver.id(), List.of())));
         accepted.clear();
     }
 

@@ -21,6 +21,16 @@ public final class Unsettled {
         SETTLED
     }
 
+    /** How far it has come on its way to the client. */
+    enum Progress {
+        UNWRITTEN,
+        QUEUED,
+        /** Queued, and consumed once it is written. */
+        QUEUED_TO_CONSUME,
+        /** The client may have it. */
+        WRITTEN
+    }
+
     private static final ByteBuffer NO_BYTES = ByteBuffer.allocate(0);
 
     final Receiver receiver;
@@ -29,6 +39,7 @@ public final class Unsettled {
     final Delivery delivery;
 
     State state = State.HELD;
+    Progress progress = Progress.UNWRITTEN;
 
     /** Whether the broker has counted this delivery, with the rollback of a prepared branch. */
     boolean counted;
@@ -62,6 +73,15 @@ public final class Unsettled {
                 whole.sentLane(),
                 whole.fromStream(),
                 whole.readByOffset());
+    }
+
+    /**
+     * Call right after sending the message's last frame.
+     *
+     * @param consumes whether the client does not acknowledge it, so that it is consumed when the socket has taken it
+     */
+    public void onSent(boolean consumes) {
+        receiver.settlement.onSent(this, consumes);
     }
 
     /** Runs an action when the message is settled, also by a commit. */

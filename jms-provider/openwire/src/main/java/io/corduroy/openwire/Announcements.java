@@ -157,10 +157,11 @@ final class Announcements {
             return;
         }
         if (!announced.remove(destination)) {
-            while (announced.size() >= (gateway.isCrowded() ? MOST_IF_CROWDED : MOST)) {
+            int most = gateway.isFull() ? MOST_SHARED : gateway.isCrowded() ? MOST_IF_CROWDED : MOST;
+            while (announced.size() >= most + connection.unsettledCount()) {
                 retract(announced.iterator().next());
             }
-            connection.addHandles(1);
+            connection.addDeliveryHandles(1);
             tell(destination, true);
         }
         announced.add(destination);
@@ -177,7 +178,7 @@ final class Announcements {
 
     private void retract(Destination temporary) {
         if (announced.remove(temporary)) {
-            connection.addHandles(-1);
+            connection.addDeliveryHandles(-1);
             tell(temporary, false);
         }
     }

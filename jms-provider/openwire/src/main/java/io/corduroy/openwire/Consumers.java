@@ -6,6 +6,7 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.routing.ConsumerTarget;
 import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.GatewayConnection;
+import io.corduroy.gateway.Receiver;
 import io.corduroy.gateway.Transaction;
 import io.corduroy.openwire.message.Destinations;
 import io.corduroy.openwire.wire.Command;
@@ -73,17 +74,21 @@ final class Consumers {
                     announcements,
                     settles,
                     () -> nextSequence++,
-                    new SeenGroups(connection::addHandles));
+                    new SeenGroups(connection::addDeliveryHandles, gateway::deliveryShare));
             open.put(id, consumer);
 
-            consumer.attach(connection.receiver(
+            Receiver receiver = connection.receiver(
                     source,
                     info.browser(),
                     consumer,
                     Completion.of(done -> consumer.whenPrimed(() -> completion.onDone(done)), failure -> {
                         open.remove(id, consumer);
                         completion.onFailed(failure);
-                    })));
+                    }));
+            // With DUPS_OK_ACKNOWLEDGE, a subscriber acknowledges after half of its prefetch.
+            receiver.expectLateAcknowledgments(
+                    info.subscriptionName() == null ? 0 : info.prefetchSize() / 2 + 1, info.optimizedAcknowledge());
+            consumer.attach(receiver);
         }
     }
 

@@ -148,21 +148,24 @@ final class OpenWireConsumer implements Receiver.Listener {
         if (replyTo != null && browses) {
             announcements.announce(replyTo);
         } else if (replyTo != null) {
-            holding = announcements.announceToAll(replyTo, () -> release(dispatch));
+            holding = announcements.announceToAll(replyTo, () -> release(dispatch, handle));
         }
         if (holding) {
             receiver().credit(0);
         } else {
-            replies.link().send(dispatch);
-        }
-        if (!dispatches.settles && !browses) {
-            receiver().settle(List.of(handle), Outcome.ACCEPTED, Completion.ignored());
+            write(dispatch, handle);
         }
     }
 
-    private void release(Command dispatch) {
-        holding = false;
+    private void write(Command dispatch, Unsettled handle) {
         replies.link().send(dispatch);
+        handle.onSent(!dispatches.settles);
+    }
+
+    private void release(Command dispatch, Unsettled handle) {
+        holding = false;
+        write(dispatch, handle);
+        replies.link().dispatchRoom().onDispatched();
         grantCredit();
     }
 

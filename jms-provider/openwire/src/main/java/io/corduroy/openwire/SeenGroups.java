@@ -5,6 +5,7 @@ import io.corduroy.openwire.wire.WireMessage;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
 
 /** Sets JMSXGroupFirstForConsumer. Like Classic, it remembers a limited number of groups, and flags a forgotten one again. */
 final class SeenGroups {
@@ -15,7 +16,11 @@ final class SeenGroups {
 
     private final IntConsumer addHandles;
 
-    SeenGroups(IntConsumer addHandles) {
+    private final LongSupplier mostHandles;
+    private int handles;
+
+    SeenGroups(IntConsumer addHandles, LongSupplier mostHandles) {
+        this.mostHandles = mostHandles;
         this.addHandles = addHandles;
     }
 
@@ -27,9 +32,9 @@ final class SeenGroups {
         boolean first = !forget(group);
         if (message.groupSequence() >= 0) { // a negative one closes the group
             groups.add(group);
-            addHandles.accept(Gateway.handlesOf(group));
+            count(Gateway.handlesOf(group));
         }
-        if (groups.size() > REMEMBERED) {
+        while (groups.size() > REMEMBERED || handles > mostHandles.getAsLong()) {
             forget(groups.iterator().next());
         }
         return first;
@@ -37,12 +42,17 @@ final class SeenGroups {
 
     private boolean forget(String group) {
         boolean known = groups.remove(group);
-        addHandles.accept(known ? -Gateway.handlesOf(group) : 0);
+        count(known ? -Gateway.handlesOf(group) : 0);
         return known;
     }
 
+    private void count(int change) {
+        handles += change;
+        addHandles.accept(change);
+    }
+
     void clear() {
-        addHandles.accept(-groups.stream().mapToInt(Gateway::handlesOf).sum());
+        count(-handles);
         groups.clear();
     }
 }

@@ -39,7 +39,7 @@ final class Commands {
         this.connection = connection;
         destinations = new Destinations(connection, socket::onFailed);
         receipts = new Receipts(socket, connection);
-        int senderKey = Gateway.randomSenderKey();
+        int senderKey = socket.gateway.newSenderKey();
         subscriptions = new Subscriptions(socket, connection, destinations, receipts, clientId, senderKey);
         sender = connection.sender(senderKey);
     }

@@ -20,6 +20,9 @@ final class Receipts {
 
         boolean finished;
 
+        /** Whether it counts as an open resource. */
+        boolean excessive;
+
         Response(@Nullable String receipt) {
             this.receipt = receipt;
         }
@@ -71,8 +74,14 @@ final class Receipts {
     private Response add(StompFrame frame) {
         Response response = new Response(frame.headers().get("receipt"));
         waiting.add(response);
-        connection.addHandles(Gateway.handlesOf(response.receipt));
+        count(response, 1);
         return response;
+    }
+
+    /** A slow log delays one response for each unfinished call, and their limit slows the client. Only more are its own excess. */
+    private void count(Response response, int sign) {
+        response.excessive |= sign > 0 && waiting.size() > 2 * connection.unfinishedCalls() + 1;
+        connection.addHandles(sign * (Gateway.handlesOf(response.receipt) - (response.excessive ? 0 : 1)));
     }
 
     /** For a frame whose failure only causes a redelivery. */
@@ -83,7 +92,7 @@ final class Receipts {
     private void respond() {
         while (!waiting.isEmpty() && waiting.element().finished) {
             Response first = waiting.remove();
-            connection.addHandles(-Gateway.handlesOf(first.receipt));
+            count(first, -1);
             if (first.failure != null) {
                 socket.fail(first.failure, first.receipt);
             } else if (first.receipt != null) {

@@ -14,6 +14,7 @@ import io.corduroy.transport.MalformedFrameException;
 import jakarta.jms.JMSException;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,7 +52,7 @@ final class Subscription implements Receiver.Listener {
     private final boolean showsBareNames;
     /** Begins its ack headers, so that a late ACK for an earlier subscription matches nothing. No key begins like this. */
     private final String ackPrefix =
-            "#" + Integer.toHexString(ThreadLocalRandom.current().nextInt()) + "-";
+            "#" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt()) + "-";
 
     private final TreeMap<Long, Held> held = new TreeMap<>();
     private final Map<String, Held> byKey = new HashMap<>(0);
@@ -121,6 +122,7 @@ final class Subscription implements Receiver.Listener {
         }
         hold(List.of(written));
         socket.write(frame);
+        handle.onSent(mode == Mode.AUTO);
         if (windowBytes >= 0) {
             grantCredit();
         }
@@ -128,7 +130,7 @@ final class Subscription implements Receiver.Listener {
             socket.onConsumedByWriting();
             socket.link.whenWritten(() -> {
                 if (socket.link.isOpen()) {
-                    receiver().settle(forget(take(written.key())), Outcome.ACCEPTED, Completion.ignored());
+                    forget(take(written.key()));
                     grantCredit();
                 }
             });
@@ -184,11 +186,11 @@ final class Subscription implements Receiver.Listener {
         receiver()
                 .close(
                         byKey.values().stream()
-                                .filter(each -> mode == Mode.AUTO || each.number() <= lastSeenNumber)
+                                .filter(each -> each.number() <= lastSeenNumber)
                                 .sorted(Comparator.comparingLong(Held::number))
                                 .map(Held::handle)
                                 .toList(),
-                        mode == Mode.AUTO ? Outcome.ACCEPTED : Outcome.RETURNED,
+                        Outcome.RETURNED,
                         completion);
     }
 

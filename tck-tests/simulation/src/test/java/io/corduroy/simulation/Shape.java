@@ -31,7 +31,7 @@ record Shape(int nodes, int partitions, Mix mix) {
     /** One seed in five is clustered, and three in five of either kind have several partitions; with a mirror, four. */
     static Shape mixed(long seed, Mix mix) {
         Chance chance = new World(seed, false).chance("shape");
-        if (mix == Mix.GATEWAY) {
+        if (mix == Mix.GATEWAY || mix == Mix.OVERLOAD) {
             return new Shape(1, chance.pick(List.of(1, 2, 4, 4)), mix);
         }
         if (mix == Mix.LASTING) {
@@ -45,8 +45,8 @@ record Shape(int nodes, int partitions, Mix mix) {
         if (mix == Mix.LASTING) {
             return new LastingFaultSimulation(seed, nodes, partitions, keepsTrace, ClusterMutant.NONE);
         }
-        if (mix == Mix.GATEWAY) {
-            return new GatewaySimulation(seed, partitions, keepsTrace, GatewayMutant.NONE);
+        if (mix == Mix.GATEWAY || mix == Mix.OVERLOAD) {
+            return new GatewaySimulation(seed, partitions, keepsTrace, GatewayMutant.NONE, mix);
         }
         if (mix == Mix.MIRROR) {
             return new MirrorSimulation(seed, nodes, partitions, keepsTrace, MirrorMutant.NONE);

@@ -3,6 +3,7 @@ package io.corduroy.transport.channel;
 import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.CloseReason.Kind;
+import io.corduroy.transport.DispatchRoom;
 import io.corduroy.transport.FrameCodec;
 import io.corduroy.transport.HandlerCalls;
 import io.corduroy.transport.InliningBarrier;
@@ -135,6 +136,12 @@ final class ChannelLink<F> implements Link<F> {
     @Override
     public void whenTransmitted(ObjLongConsumer<Transmission> listener) {
         output.whenTransmitted(this, listener);
+    }
+
+    @Override
+    public DispatchRoom dispatchRoom() {
+        Multiplexer<F> on = carrier;
+        return on == null || !opened ? DispatchRoom.UNLIMITED : on.socket().dispatchRoom();
     }
 
     @Override

@@ -208,6 +208,11 @@ public final class AttachedClient {
         }
 
         @Override
+        public boolean hasRoomFor(int bytes, boolean chunk) {
+            return shell.hasRoomFor(instance, bytes, chunk);
+        }
+
+        @Override
         public void send(ServerFrame frame) {
             if (open) {
                 shell.send(instance, FrameVersions.fit(stripOpaque(frame), protocolVersion));

@@ -569,7 +569,7 @@ public final class AttachedClients {
     public void onWritable(ClientInstanceId instance) {
         AttachedClient client = byInstance.get(instance);
         if (client != null) {
-            client.consumers.forEach(Consumer::signal);
+            client.consumers.forEach(Consumer::onWritable);
             if (client.chunkReader != null) {
                 client.chunkReader.signal();
             }

@@ -43,6 +43,10 @@ public final class Consumer implements Holder {
     private boolean watches;
 
     private boolean hasWatched;
+
+    /** Whether its link had no memory for its next message. */
+    private boolean awaitsRoom;
+
     private boolean closed;
     private boolean registered = true;
 
@@ -64,6 +68,11 @@ public final class Consumer implements Holder {
     public interface ConsumerLink {
         /** Whether the link accepts a delivery now. */
         boolean isWritable();
+
+        /** Whether there is memory for a message or a chunk. If not, the link is reported as writable when it is time to ask again. */
+        default boolean hasRoomFor(int bytes, boolean chunk) {
+            return true;
+        }
 
         /** Whether the link is still connected. */
         default boolean isOpen() {
@@ -223,9 +232,9 @@ public final class Consumer implements Holder {
         completeDrains(partition);
     }
 
-    /** 0 while it is at its byte limit. */
+    /** 0 while it is at its byte limit or waits for memory. */
     int credit() {
-        return bytes.isReached() ? 0 : credit;
+        return bytes.isReached() || awaitsRoom ? 0 : credit;
     }
 
     /** Sets its first {@link ByteLimit}. */
@@ -253,8 +262,15 @@ public final class Consumer implements Holder {
         }
     }
 
-    /** Whether a message is within its byte limit. If not, the client is told the size, and it gets nothing until that responds. */
+    /**
+     * Whether its link has room for a message, and that is within its byte limit. At the limit, the client is told the size, and
+     * gets nothing until it responds.
+     */
     boolean admits(int partition, MessageRecord message) {
+        awaitsRoom = !link.hasRoomFor(message.message().remaining(), false);
+        if (awaitsRoom) {
+            return false;
+        }
         int size = bytes.strict ? ServerFrame.Deliver.bufferBytesOf(message.message()) : 0;
         boolean admitted = bytes.admit(size);
         if (!admitted) {
@@ -337,6 +353,12 @@ public final class Consumer implements Holder {
         drains.clear();
     }
 
+    /** Its link may take messages again. */
+    public void onWritable() {
+        awaitsRoom = false;
+        signal();
+    }
+
     /** Schedules dispatch. */
     public void signal() {
         if (delivery != null) {
@@ -348,7 +370,12 @@ public final class Consumer implements Holder {
     }
 
     boolean canTake() {
-        return (credit > 0 || watches) && !bytes.isReached() && !closed && !recalls.recalled && link.isWritable();
+        return (credit > 0 || watches)
+                && !bytes.isReached()
+                && !awaitsRoom
+                && !closed
+                && !recalls.recalled
+                && link.isWritable();
     }
 
     /** Whether a recall awaits its response. */

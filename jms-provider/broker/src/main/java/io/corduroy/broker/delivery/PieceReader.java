@@ -81,7 +81,7 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
         signal();
     }
 
-    /** Returns false if the chunk has to be read first. */
+    /** Returns false if the chunk has to be read first, or waits for memory. */
     private boolean respond(Asked next) {
         FetchPiece command = next.command();
         LargeMessage message = find(next);
@@ -108,6 +108,9 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
         }
         PieceRecord chunk = new PieceRecord();
         chunk.read(batch.record(message.recordIndexOf(command.piece())));
+        if (!link.hasRoomFor(chunk.bytes().remaining(), true)) {
+            return false;
+        }
         link.send(new ServerFrame.Piece(dispatcher.port.partition(), command.requestId(), chunk.bytes()));
         return true;
     }

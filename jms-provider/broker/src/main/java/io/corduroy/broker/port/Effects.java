@@ -50,6 +50,11 @@ public interface Effects {
 
     boolean isWritable(ClientInstanceId client);
 
+    /** Whether there is memory for a message or a chunk. If not, the link is reported as writable when it is time to ask again. */
+    default boolean hasRoomFor(ClientInstanceId client, int bytes, boolean chunk) {
+        return true;
+    }
+
     void continueSoon();
 
     void pauseCommands(ClientInstanceId client, boolean paused);

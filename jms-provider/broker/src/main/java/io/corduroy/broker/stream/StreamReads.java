@@ -273,12 +273,16 @@ public final class StreamReads {
                 || read.command.maxBytes() <= 0) {
             respondEmpty(read);
         } else if (!read.link.isWritable()) {
-            unwritable.add(read);
-            parked.park(read, journal.nowMs() + UNWRITABLE_RETRY_MS);
+            awaitWritable(read);
         } else {
             fill(read, lane);
         }
         read.loaded = null;
+    }
+
+    private void awaitWritable(PendingRead read) {
+        unwritable.add(read);
+        parked.park(read, journal.nowMs() + UNWRITABLE_RETRY_MS);
     }
 
     private void fill(PendingRead read, Lane lane) {
@@ -288,6 +292,10 @@ public final class StreamReads {
         ServerFrame.Fetched response = collect(read, lane, maxBytes);
         if (response.count() == 0 && budget.isSpent()) {
             schedule(read); // the selector needs more steps for the first message
+            return;
+        }
+        if (!read.link.hasRoomFor(response.messages().remaining(), false)) {
+            awaitWritable(read);
             return;
         }
         // Once only without progress: in a small cache, reading ahead can evict the awaited batch.

@@ -78,6 +78,9 @@ public final class ClientEngine extends ConnectionEngine {
     /** Like {@link #taken}, and limits the prefetch. Granted credit stays. Without competitors, each share may exceed the limit by one. */
     public void demand(int consumerId, int taken, int limit) {
         consumers.demand(consumerId, limit);
+        if (limit > 0) {
+            streams.reader(consumerId).ifPresent(offsets -> offsets.setSuspended(false));
+        }
         taken(consumerId, taken);
     }
 
@@ -95,6 +98,7 @@ public final class ClientEngine extends ConnectionEngine {
     public void suspend(int consumerId, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
             consumers.demand(consumerId, 0);
+            streams.reader(consumerId).ifPresent(offsets -> offsets.setSuspended(true));
             credits.awaitSuspension(credits.suspend(registry.shares(consumerId)), completion);
         }
     }

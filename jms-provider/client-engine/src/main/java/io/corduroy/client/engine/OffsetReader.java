@@ -32,6 +32,7 @@ final class OffsetReader {
 
     private int turn;
     private long reads;
+    private boolean suspended;
     private boolean closed;
 
     OffsetReader(
@@ -56,6 +57,11 @@ final class OffsetReader {
 
     void endPull() {
         window.onPullEnded();
+    }
+
+    /** While it is suspended, it neither delivers nor reads. */
+    void setSuspended(boolean value) {
+        suspended = value;
     }
 
     void taken(int count) {
@@ -96,7 +102,7 @@ final class OffsetReader {
 
     /** Delivers as much as the window allows, and issues further reads. */
     void pump() {
-        if (closed || !registry.isFlowing()) {
+        if (closed || suspended || !registry.isFlowing()) {
             endDrains();
             return;
         }

@@ -10,12 +10,14 @@ import static io.corduroy.gateway.websocket.WebSocketInput.PONG;
 import static io.corduroy.gateway.websocket.WebSocketInput.TEXT;
 
 import io.corduroy.gateway.Utf8;
+import io.corduroy.transport.DispatchRoom;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.Loop;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** What an adapter sees of a WebSocket: each buffer that it sends is one message. Unlike on other links, only the loop may send. */
@@ -110,6 +112,16 @@ public final class WebSocketLink implements Link<ByteBuffer> {
     @Override
     public boolean isOpen() {
         return socket.isOpen();
+    }
+
+    @Override
+    public void whenWriteEnds(Consumer<WriteOutcome> listener) {
+        socket.whenWriteEnds(listener);
+    }
+
+    @Override
+    public DispatchRoom dispatchRoom() {
+        return socket.dispatchRoom();
     }
 
     @Override

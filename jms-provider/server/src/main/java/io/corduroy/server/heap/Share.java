@@ -28,7 +28,7 @@ public enum Share {
     /** Input that disconnected clients have left. */
     GATEWAY_UNREAD(8),
     GATEWAY_LOGINS(16),
-    /** Unsettled messages and open resources. */
+    /** Open resources. Together with them, unsettled messages may take twice as much. */
     GATEWAY_HANDLES(8),
 
     KAFKA_OUTPUT(4),

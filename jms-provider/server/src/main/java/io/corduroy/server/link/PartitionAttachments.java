@@ -176,11 +176,23 @@ final class PartitionAttachments {
             } else {
                 respond(frame);
             }
+            if (frame instanceof ServerFrame.Deliver
+                    || frame instanceof ServerFrame.Piece
+                    || frame instanceof ServerFrame.Fetched) {
+                link.dispatchRoom().onDispatched();
+            }
         }
 
         @Override
         public boolean isWritable() {
             return link.isWritable();
+        }
+
+        @Override
+        public boolean hasRoomFor(int bytes, boolean chunk) {
+            return chunk
+                    ? link.dispatchRoom().admitsBody(bytes)
+                    : link.dispatchRoom().admits(bytes);
         }
 
         @Override

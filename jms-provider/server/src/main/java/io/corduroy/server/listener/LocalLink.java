@@ -3,8 +3,10 @@ package io.corduroy.server.listener;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.partition.LoopTasks;
+import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.DispatchRoom;
 import io.corduroy.transport.HandlerCalls;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -30,6 +32,7 @@ public final class LocalLink implements Link<Frame> {
 
     private final Optional<Link<?>> socket;
     private final AtomicLong queuedBytes = new AtomicLong();
+    private final DispatchRoom room;
     private final Loop loop;
     private final Channel client;
     private final HandlerCalls<Frame> handler;
@@ -38,6 +41,7 @@ public final class LocalLink implements Link<Frame> {
     private final Runnable deliver = this::deliver;
     private final Runnable read = this::read;
     private volatile boolean open = true;
+    private volatile boolean blocked;
 
     // Owned by the loop.
     private final ArrayDeque<Frame> unread = new ArrayDeque<>(2);
@@ -49,6 +53,7 @@ public final class LocalLink implements Link<Frame> {
 
     private LocalLink(Loop loop, Optional<Link<?>> socket, LinkHandler<Frame> server, Channel client) {
         this.socket = socket;
+        this.room = socket.map(Link::dispatchRoom).orElse(DispatchRoom.UNLIMITED);
         this.loop = loop;
         this.client = client;
         this.handler = HandlerCalls.connecting(this, server, this::endLater);
@@ -125,7 +130,10 @@ public final class LocalLink implements Link<Frame> {
     @Override
     public void send(Frame frame) {
         if (open) {
-            queuedBytes.addAndGet(countedBytes(frame));
+            int bytes = countedBytes(frame);
+            if (bytes > 0 && isTooMuch(count(bytes))) {
+                blocked = true; // before the frame can be taken, which lifts it at the latest
+            }
             toClient.add(frame);
             askToDeliver();
         }
@@ -141,13 +149,16 @@ public final class LocalLink implements Link<Frame> {
         deliveryAsked.set(false); // before polling, so a sender that found it set has already queued its frame
         for (int i = 0; i < FRAMES_PER_TASK; i++) {
             Frame frame = toClient.poll();
-            if (frame == null || ended) {
+            if (frame == null) {
                 return;
             }
             int bytes = countedBytes(frame);
-            client.send(frame);
-            long left = queuedBytes.addAndGet(-bytes);
-            if (left <= MAX_QUEUED_BYTES && left + bytes > MAX_QUEUED_BYTES) {
+            long left = bytes == 0 ? queuedBytes.get() : count(-bytes);
+            if (!ended) {
+                client.send(frame);
+            }
+            if (blocked && !isTooMuch(left)) {
+                blocked = false;
                 resumeDispatch();
             }
         }
@@ -155,9 +166,21 @@ public final class LocalLink implements Link<Frame> {
     }
 
     private int countedBytes(Frame frame) {
-        return socket.isPresent() && frame instanceof ServerFrame.Deliver delivery
-                ? delivery.message().remaining()
-                : 0;
+        if (socket.isEmpty()) {
+            return 0;
+        } else if (frame instanceof ServerFrame.Deliver delivery) {
+            return delivery.message().remaining();
+        }
+        return frame instanceof ServerFrame.Fetched fetched ? fetched.messages().remaining() : 0;
+    }
+
+    private long count(int bytes) {
+        room.hold(bytes);
+        return queuedBytes.addAndGet(bytes);
+    }
+
+    private boolean isTooMuch(long bytes) {
+        return bytes > MAX_QUEUED_BYTES || (bytes > BufferBudget.FREE_BYTES && room.isScarce());
     }
 
     private void resumeDispatch() {
@@ -200,10 +223,15 @@ public final class LocalLink implements Link<Frame> {
     @Override
     public boolean isWritable() {
         return open
-                && queuedBytes.get() <= MAX_QUEUED_BYTES
+                && !blocked
                 && (socket.isEmpty()
                         || socket.get().isWritable()
                         || !socket.get().isOpen());
+    }
+
+    @Override
+    public DispatchRoom dispatchRoom() {
+        return room;
     }
 
     @Override

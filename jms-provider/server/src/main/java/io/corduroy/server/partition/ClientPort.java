@@ -12,6 +12,11 @@ public interface ClientPort {
     /** Whether the client accepts more frames. After false, the partition is notified when that changes. */
     boolean isWritable();
 
+    /** Whether there is memory for a message or a chunk. If not, the link is reported as writable when it is time to ask again. */
+    default boolean hasRoomFor(int bytes, boolean chunk) {
+        return true;
+    }
+
     /** Stops reading the client's commands; several partitions may pause the same client. */
     void pauseReading(int partition);
 

@@ -175,6 +175,11 @@ final class PartitionClients {
         return port != null && port.isWritable();
     }
 
+    boolean hasRoomFor(ClientInstanceId client, int bytes, boolean chunk) {
+        ClientPort port = ports.get(client);
+        return port != null && port.hasRoomFor(bytes, chunk);
+    }
+
     void pauseCommands(boolean paused) {
         commandsPaused = paused;
         List.copyOf(ports.keySet()).forEach(this::updateReading);

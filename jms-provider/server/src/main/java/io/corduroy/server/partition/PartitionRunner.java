@@ -331,6 +331,11 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     }
 
     @Override
+    public boolean hasRoomFor(ClientInstanceId client, int bytes, boolean chunk) {
+        return clients.hasRoomFor(client, bytes, chunk);
+    }
+
+    @Override
     public void wakeAt(long timeMs) {
         turns.wakeAt(timeMs);
     }

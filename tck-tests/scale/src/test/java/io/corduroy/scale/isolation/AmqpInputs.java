@@ -280,7 +280,14 @@ final class AmqpInputs extends StreamSocketInputs {
             for (int i = 1; i < 40; i++) {
                 client.send(browser(i, queue), client.flow(i, 1).setIncomingWindow(0));
             }
-            assertThat(client.awaitClose()).contains(CROWDED);
+            for (int i = 0; i < 40; i++) {
+                client.next(Attach.class);
+            }
+            requireService(target, 100_000);
+            client.send(client.flow());
+            for (int ended = 1; ended < 40; ) {
+                ended += client.next(Transfer.class).getMore() ? 0 : 1;
+            }
         }
     }
 

@@ -147,7 +147,7 @@ abstract class StreamSocketInputs implements Catalogue {
         try (Peer.Crowd<Peer> crowd = crowd(target, clients)) {
             crowd.peers.forEach(peer -> new Thread(() -> peer.write(frames)).start());
             target.awaitLog("the memory for unsent", logged);
-            requireService(target, 1_000); // a large message may close any connection now
+            requireService(target, 1_000); // a large message may have to wait now
         }
     }
 

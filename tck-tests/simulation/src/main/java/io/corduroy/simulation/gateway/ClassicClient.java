@@ -28,11 +28,11 @@ abstract class ClassicClient {
     private boolean finished;
 
     /** One socket, and the requests that wait for a response on it. */
-    private final class Connection implements SimulatedSocket.Client {
+    private final class Connection implements SimulatedSocket.Client<Command> {
         final Map<Integer, Consumer<Command>> awaited = new HashMap<>();
 
         @Nullable
-        SimulatedSocket socket;
+        SimulatedSocket<Command> socket;
 
         boolean failed;
 
@@ -47,7 +47,7 @@ abstract class ClassicClient {
         }
 
         @Override
-        public void onCommand(Command command) {
+        public void onFrame(Command command) {
             if (connection != this) {
                 return;
             }
@@ -139,7 +139,7 @@ abstract class ClassicClient {
     /** Closes the connection in order, and opens another unless the application has finished. */
     final void close(long lastDelivered, boolean last) {
         ask(id -> new Command.RemoveInfo(id, true, new Id.ConnectionId(name), lastDelivered), response -> {
-            SimulatedSocket socket = connection == null ? null : connection.socket;
+            SimulatedSocket<Command> socket = connection == null ? null : connection.socket;
             finished = last;
             lose(false);
             reconnects = false;
@@ -192,7 +192,7 @@ abstract class ClassicClient {
         });
     }
 
-    final Command consumerInfo(int id, Id.ConsumerId consumer, Destination from, int prefetch) {
+    static Command consumerInfo(int id, Id.ConsumerId consumer, Destination from, int prefetch) {
         return new Command.ConsumerInfo(
                 id, true, consumer, false, from, prefetch, 0, null, null, false, false, false, 0, false, false);
     }

@@ -26,4 +26,14 @@ public interface GatewayMutant {
     default boolean stopsInOrder() {
         return true;
     }
+
+    /** Whether messages wait for memory. */
+    default boolean limitsDispatch() {
+        return true;
+    }
+
+    /** Whether a message counts as written only when the socket has taken it. */
+    default boolean awaitsWrites() {
+        return true;
+    }
 }

@@ -4,6 +4,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.GatewayNode;
+import io.corduroy.gateway.StreamService;
 import io.corduroy.openwire.OpenWireListener;
 import io.corduroy.openwire.wire.Command;
 import io.corduroy.protocol.ClientInstanceId;
@@ -26,6 +27,7 @@ import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.Loop;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,22 +48,23 @@ import org.jspecify.annotations.Nullable;
  * the broker is a leader change for them.
  */
 final class GatewayProcess implements GatewayNode, Loop {
-    private static final long HEAP_BYTES = 256 << 20;
+
     private static final long TURN_US = 20;
     private static final long QUERY_US = 500;
 
     final Gateway gateway;
+    final GatewayMutant mutant;
 
     private final Stage stage;
     private final Chance chance;
-    private final GatewayMutant mutant;
+    private final long heapBytes;
     private final int number;
     private final Map<Integer, GatewayProcess> running;
-    private final BufferBudget buffers = new BufferBudget(HEAP_BYTES / 8, HEAP_BYTES / 8);
+    private final BufferBudget buffers;
     private final Map<Class<?>, Object> shared = new LinkedHashMap<>();
     private final Map<String, QueryHandlers.Handler> handlers = new HashMap<>();
     private final Function<Link<Command>, LinkHandler<Command>> acceptor;
-    private final List<SimulatedSocket> sockets = new ArrayList<>();
+    private final List<SimulatedSocket<?>> sockets = new ArrayList<>();
     private final List<SimulatedLink.Side> sides = new ArrayList<>();
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final ArrayDeque<Runnable> atTheEnd = new ArrayDeque<>();
@@ -70,7 +73,15 @@ final class GatewayProcess implements GatewayNode, Loop {
     private boolean dead;
 
     /** @param running the latest life of each node */
-    GatewayProcess(Stage stage, Chance chance, GatewayMutant mutant, int number, Map<Integer, GatewayProcess> running) {
+    GatewayProcess(
+            Stage stage,
+            Chance chance,
+            GatewayMutant mutant,
+            int number,
+            Map<Integer, GatewayProcess> running,
+            long heapBytes) {
+        this.heapBytes = heapBytes;
+        buffers = new BufferBudget(heapBytes / 8, mutant.limitsDispatch() ? heapBytes / 3 : Long.MAX_VALUE);
         this.stage = stage;
         this.chance = chance;
         this.mutant = mutant;
@@ -80,12 +91,19 @@ final class GatewayProcess implements GatewayNode, Loop {
         acceptor = OpenWireListener.acceptor(gateway);
     }
 
-    Optional<SimulatedSocket> accept(SimulatedSocket.Client client) {
-        if (!accepts) {
-            return Optional.empty();
-        }
-        sockets.add(new SimulatedSocket(stage.world, chance, this, client, acceptor));
-        return Optional.of(sockets.get(sockets.size() - 1));
+    Optional<SimulatedSocket<Command>> accept(SimulatedSocket.Client<Command> client) {
+        return accepts ? Optional.of(connect(client, acceptor)) : Optional.empty();
+    }
+
+    SimulatedSocket<ByteBuffer> accept(SimulatedSocket.Client<ByteBuffer> client, StreamService service) {
+        return connect(client, service.sockets(gateway));
+    }
+
+    private <F> SimulatedSocket<F> connect(
+            SimulatedSocket.Client<F> client, Function<Link<F>, LinkHandler<F>> handlers) {
+        SimulatedSocket<F> socket = new SimulatedSocket<>(stage.world, chance, this, client, handlers);
+        sockets.add(socket);
+        return socket;
     }
 
     /** Stops as a node does on SIGTERM, and then runs an action. */
@@ -122,7 +140,7 @@ final class GatewayProcess implements GatewayNode, Loop {
 
     @Override
     public long heapBytes() {
-        return HEAP_BYTES;
+        return heapBytes;
     }
 
     @Override
@@ -138,6 +156,11 @@ final class GatewayProcess implements GatewayNode, Loop {
     @Override
     public ClientInstanceId newInstance() {
         return stage.newInstance("");
+    }
+
+    @Override
+    public int newSenderKey() {
+        return chance.generator().nextInt();
     }
 
     @Override
@@ -225,6 +248,8 @@ final class GatewayProcess implements GatewayNode, Loop {
         public void send(Frame frame) {
             if (frame instanceof ClientFrame.Hello hello) {
                 instance = hello.instance();
+            } else if (frame instanceof ClientFrame.Suspend) {
+                stage.totals.count("suspensions");
             }
             if (opened) {
                 side.send(mutant.toBroker(frame));

@@ -17,6 +17,7 @@ public final class GatewayWorkload {
     public static final Destination QUEUE = new Destination(Destination.Kind.QUEUE, "jobs");
 
     private static final int GATEWAYS = 2;
+    private static final long HEAP_BYTES = 256 << 20;
     private static final int MOST_ANNOUNCEMENTS = 3_000;
     private static final long SECOND_US = 1_000_000;
     private static final long WORK_US = 15 * SECOND_US;
@@ -106,7 +107,7 @@ public final class GatewayWorkload {
     }
 
     private void start(int number) {
-        gateways.put(number, new GatewayProcess(stage, chance, mutant, number, gateways));
+        gateways.put(number, new GatewayProcess(stage, chance, mutant, number, gateways, HEAP_BYTES));
     }
 
     private void look() {

@@ -1,26 +1,39 @@
 package io.corduroy.simulation.gateway;
 
-import io.corduroy.openwire.wire.Command;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
+import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.DispatchRoom;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.Loop;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A client's socket, as the gateway sees it. Commands travel as objects, in order. */
-final class SimulatedSocket implements Link<Command> {
+/** A client's socket, as the gateway sees it. Frames travel as objects, in order, and queue up while the client does not read. */
+final class SimulatedSocket<F> implements Link<F> {
     private static final long TRAVEL_US = 200;
+    private static final int HIGH_WATER_BYTES = 64 << 10;
+
+    private record Queued<F>(F frame, List<Consumer<WriteOutcome>> listeners) {}
 
     private final World world;
     private final Chance chance;
     private final GatewayProcess process;
-    private final Client client;
-    private final LinkHandler<Command> handler;
+    private final Client<F> client;
+    private final LinkHandler<F> handler;
+    private final DispatchRoom room;
+    private final ArrayDeque<Queued<F>> queue = new ArrayDeque<>();
+    private final ArrayDeque<F> arrived = new ArrayDeque<>();
     private final ArrayDeque<Runnable> unread = new ArrayDeque<>();
+    private long queuedBytes;
+    private long bufferedBytes;
+    private boolean blocked;
+    private boolean clientReads = true;
     private long upUs;
     private long downUs;
     private boolean paused;
@@ -28,11 +41,21 @@ final class SimulatedSocket implements Link<Command> {
     private boolean open = true;
 
     /** The other end. */
-    interface Client {
-        /** The gateway has written a command, which may never arrive. */
-        void onWritten(Command command);
+    interface Client<F> {
+        /** The gateway has written a frame, which may never arrive. */
+        void onWritten(F frame);
 
-        void onCommand(Command command);
+        void onFrame(F frame);
+
+        /** The room that a frame takes in the buffers. */
+        default int sizeOf(F frame) {
+            return 0;
+        }
+
+        /** How much the operating systems take while the client does not read. */
+        default int bufferBytes() {
+            return Integer.MAX_VALUE;
+        }
 
         void onClosed();
     }
@@ -42,21 +65,37 @@ final class SimulatedSocket implements Link<Command> {
             World world,
             Chance chance,
             GatewayProcess process,
-            Client client,
-            Function<Link<Command>, LinkHandler<Command>> acceptor) {
+            Client<F> client,
+            Function<Link<F>, LinkHandler<F>> acceptor) {
         this.world = world;
         this.chance = chance;
         this.process = process;
         this.client = client;
+        room = new DispatchRoom(process.buffers(), process::schedule, this::reportWritable, bytes -> {});
         handler = acceptor.apply(this);
         up(() -> handler.onOpen(this));
     }
 
     // The client's side
 
-    void write(Command command) {
-        world.note("client", command, 0);
-        up(() -> handler.onFrame(this, command));
+    void write(F frame) {
+        world.note("client", frame, 0);
+        up(() -> handler.onFrame(this, frame));
+    }
+
+    void setClientReads(boolean reads) {
+        clientReads = reads;
+        passToClient();
+    }
+
+    private void passToClient() {
+        while (clientReads && !arrived.isEmpty()) {
+            bufferedBytes -= client.sizeOf(arrived.element());
+            client.onFrame(arrived.remove());
+        }
+        if (!queue.isEmpty()) {
+            process.execute(this::flush);
+        }
     }
 
     void closeByClient() {
@@ -85,7 +124,7 @@ final class SimulatedSocket implements Link<Command> {
         }
     }
 
-    private void down(Consumer<Client> event) {
+    private void down(Consumer<Client<F>> event) {
         downUs = Math.max(downUs, world.nowUs() + chance.delayUs(TRAVEL_US));
         world.after(downUs - world.nowUs(), () -> {
             if (!cut) {
@@ -112,17 +151,69 @@ final class SimulatedSocket implements Link<Command> {
     }
 
     @Override
-    public void send(Command command) {
+    public void send(F frame) {
         if (open) {
-            world.note("gateway", command, 0);
-            client.onWritten(command);
-            down(end -> end.onCommand(command));
+            queue.add(new Queued<>(frame, new ArrayList<>(0)));
+            charge(client.sizeOf(frame));
+            if (queue.size() == 1) {
+                flush();
+            }
+            blocked |= queuedBytes > (room.isScarce() ? BufferBudget.FREE_BYTES : HIGH_WATER_BYTES);
+        }
+    }
+
+    private void charge(long bytes) {
+        queuedBytes += bytes;
+        process.buffers().chargeOutput(bytes);
+    }
+
+    private void flush() {
+        while (!queue.isEmpty() && bufferedBytes < client.bufferBytes()) {
+            Queued<F> next = queue.remove();
+            bufferedBytes += client.sizeOf(next.frame);
+            charge(-client.sizeOf(next.frame));
+            world.note("gateway", next.frame, 0);
+            client.onWritten(next.frame);
+            down(end -> {
+                arrived.add(next.frame);
+                passToClient();
+            });
+            next.listeners.forEach(each -> each.accept(WriteOutcome.WRITTEN));
+        }
+        if (blocked && queuedBytes <= BufferBudget.FREE_BYTES) {
+            blocked = false;
+            process.execute(this::reportWritable);
+        }
+    }
+
+    private void reportWritable() {
+        if (isWritable()) {
+            handler.onWritable(this);
         }
     }
 
     @Override
+    public void whenWritten(Runnable action) {
+        whenWriteEnds(outcome -> action.run());
+    }
+
+    @Override
+    public void whenWriteEnds(Consumer<WriteOutcome> listener) {
+        if (queue.isEmpty() || !process.mutant.awaitsWrites()) {
+            listener.accept(open ? WriteOutcome.WRITTEN : WriteOutcome.DROPPED);
+        } else {
+            queue.getLast().listeners.add(listener);
+        }
+    }
+
+    @Override
+    public DispatchRoom dispatchRoom() {
+        return room;
+    }
+
+    @Override
     public boolean isWritable() {
-        return open;
+        return open && !blocked;
     }
 
     @Override
@@ -147,13 +238,17 @@ final class SimulatedSocket implements Link<Command> {
         if (open) {
             open = false;
             world.note("socket closed", reason, 0);
+            charge(-queuedBytes);
+            while (!queue.isEmpty()) {
+                queue.remove().listeners.forEach(each -> each.accept(WriteOutcome.DROPPED));
+            }
             down(Client::onClosed);
             process.execute(() -> handler.onClosed(this, new CloseReason(CloseReason.Kind.LOCAL, reason)));
         }
     }
 
     @Override
-    public void closeAfter(Command last, String reason) {
+    public void closeAfter(F last, String reason) {
         send(last);
         close(reason);
     }

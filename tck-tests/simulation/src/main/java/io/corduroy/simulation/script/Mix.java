@@ -16,6 +16,8 @@ public enum Mix {
     MIRROR,
     /** OpenWire clients on two gateways. */
     GATEWAY,
+    /** Slow OpenWire, AMQP and STOMP workers on a gateway with tiny budgets. */
+    OVERLOAD,
     /** Bindings, and destinations that are deleted after milliseconds; other applications as in {@link #KAFKA}. */
     RULES;
 

@@ -1,0 +1,107 @@
+package io.corduroy.gateway;
+
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.transport.BufferBudget;
+import io.corduroy.transport.DispatchRoom;
+
+/** Decides whether the node has memory to keep a receiver's next message, and to track it until it is settled. */
+final class ReceiverMemory {
+    /** Other receivers may free memory. It exceeds the 300 ms after which a lazy client of Classic acknowledges. */
+    private static final int RETRY_MS = 1_000;
+
+    private final GatewayEngine host;
+    private final Settlement settlement;
+    private final Prefetch prefetch;
+    private final Runnable onRetry;
+
+    /** The room that was missing when a message was sent back. */
+    private long neededBytes;
+
+    private int latestBytes = BufferBudget.FREE_BYTES;
+    private boolean retries;
+    private int batchCount;
+    private boolean needsPrompt;
+
+    /** It may hold so many messages for as long as the count of settled ones is {@link #promptedAt}. */
+    private int promptLimit;
+
+    private long promptedAt = -1;
+
+    ReceiverMemory(GatewayEngine host, Settlement settlement, Prefetch prefetch, Runnable onRetry) {
+        this.host = host;
+        this.settlement = settlement;
+        this.prefetch = prefetch;
+        this.onRetry = onRetry;
+    }
+
+    void expectLateAcknowledgments(int batch, boolean prompted) {
+        batchCount = batch;
+        needsPrompt = prompted;
+    }
+
+    /** How many more messages may be passed on. Each one also lowers the share by one. */
+    long trackable() {
+        int held = settlement.heldCount();
+        long least = Math.max(
+                promptedAt == settlement.settledCount() ? promptLimit : 0,
+                held < batchCount && !host.gateway.isOverfull() ? batchCount : 0);
+        return Math.max(0, Math.max(least - held, (host.gateway.deliveryShare() - held + 1) / 2));
+    }
+
+    /** How many messages may be asked for. If none, the receiver is woken later. */
+    long room() {
+        DispatchRoom output = host.socket.dispatchRoom();
+        if (neededBytes > 0 && !output.admits(neededBytes)) {
+            return 0;
+        }
+        neededBytes = 0;
+        long count = trackable();
+        if (count == 0 && !retries) {
+            retryLater();
+        }
+        return output.isScarce() ? Math.min(count, Math.max(1, BufferBudget.FREE_BYTES / latestBytes)) : count;
+    }
+
+    boolean awaitsBytes() {
+        return neededBytes > 0;
+    }
+
+    private void retryLater() {
+        retries = true;
+        long settled = settlement.settledCount();
+        host.schedule(RETRY_MS, () -> {
+            retries = false;
+            if (needsPrompt && settled == settlement.settledCount() && settled != promptedAt) {
+                promptedAt = settled;
+                promptLimit = settlement.heldCount() + 1;
+            }
+            onRetry.run();
+        });
+    }
+
+    /**
+     * Whether a message may wait here. Credit was granted when there was room, and a leader on another node cannot see that there
+     * is none now.
+     *
+     * @param awaitsCopies whether messages must be taken in because copies that the client holds come behind them
+     */
+    boolean keeps(Delivery delivery, boolean awaitsCopies) {
+        DispatchRoom output = host.socket.dispatchRoom();
+        latestBytes = delivery.sizeBytes();
+        if (!output.fits(delivery.sizeBytes())) {
+            neededBytes = prefetch.bytes() + latestBytes;
+            return false;
+        }
+        return prefetch.bytes() <= BufferBudget.FREE_BYTES
+                || awaitsCopies
+                || (trackable() > 0 && (host.socket.isWritable() || !output.isScarce()));
+    }
+
+    /** Whether the messages that cannot be sent back, those of browsers, have taken the node far beyond its budget. */
+    boolean isOverdrawnBy(Delivery delivery) {
+        BufferBudget buffers = host.gateway.context.buffers();
+        return !host.socket.dispatchRoom().fits(delivery.sizeBytes())
+                && buffers.isOutputExhausted()
+                && buffers.usedBytes() > buffers.outputLimitBytes() / 2 * 3;
+    }
+}

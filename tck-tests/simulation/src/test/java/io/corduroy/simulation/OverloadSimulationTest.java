@@ -1,0 +1,75 @@
+package io.corduroy.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.simulation.gateway.GatewayMutant;
+import io.corduroy.simulation.script.Mix;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+
+/** The gateway keeps invariant 17, and the checks notice when it does not. */
+@DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
+@Tag("slow")
+class OverloadSimulationTest {
+    @Test
+    void overloadOnlySlowsClients() {
+        Seeds runs = Seeds.run(
+                LongStream.rangeClosed(1, 40L * SimulationTest.SCALE), seed -> Shape.mixed(seed, Mix.OVERLOAD));
+
+        assertThat(runs.failures()).isEmpty();
+        assertThat(List.of(
+                        "jobs over ClassicWire",
+                        "jobs over AmqpWire",
+                        "jobs over StompWire",
+                        "drains",
+                        "suspensions",
+                        "announcements",
+                        "workers crashed",
+                        "moments with scarce memory for output",
+                        "moments with scarce memory for tracking"))
+                .allMatch(what -> runs.totals().of(what) > 0);
+    }
+
+    @Test
+    void aSeedRepeatsItsRun() {
+        assertThat(simulation(3, GatewayMutant.NONE).run().world().eventCount())
+                .isEqualTo(simulation(3, GatewayMutant.NONE).run().world().eventCount());
+    }
+
+    @Test
+    void noticesThatQueuedMessagesCountAsWritten() {
+        GatewayMutant mutant = new GatewayMutant() {
+            @Override
+            public boolean awaitsWrites() {
+                return false;
+            }
+        };
+
+        assertNoticed("was charged a delivery", mutant);
+        assertNoticed("is lost", mutant);
+    }
+
+    @Test
+    void noticesThatDispatchIgnoresTheBudget() {
+        assertNoticed("more than its budgets", new GatewayMutant() {
+            @Override
+            public boolean limitsDispatch() {
+                return false;
+            }
+        });
+    }
+
+    private static GatewaySimulation simulation(long seed, GatewayMutant mutant) {
+        return new GatewaySimulation(seed, 4, false, mutant, Mix.OVERLOAD);
+    }
+
+    private static void assertNoticed(String violation, GatewayMutant mutant) {
+        assertThat(LongStream.rangeClosed(1, 300)
+                        .anyMatch(seed ->
+                                MutantsTest.violation(simulation(seed, mutant)).contains(violation)))
+                .isTrue();
+    }
+}
