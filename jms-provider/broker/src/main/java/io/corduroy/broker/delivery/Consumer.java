@@ -43,6 +43,7 @@ public final class Consumer implements Holder {
     private boolean watches;
 
     private boolean hasWatched;
+    private boolean announced;
 
     /** Whether its link had no memory for its next message. */
     private boolean awaitsRoom;
@@ -287,6 +288,7 @@ public final class Consumer implements Holder {
 
     /** Adds credit, saturating at {@link Integer#MAX_VALUE}. */
     public void addCredit(int add) {
+        announced = false;
         onActive();
         watches = add == 0 && browser == null && WireFeature.WATCHES.isIn(link.protocolVersion());
         hasWatched |= watches;
@@ -301,12 +303,13 @@ public final class Consumer implements Holder {
         return watches && credit == 0;
     }
 
-    /** The same, and no drain waits for it, so it may be served after the others. */
-    boolean isIdleWatcher() {
-        return onlyWatches() && drains.isEmpty();
+    /** Whether it was told of a message, and has yet to grant credit or decline with a drain. */
+    boolean isAnnounced() {
+        return announced && !closed && !recalls.recalled && link.isOpen();
     }
 
     void announce(int partition) {
+        announced = true;
         watches = false;
         link.send(new ServerFrame.Drained(partition, 0, id));
     }
@@ -321,6 +324,7 @@ public final class Consumer implements Holder {
 
     /** Requests a response once all deliverable messages are sent. */
     public void drain(long requestId) {
+        announced = false;
         drains.add(requestId);
         signal();
     }

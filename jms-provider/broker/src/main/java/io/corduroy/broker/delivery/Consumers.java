@@ -150,31 +150,6 @@ public final class Consumers {
         turn = freeTurn;
     }
 
-    /** Lets the watchers look for what the consumers with credit have left. Returns whether there are any. */
-    boolean admitWatchers(Predicate<Consumer> waits) {
-        boolean any = false;
-        for (int i = 0; i < all.size(); i++) {
-            Consumer each = all.get(i);
-            if (each.isIdleWatcher() && !waits.test(each)) {
-                each.exhausted = false;
-                any = true;
-            }
-        }
-        return any;
-    }
-
-    /** Ends this round for the watchers, so that one message does not wake them all. Returns whether any was still looking. */
-    boolean passOverWatchers() {
-        boolean any = false;
-        for (Consumer each : all) {
-            if (each.isIdleWatcher()) {
-                any |= !each.exhausted;
-                each.exhausted = true;
-            }
-        }
-        return any;
-    }
-
     /** The active exclusive consumer: the first one opened. */
     @Nullable
     Consumer exclusive() {

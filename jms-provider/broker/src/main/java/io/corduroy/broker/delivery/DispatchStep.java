@@ -72,6 +72,10 @@ final class DispatchStep {
     final DispatchMarks marks;
     final SelectorScan scan;
     final SelectorIndex index;
+
+    /** Null until one is told of a message; most subscriptions have none. */
+    @Nullable
+    Watchers watchers;
     /** Lanes that may have something available. */
     int availableLanes = -1;
 
@@ -167,7 +171,12 @@ final class DispatchStep {
         if (instead != null) {
             return instead;
         }
+        if (watchers != null && holdings.isFree(group) && watchers.holdUp(consumer, progress, sequence)) {
+            return Step.HELD_UP;
+        }
         if (consumer.onlyWatches()) {
+            watchers = watchers == null ? new Watchers() : watchers;
+            watchers.onTold(consumer, dispatcher.port.nowMs());
             consumer.announce(dispatcher.port.partition());
             return Step.ANNOUNCED;
         }
@@ -343,6 +352,9 @@ final class DispatchStep {
         }
         if (holdings.isFree(group)) {
             delivery.consumers().onFreeMessageTaken();
+        }
+        if (watchers != null) {
+            watchers.onDelivered(consumer);
         }
         progress.take(sequence);
         marks.onDispatched(progress, lane, sequence);

@@ -13,9 +13,6 @@ import org.slf4j.LoggerFactory;
 final class DispatchTimers {
     private static final Logger LOG = LoggerFactory.getLogger(DispatchTimers.class);
 
-    /** How long a watcher that does not respond keeps an announcement from the next one. */
-    private static final long WATCHER_MS = 100;
-
     private final Dispatcher dispatcher;
     private final SubscriptionDelivery delivery;
     private final Subscription subscription;
@@ -132,8 +129,14 @@ final class DispatchTimers {
         }
     }
 
-    void awaitWatcher() {
-        alarmAt(dispatcher.port.nowMs() + WATCHER_MS);
+    void awaitWatchers(Watchers watchers) {
+        long nowMs = dispatcher.port.nowMs();
+        long dueMs = watchers.endRound(nowMs);
+        if (dueMs <= nowMs) {
+            delivery.signal();
+        } else {
+            alarmAt(dueMs);
+        }
     }
 
     void onAlarm(long dueMs) {

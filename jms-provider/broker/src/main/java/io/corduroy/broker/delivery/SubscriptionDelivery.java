@@ -567,17 +567,22 @@ public final class SubscriptionDelivery
             return;
         }
         Consumer exclusive = consumers.exclusive();
-        Predicate<Consumer> waits = each -> awaitsOutcome()
-                || standsBy(each, exclusive)
-                || each.waitsForPredecessor()
-                || redeliveries.isBlocked(each);
         for (Consumer each : consumers.all()) {
-            each.exhausted = each.isIdleWatcher() || waits.test(each);
+            each.exhausted = awaitsOutcome()
+                    || standsBy(each, exclusive)
+                    || each.waitsForPredecessor()
+                    || redeliveries.isBlocked(each);
         }
-        if (!dispatch(budget) || (consumers.admitWatchers(waits) && !dispatch(budget))) {
+        if (steps.watchers != null) {
+            steps.watchers.beginTurn(nowMs());
+        }
+        if (!dispatch(budget)) {
             return;
         }
         consumers.endRound();
+        if (steps.watchers != null) {
+            timers.awaitWatchers(steps.watchers);
+        }
         consumers.completeDrains(dispatcher.port.partition());
         timers.recall(consumers.all().size() > 1 && exclusive == null);
     }
@@ -602,9 +607,7 @@ public final class SubscriptionDelivery
             if (step == Step.BLOCKED) {
                 return false; // this consumer is first when dispatch resumes
             }
-            if (step == Step.ANNOUNCED && consumers.passOverWatchers()) {
-                timers.awaitWatcher();
-            }
+
             if (step == Step.YIELDED) {
                 consumers.passTurn();
                 continue; // the one that it waits for is in this round

@@ -16,6 +16,9 @@ record ExactCredit(PendingRequests requests, Registry registry, ByteGrants bytes
     static final class Watch {
         private boolean armed;
         private boolean announced;
+
+        /** Its leader keeps a message until it gets credit or a drain. */
+        private boolean awaited;
         /** It has given up its credit, but messages may still be on their way. */
         private boolean yielding;
 
@@ -77,6 +80,7 @@ record ExactCredit(PendingRequests requests, Registry registry, ByteGrants bytes
         share.window.exchanges++;
         share.watch.armed = credit == 0;
         share.watch.announced = false;
+        share.watch.awaited = false;
         requests.uplink.send(new ClientFrame.Credit(share.partition(), share.wireId(), (int) credit));
     }
 
@@ -96,18 +100,29 @@ record ExactCredit(PendingRequests requests, Registry registry, ByteGrants bytes
                 }
                 grant(share.id());
             }
+            declineUnserved(share.id());
             bytes.grant(share);
         });
     }
 
-    /** A leader tells one watcher at a time, and turns to the next one when this one drains instead of granting credit. */
     void onAnnounced(ConsumerState share) {
         share.window.exchanges++;
         if (serves(share) && (share.watch.armed || share.granted() == 0)) {
             share.watch.armed = false;
             share.watch.announced = true;
+            share.watch.awaited = true;
             grant(share.id());
-            if (share.watch.announced) {
+            declineUnserved(share.id());
+        }
+    }
+
+    /** A drain tells a leader to turn to the next consumer. Credit that another share is yielding is worth the wait. */
+    private void declineUnserved(int consumerId) {
+        List<ConsumerState> shares = served(consumerId);
+        boolean expectsCredit = shares.stream().anyMatch(share -> share.watch.yielding);
+        for (ConsumerState share : shares) {
+            if (share.watch.awaited && !expectsCredit) {
+                share.watch.awaited = false;
                 drain(share, () -> {});
             }
         }
