@@ -8,6 +8,7 @@ import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.MessageFields;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -270,5 +271,31 @@ class OverflowTest {
         assertThat(older.failed(older.admin("queue.create", Map.of("name", "q", "overflow", "drop-oldest")))
                         .text())
                 .contains("cluster level 3");
+    }
+
+    @Test
+    void aFullSubscriptionHoldsBackOnlyWhatItSelectsAndHasItsOwnLine() {
+        TestClient screen = TestClient.attached(partition);
+        client.subscribe(1, topic, AUDIT, "region = 'eu'");
+        screen.subscribe(1, topic, SCREEN, "region = 'us'");
+        alter("topic", "subscription-limits", "audit=1:block,non-durable=1:block");
+        long other = client.producer(2);
+        client.ask(toRegion(producer, "eu"), ServerFrame.SendConfirmed.class);
+        client.ask(toRegion(producer, "eu"), ServerFrame.SendRejected.class);
+        long forEu = awaitRoom(client, producer, 0);
+
+        client.ask(toRegion(other, "us"), ServerFrame.SendConfirmed.class);
+        client.ask(toRegion(other, "us"), ServerFrame.SendRejected.class);
+        long forUs = awaitRoom(client, other, 0);
+        assertThat(client.rows("topic.stat", Map.of("name", "news")).get(0)).containsEntry("blocked-producers", "2");
+        screen.acknowledge(1, screen.takeDeliveries());
+
+        assertThat(List.of(isDone(client, forEu), isDone(client, forUs))).containsExactly(false, true);
+    }
+
+    private ClientFrame.Send toRegion(long number, String region) {
+        MessageFields fields = new MessageFields();
+        fields.property("region", region);
+        return client.draft(number, topic, "").message(fields).frame();
     }
 }

@@ -3,6 +3,7 @@ package io.corduroy.stomp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.Await;
 import io.corduroy.harness.StompClient;
 import io.corduroy.harness.StompClient.Frame;
 import io.corduroy.protocol.AdminVerb;
@@ -87,5 +88,27 @@ class RefusalTest extends StompFixture {
         client.write("SEND", "third".getBytes(UTF_8), "destination:" + queue);
         client.subscribe(queue);
         assertThat(receive(client, 3)).map(Frame::text).containsExactly("first", "second", "third");
+    }
+
+    @Test
+    void aFullBoundQueueRefusesOnlyWhatItSelects() throws Exception {
+        administer(AdminVerb.TOPIC_CREATE, Map.of("name", "t" + name));
+        administer(AdminVerb.QUEUE_CREATE, Map.of("name", name));
+        administer(AdminVerb.QUEUE_CREATE, Map.of("name", "eu" + name, "max-messages", "1"));
+        administer(AdminVerb.TOPIC_BIND, Map.of("topic", "t" + name, "queue", name, "selector", "region = 'us'"));
+        administer(
+                AdminVerb.TOPIC_BIND, Map.of("topic", "t" + name, "queue", "eu" + name, "selector", "region = 'eu'"));
+        StompClient eu = connect();
+        Await.until(
+                "the queue is full",
+                () -> eu.tryRequest("SEND", new byte[0], "destination:" + topic, "region:eu")
+                        .header("message")
+                        .contains("is full"));
+
+        StompClient us = connect();
+        us.send(topic, "order", "region:us");
+
+        us.subscribe(queue);
+        assertThat(us.receive().text()).isEqualTo("order");
     }
 }

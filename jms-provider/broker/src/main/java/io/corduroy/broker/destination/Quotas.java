@@ -10,6 +10,7 @@ import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.OverflowPolicy;
 import io.corduroy.protocol.SubscriptionLimits.Limit;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +63,12 @@ public final class Quotas {
      * @param reserved messages of other producers that come first
      */
     public @Nullable Overflow overflow(Destination destination, int bytes, int reserved) {
-        Overflow full = overflowHere(destination, bytes, reserved);
+        return overflow(destination, bytes, reserved, any -> true);
+    }
+
+    /** The same for a known message. The test is applied to the full subscriptions that take only some messages. */
+    public @Nullable Overflow overflow(Destination destination, int bytes, int reserved, Predicate<Subscription> gets) {
+        Overflow full = overflowHere(destination, bytes, reserved, gets);
         if (full != null || destination.relay() == null) {
             return full;
         }
@@ -73,8 +79,14 @@ public final class Quotas {
 
     /** The same without the relay's backlog. For relayed messages: the two directions must not wait for each other. */
     public @Nullable Overflow overflowHere(Destination destination, int bytes, int reserved) {
+        return overflowHere(destination, bytes, reserved, any -> true);
+    }
+
+    /** The same for a known message. */
+    public @Nullable Overflow overflowHere(
+            Destination destination, int bytes, int reserved, Predicate<Subscription> gets) {
         for (Destination wildcard : state.routes().wildcardsOf(destination)) {
-            Overflow full = overflow(wildcard, bytes, reserved);
+            Overflow full = overflow(wildcard, bytes, reserved, gets);
             if (full != null) {
                 return full;
             }
@@ -97,6 +109,9 @@ public final class Quotas {
                 full = queue == null
                         ? overflow(each, arriving)
                         : queue.overflow(arriving + each.depth(), average, bytes);
+                if (full != null && (each.selector() != null || each.spec().noLocal())) {
+                    full = gets.test(each) ? new Overflow(full.text(), full.blocks(), each) : null;
+                }
             }
         }
         return full;

@@ -47,6 +47,16 @@ public final class MessageRecord {
 
     public MessageRecord() {}
 
+    /** The record that a send would have outside a transaction. It shares the message's bytes. */
+    public static MessageRecord of(Send send) {
+        ByteBuffer head = ByteBuffer.allocate(headBound(send));
+        putHead(head, send, 0, false, false, 0);
+        MessageRecord record = new MessageRecord();
+        record.read(head.flip(), 0);
+        record.message = send.message().duplicate();
+        return record;
+    }
+
     /** Upper bound of the header length, in bytes. */
     public static int headBound(Send send) {
         return MAX_HEAD_BYTES + 3 * send.groupId().length() + originBound(send);

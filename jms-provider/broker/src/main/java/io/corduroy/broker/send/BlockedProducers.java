@@ -6,13 +6,16 @@ import io.corduroy.broker.destination.Quotas;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.WarningRate;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.frame.ClientFrame.AwaitRoom;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * The overflow policy {@code block}, on the leader. Blocked messages stay in their client, so they cost no memory here and
  * the link is read as usual. A producer is <em>skipped</em> from its blocked send until its {@link AwaitRoom}, then
  * <em>waits</em> in its destination's line, and is <em>called</em> when there is room, which is kept for it for a short time.
+ * A subscription that takes only some messages has a line of its own.
  */
 final class BlockedProducers {
     private static final Logger LOG = LoggerFactory.getLogger(BlockedProducers.class);
@@ -42,7 +46,9 @@ final class BlockedProducers {
     private final WarningRate warnings = new WarningRate();
 
     /** The line that was checked longest ago comes first. */
-    private final Map<Destination, Line> lines = new LinkedHashMap<>();
+    private final Set<Line> lines = new LinkedHashSet<>();
+
+    private final Map<Destination, List<Line>> byDestination = new HashMap<>(); // for look-ups only
 
     /** Blocks whose session is closing. */
     private final Set<Block> timed = new LinkedHashSet<>();
@@ -53,6 +59,10 @@ final class BlockedProducers {
         final AttachedClient.LinkSide link;
         final Destination destination;
         final int bytes;
+        final @Nullable Subscription selective;
+
+        /** Null until it waits. */
+        private @Nullable Line line;
 
         /** The transactions that have skipped sends. */
         final Set<Long> transactions = new HashSet<>();
@@ -60,7 +70,13 @@ final class BlockedProducers {
         /** Of the {@link AwaitRoom}; 0 until that arrives. */
         long requestId;
 
-        Block(ProducerProgress progress, AttachedClient.LinkSide link, Destination destination, int bytes) {
+        Block(
+                ProducerProgress progress,
+                AttachedClient.LinkSide link,
+                Destination destination,
+                int bytes,
+                @Nullable Subscription selective) {
+            this.selective = selective;
             this.progress = progress;
             this.link = link;
             this.destination = destination;
@@ -69,9 +85,20 @@ final class BlockedProducers {
     }
 
     private static final class Line {
+        final Destination destination;
+        final @Nullable Subscription selective;
         final Set<Block> waiting = new LinkedHashSet<>();
         final Set<ProducerProgress> called = new HashSet<>();
         long calledUntilMs;
+
+        Line(Block first) {
+            destination = first.destination;
+            selective = first.selective;
+        }
+
+        boolean isOf(@Nullable Subscription subscription) {
+            return selective == subscription;
+        }
     }
 
     BlockedProducers(Journal journal, Quotas quotas) {
@@ -81,20 +108,59 @@ final class BlockedProducers {
 
     /** The limit that keeps a producer from sending now, where those that wait come first; null if there is room. */
     @Nullable
-    Overflow overflow(ProducerProgress progress, Destination destination, int bytes) {
-        Overflow full = quotas.overflow(destination, bytes, 0);
-        Line line = lines.isEmpty() ? null : lines.get(destination);
-        if (line != null && !line.called.remove(progress) && full == null) {
-            Overflow behindOthers = quotas.overflow(destination, bytes, line.called.size() + line.waiting.size());
-            full = behindOthers != null && behindOthers.blocks() ? behindOthers : null;
+    Overflow overflow(ProducerProgress progress, Destination destination, int bytes, Predicate<Subscription> gets) {
+        Overflow full = quotas.overflow(destination, bytes, 0, gets);
+        if (!lines.isEmpty()) {
+            boolean called = false;
+            for (Line line : linesOf(destination)) {
+                called |= line.called.remove(progress);
+            }
+            full = full != null || called ? full : behindOthers(destination, bytes, gets);
         }
         return full != null && full.blocks() && journal.nowMs() >= progress.exceedsLimitsAtMs ? null : full;
+    }
+
+    private @Nullable Overflow behindOthers(Destination destination, int bytes, Predicate<Subscription> gets) {
+        for (Line line : linesOf(destination)) {
+            if (line.selective == null || gets.test(line.selective)) {
+                Overflow full =
+                        quotas.overflow(destination, bytes, line.called.size() + line.waiting.size(), line::isOf);
+                if (full != null && full.blocks()) {
+                    return full;
+                }
+            }
+        }
+        return null;
+    }
+
+    private List<Line> linesOf(Destination destination) {
+        return byDestination.getOrDefault(destination, List.of());
+    }
+
+    private Line lineFor(Block block) {
+        return linesOf(block.destination).stream()
+                .filter(line -> line.isOf(block.selective))
+                .findFirst()
+                .orElseGet(() -> {
+                    Line line = new Line(block);
+                    lines.add(line);
+                    byDestination
+                            .computeIfAbsent(block.destination, any -> new ArrayList<>(1))
+                            .add(line);
+                    return line;
+                });
+    }
+
+    private void countWaiting(Destination destination) {
+        destination.setBlockedProducerCount(linesOf(destination).stream()
+                .mapToInt(line -> line.waiting.size())
+                .sum());
     }
 
     /** Skips a send, and the producer's later ones until its {@link AwaitRoom}. */
     void block(AttachedClient client, ProducerProgress progress, Destination destination, int bytes, Overflow why) {
         release(progress);
-        progress.block = new Block(progress, client.link, destination, bytes);
+        progress.block = new Block(progress, client.link, destination, bytes, why.selective());
         if (warnings.allows(destination.id(), journal.nowMs())) {
             LOG.warn(
                     "blocking producers, as the overflow policy says: client={} reason={}",
@@ -141,9 +207,9 @@ final class BlockedProducers {
             client.link.done(block.requestId); // replaced by one with a time limit
         }
         block.requestId = command.requestId();
-        Line line = lines.computeIfAbsent(block.destination, any -> new Line());
-        line.waiting.add(block);
-        block.destination.setBlockedProducerCount(line.waiting.size());
+        block.line = lineFor(block);
+        block.line.waiting.add(block);
+        countWaiting(block.destination);
         if (progress.exceedsLimitsAtMs != Long.MAX_VALUE) {
             timed.add(block);
         }
@@ -153,10 +219,10 @@ final class BlockedProducers {
     void release(ProducerProgress progress) {
         Block block = progress.block;
         progress.block = null;
-        Line line = block == null ? null : lines.get(block.destination);
+        Line line = block == null ? null : block.line;
         if (block != null && line != null && line.waiting.remove(block)) {
             timed.remove(block);
-            block.destination.setBlockedProducerCount(line.waiting.size());
+            countWaiting(block.destination);
             block.link.done(block.requestId);
         }
     }
@@ -172,14 +238,14 @@ final class BlockedProducers {
             }
         }
         for (int left = Math.min(LINES_PER_TURN, lines.size()); left > 0; left--) {
-            Destination destination = lines.keySet().iterator().next();
-            Line line = lines.get(destination);
-            if (line != null) {
-                call(destination, line);
-                lines.remove(destination);
-                if (!line.waiting.isEmpty() || !line.called.isEmpty()) {
-                    lines.put(destination, line);
-                }
+            Line line = lines.iterator().next();
+            call(line.destination, line);
+            lines.remove(line);
+            if (!line.waiting.isEmpty() || !line.called.isEmpty()) {
+                lines.add(line);
+            } else {
+                linesOf(line.destination).remove(line);
+                byDestination.remove(line.destination, List.of());
             }
         }
     }
@@ -191,10 +257,11 @@ final class BlockedProducers {
         for (int left = CALLS_PER_LINE; left > 0 && !line.waiting.isEmpty(); left--) {
             Block first = line.waiting.iterator().next();
             if (first.link.isOpen() && !destination.isDeleted()) {
-                Overflow own = quotas.overflow(destination, first.bytes, 0);
+                Overflow own = quotas.overflow(destination, first.bytes, 0, line::isOf);
                 boolean mustFail = own != null && !own.blocks();
                 if (!mustFail
-                        && (own != null || quotas.overflow(destination, first.bytes, line.called.size()) != null)) {
+                        && (own != null
+                                || quotas.overflow(destination, first.bytes, line.called.size(), line::isOf) != null)) {
                     return;
                 }
                 if (line.called.isEmpty()) {

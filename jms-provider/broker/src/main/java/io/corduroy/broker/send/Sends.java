@@ -22,6 +22,7 @@ import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.OperationState;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Producer;
+import io.corduroy.broker.state.Recipients;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.log.LogFullException;
@@ -293,12 +294,13 @@ public final class Sends {
     }
 
     private @Nullable Overflow overflow(ProducerProgress progress, Send send, SendKind kind, Destination destination) {
+        Recipients gets = new Recipients(state, progress.producer.client(), send);
         return switch (kind) {
-            case OWN, FOREIGN -> blocked.overflow(progress, destination, large.bytesOf(progress, send));
+            case OWN, FOREIGN -> blocked.overflow(progress, destination, large.bytesOf(progress, send), gets);
             // Like a move within the partition, it is not subject to the queue's limits.
             case FORWARDED -> null;
             // It waits in its outbox, whose backlog stops the publishers.
-            case RELAYED -> quotas.overflowHere(destination, large.bytesOf(progress, send), 0);
+            case RELAYED -> quotas.overflowHere(destination, large.bytesOf(progress, send), 0, gets);
         };
     }
 
