@@ -89,6 +89,13 @@ final class AmqpSocket extends StreamSocket {
     }
 
     @Override
+    protected void closeConsumers() {
+        if (connection != null) {
+            connection.stop();
+        }
+    }
+
+    @Override
     protected void dropUnfinished() {
         frames.dropUnfinished();
         if (connection != null) {

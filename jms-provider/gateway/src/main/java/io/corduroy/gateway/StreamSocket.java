@@ -52,6 +52,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     private boolean awake;
     private boolean watching;
     private boolean disconnected;
+    private boolean leaves;
     private boolean ended;
     private boolean lingers;
 
@@ -84,6 +85,21 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
 
     /** Frees the unfinished frames and messages. Timers and the closing connection keep the socket reachable for a while. */
     protected abstract void dropUnfinished();
+
+    /** Closes the consumers as the protocol's own last frame does. */
+    protected void closeConsumers() {}
+
+    /** The client has said goodbye below the protocol, so the end of the socket is no crash. */
+    public void onCleanClose() {
+        leaves = true;
+    }
+
+    private void onInputEnded() {
+        if (leaves && !ended) {
+            closeConsumers();
+        }
+        end(Completion.ignored());
+    }
 
     /** Opens the socket's connection. Further input waits for the outcome. */
     public void logIn(Login login, Completion<GatewayConnection> completion) {
@@ -199,7 +215,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         if (!unread.isEmpty()) {
             wake(0);
         } else if (disconnected) {
-            end(Completion.ignored());
+            onInputEnded();
         } else if (!isBacklogged()) {
             link.resumeReading();
         }
@@ -342,7 +358,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     public void onClosed(Link<ByteBuffer> closed, CloseReason reason) {
         disconnected = true;
         if (unread.isEmpty()) {
-            end(Completion.ignored());
+            onInputEnded();
         } else {
             lastReadNs = link.loop().nowNs();
             wake(0);

@@ -158,9 +158,13 @@ final class Commands {
                 });
     }
 
-    private void disconnect(Completion<Nothing> receipt) {
+    void closeConsumers() {
         transactions.values().forEach(work -> abort(work, Completion.ignored()));
         subscriptions.closeAll();
+    }
+
+    private void disconnect(Completion<Nothing> receipt) {
+        closeConsumers();
         socket.end(Completion.of(
                 done -> {
                     receipt.onDone(done);

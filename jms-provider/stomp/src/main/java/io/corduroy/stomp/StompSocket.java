@@ -76,6 +76,13 @@ final class StompSocket extends StreamSocket {
     }
 
     @Override
+    protected void closeConsumers() {
+        if (commands != null) {
+            commands.closeConsumers();
+        }
+    }
+
+    @Override
     protected void dropUnfinished() {
         parser = new StompParser();
     }

@@ -14,6 +14,7 @@ import io.corduroy.harness.WebSocketClient.Received;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -196,6 +197,25 @@ class WebSocketTest extends StompFixture {
         for (Map.Entry<String, WebSocketClient> each : byLastFrame.entrySet()) {
             assertThat(each.getValue().rest().replace(body, "")).contains(each.getKey() + "\n");
         }
+    }
+
+    @Test
+    void aCleanCloseCountsNoDeliveryAndALostSocketDoes() throws IOException {
+        afterSending("notice");
+        for (boolean clean : List.of(true, true, false)) {
+            try (WebSocketClient page = connected()) {
+                page.send(TEXT, "SUBSCRIBE\nid:1\nack:client\ndestination:" + queue + "\n\n\0");
+                assertThat(page.receive().payload()).contains("notice").doesNotContain("redelivered:true");
+                if (clean) {
+                    page.send(CLOSE, "");
+                    assertClosed(page, 1000);
+                }
+            }
+        }
+
+        StompClient last = connect();
+        last.subscribe(queue);
+        assertThat(show(last.receive())).isEqualTo("notice*");
     }
 
     private static void assertClosed(WebSocketClient client, int status) throws IOException {

@@ -1,6 +1,7 @@
 package io.corduroy.gateway.websocket;
 
 import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.StreamSocket;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -48,6 +49,9 @@ final class WebSocketHandler implements LinkHandler<ByteBuffer> {
 
         @Override
         public void onClose() {
+            if (adapter instanceof StreamSocket socket) {
+                socket.onCleanClose();
+            }
             link.closeAfterQueued("the client has closed the WebSocket");
         }
     }
