@@ -76,7 +76,7 @@ class OpenWireSecurityTest {
     }
 
     @Test
-    void destroyingADestinationNeedsTheManageRightAndLosesNoMessage() throws Exception {
+    void destroyingADestinationNeedsTheManageRightAndNoConsumers() throws Exception {
         try (SecuredNode server = new SecuredNode(LISTENER)) {
             server.administer(
                     "acl grant user:admin admin",
@@ -95,10 +95,9 @@ class OpenWireSecurityTest {
 
                 assertThatThrownBy(() -> ann.destroyDestination(new ActiveMQQueue("other")))
                         .isInstanceOf(JMSSecurityException.class);
-                assertThatThrownBy(() -> ann.destroyDestination(own)).hasMessageContaining("1 messages");
-                try (MessageConsumer consumer = session.createConsumer(own)) {
-                    assertThat(consumer.receive(60_000)).isNotNull();
-                }
+                MessageConsumer consumer = session.createConsumer(own);
+                assertThatThrownBy(() -> ann.destroyDestination(own)).hasMessageContaining("active subscription");
+                consumer.close();
                 ann.destroyDestination(own);
                 ann.destroyDestination(own);
                 ann.destroyDestination(new ActiveMQTopic("own"));
@@ -108,8 +107,8 @@ class OpenWireSecurityTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"billing", "billing,other", ">"})
-    void destroyingABoundQueueAListOrAPatternIsRefused(String name) throws Exception {
+    @ValueSource(strings = {"billing,other", ">"})
+    void destroyingRefusesAListOrAPatternAndKeepsBindings(String name) throws Exception {
         try (SecuredNode server = new SecuredNode(LISTENER)) {
             server.administer(
                     "topic create orders",
@@ -122,7 +121,8 @@ class OpenWireSecurityTest {
                     "tcp://" + server.node.openWireAddress().orElseThrow());
             try (ActiveMQConnection ann = (ActiveMQConnection) factory.createConnection("ann", SecuredNode.PASSWORD)) {
                 assertThatThrownBy(() -> ann.destroyDestination(new ActiveMQQueue(name)))
-                        .hasMessageContaining(name.equals("billing") ? "corduroy queue delete" : "by its own name");
+                        .hasMessageContaining("by its own name");
+                ann.destroyDestination(new ActiveMQQueue("billing"));
             }
             server.administer("topic unbind orders billing"); // fails without the binding
         }

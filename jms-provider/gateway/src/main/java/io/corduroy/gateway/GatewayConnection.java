@@ -228,7 +228,7 @@ public final class GatewayConnection {
         });
     }
 
-    /** Deletes a queue or topic unless it has messages, consumers or subscriptions, or is bound. A missing one counts as deleted. */
+    /** Deletes a queue or topic with its messages, unless it has consumers. A missing one counts as deleted. */
     public void delete(DestinationName name, Completion<Nothing> completion) {
         host.steps.await(() -> mustWait(name), completion, (done, stepAside) -> new Deletion(host, name, done).start());
     }

@@ -8,6 +8,7 @@ import io.corduroy.openwire.wire.Destination;
 import io.corduroy.openwire.wire.Id;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.transport.Link;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Announces the temporary destinations that a client is asked to reply to or opens a producer for, and those that its
- * {@link Siblings} own or know. It refuses to send to any other but its own.
+ * {@link Siblings} own or know, and its user's {@link Temporaries}. It refuses to send to any other but its own.
  */
-final class Announcements {
+final class Announcements implements Temporaries.Follower {
     private static final int MOST = 50_000;
 
     /** A queue consumer's default prefetch. */
@@ -37,8 +38,10 @@ final class Announcements {
     private final GatewayConnection connection;
     private final Link<Command> link;
     private final Set<Destination> announced = new LinkedHashSet<>();
+    private final Set<Destination> followed = new HashSet<>(0);
     private final String ownPrefix;
     private long sequence;
+    private boolean follows;
 
     final Echoes echoes;
 
@@ -81,13 +84,42 @@ final class Announcements {
         }
     }
 
+    /** The client has a producer without a destination. The action runs once it has been told what exists. */
+    void follow(Runnable action) {
+        if (watcher == null || follows) {
+            action.run();
+        } else {
+            follows = true;
+            siblings.temporaries.follow(key.user(), this);
+            execute(action);
+        }
+    }
+
+    @Override
+    public void onChange(List<Destination> temporaries, boolean exist) {
+        execute(() -> {
+            for (Destination each : temporaries) {
+                if (exist
+                        ? !isOwn(each) && !gateway.isCrowded() && link.isWritable() && followed.add(each)
+                        : followed.remove(each)) {
+                    connection.addDeliveryHandles(exist ? 1 : -1);
+                    if (!announced.contains(each)) {
+                        tell(each, exist);
+                    }
+                }
+            }
+        });
+    }
+
     void onCreated(Destination own) {
+        siblings.temporaries.add(key.user(), this, own);
         if (shared.size() < MOST_SHARED && shared.add(own)) {
             onEachSibling(sibling -> sibling.addIfRead(own));
         }
     }
 
     void onDeleted(Destination own) {
+        siblings.temporaries.remove(key.user(), this, own);
         if (shared.remove(own)) {
             onEachSibling(sibling -> sibling.retract(own));
         }
@@ -96,6 +128,7 @@ final class Announcements {
     void onEnded() {
         watcher = null;
         echoes.giveUp();
+        siblings.temporaries.leave(key.user(), this);
         List.copyOf(shared).forEach(this::onDeleted);
         siblings.leave(key, this);
     }
@@ -179,7 +212,9 @@ final class Announcements {
     private void retract(Destination temporary) {
         if (announced.remove(temporary)) {
             connection.addDeliveryHandles(-1);
-            tell(temporary, false);
+            if (!followed.contains(temporary)) {
+                tell(temporary, false);
+            }
         }
     }
 

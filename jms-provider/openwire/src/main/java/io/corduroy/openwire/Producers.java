@@ -69,7 +69,7 @@ final class Producers {
         }
         Destination destination = info.destination();
         if (destination == null) {
-            replies.succeed(info);
+            announcements.follow(() -> replies.succeed(info));
         } else {
             DestinationName name = Destinations.toGateway(destination);
             connection.resolveForSending(

@@ -19,6 +19,8 @@ final class Siblings {
         }
     }
 
+    final Temporaries temporaries = new Temporaries();
+
     private final Map<Key, List<Announcements>> groups = new HashMap<>();
 
     /** Returns whether the connection is a new member. */

@@ -202,7 +202,7 @@ public final class Messages {
                 Optional.of("java.lang.Throwable: Message Expired"); // applications search for Classic's words
             default ->
                 Optional.of(
-                        "java.lang.Throwable: Delivery exceeds redelivery policy limit, or the consumer rejected the message");
+                        "java.lang.Throwable: Delivery exceeds redelivery policy limit:RedeliveryPolicy of the consumer or the destination, or the consumer rejected the message");
         };
     }
 

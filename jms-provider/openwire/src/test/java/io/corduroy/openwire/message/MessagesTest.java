@@ -187,7 +187,8 @@ class MessagesTest {
         ActiveMQMessage second = deliver(send(sent), new Origin("", "EXPIRED"));
 
         assertThat(first.getOriginalDestination()).isEqualTo(new ActiveMQTopic("prices"));
-        assertThat(first.getStringProperty("dlqDeliveryFailureCause")).contains("redelivery policy limit");
+        assertThat(first.getStringProperty("dlqDeliveryFailureCause"))
+                .contains("redelivery policy limit:RedeliveryPolicy");
         assertThat(second.getOriginalDestination()).isNull();
         assertThat(second.getStringProperty("dlqDeliveryFailureCause")).contains("Expired");
         assertThat(sent.getJMSMessageID()).isEqualTo(first.getJMSMessageID()).isEqualTo(second.getJMSMessageID());
