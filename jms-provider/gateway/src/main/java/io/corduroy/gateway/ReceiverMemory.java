@@ -39,13 +39,17 @@ final class ReceiverMemory {
         needsPrompt = prompted;
     }
 
-    /** How many more messages may be passed on. Each one also lowers the share by one. */
+    /** How many more messages may be passed on. Each one also lowers the share by one. If none, the receiver is woken later. */
     long trackable() {
         int held = settlement.heldCount();
         long least = Math.max(
                 promptedAt == settlement.settledCount() ? promptLimit : 0,
                 held < batchCount && !host.gateway.isOverfull() ? batchCount : 0);
-        return Math.max(0, Math.max(least - held, (host.gateway.deliveryShare() - held + 1) / 2));
+        long count = Math.max(0, Math.max(least - held, (host.gateway.deliveryShare() - held + 1) / 2));
+        if (count == 0 && !retries) {
+            retryLater();
+        }
+        return count;
     }
 
     /** How many messages may be asked for. If none, the receiver is woken later. */
@@ -56,9 +60,6 @@ final class ReceiverMemory {
         }
         neededBytes = 0;
         long count = trackable();
-        if (count == 0 && !retries) {
-            retryLater();
-        }
         return output.isScarce() ? Math.min(count, Math.max(1, BufferBudget.FREE_BYTES / latestBytes)) : count;
     }
 

@@ -125,8 +125,11 @@ public final class OverloadWorkload {
         BufferBudget buffers = process.buffers();
         stage.totals.add("moments with scarce memory for output", buffers.isOutputScarce() ? 1 : 0);
         stage.totals.add("moments with scarce memory for tracking", process.gateway.deliveryShare() < 64 ? 1 : 0);
-        long mostBytes = process.heapBytes() + (long) workers.size() * SOCKET_BYTES;
-        require(process.gateway.chargedBytes() <= mostBytes, "the gateway holds more than its budgets");
+        long half = process.heapBytes() / 2;
+        require(
+                buffers.usedBytes() <= half + (long) workers.size() * SOCKET_BYTES
+                        && process.gateway.chargedBytes() - buffers.usedBytes() <= half,
+                "the gateway holds more than its budgets");
         if (!ending) {
             world.after(LOOK_US, this::look);
         }
