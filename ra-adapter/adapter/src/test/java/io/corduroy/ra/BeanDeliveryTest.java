@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyQueue;
 import jakarta.jms.JMSConsumer;
+import jakarta.resource.spi.UnavailableException;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -83,6 +86,46 @@ class BeanDeliveryTest extends DeployedBeans {
         }
         assertThat(otherServer.receiveBody(String.class)).isEqualTo("a2");
         undeploy.join();
+    }
+
+    @Test
+    void aServerWithFewerInstancesIsNotAskedForEachMessage() throws Exception {
+        CompletableFuture<Void> refused = new CompletableFuture<>();
+        TestServer.Bean bean = new TestServer.Bean(true, message -> {
+            seen.add(text(message));
+            refused.join();
+        });
+        AtomicInteger requests = new AtomicInteger();
+        Object oneInstance = Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {MessageEndpointFactory.class},
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("createEndpoint") && requests.incrementAndGet() > 1) {
+                        throw new UnavailableException("only one instance can be created");
+                    }
+                    return method.invoke(bean, arguments);
+                });
+        deploy(
+                (MessageEndpointFactory) oneInstance,
+                "destination=jobs",
+                QUEUE,
+                "maxSessions=2",
+                "sessionIdleMs=600000");
+        try {
+            send("jobs", "first");
+            assertThat(next()).isEqualTo("first");
+            for (int i = 0; i < 20; i++) {
+                send("jobs", "job");
+            }
+            awaitLog("the server limits");
+        } finally {
+            refused.complete(null);
+        }
+
+        for (int i = 0; i < 20; i++) {
+            assertThat(next()).isEqualTo("job");
+        }
+        assertThat(requests).hasValue(2);
     }
 
     @Test

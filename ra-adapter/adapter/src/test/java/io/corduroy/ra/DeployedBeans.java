@@ -11,6 +11,7 @@ import io.corduroy.ra.inbound.CorduroyActivationSpec;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.reflect.Method;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -70,7 +71,7 @@ abstract class DeployedBeans {
         return deploy(new TestServer.Bean(true, message -> seen.add(text(message))), properties);
     }
 
-    final Runnable deploy(TestServer.Bean bean, String... properties) throws Exception {
+    final Runnable deploy(MessageEndpointFactory bean, String... properties) throws Exception {
         CorduroyActivationSpec spec = spec(properties);
         TestNaming.IN_APPLICATION.set(true);
         try {

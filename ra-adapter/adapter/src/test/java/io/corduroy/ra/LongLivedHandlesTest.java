@@ -18,12 +18,13 @@ import jakarta.jms.XAJMSContext;
 import jakarta.jms.XASession;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import javax.transaction.xa.XAResource;
 import org.jboss.jca.EagerPool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sessions and contexts that outlive a transaction, on a server that does not carry them into the next one. */
 @Tag("slow")
@@ -120,21 +121,52 @@ class LongLivedHandlesTest extends DeployedBeans {
         }
     }
 
-    @Test
-    void aTimeoutStillStopsTheApplication() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTimeoutStopsTheApplicationUntilItLeavesTheTransaction(boolean usedBefore) throws Exception {
         try (JMSContext context = factory().createContext()) {
             pool.begin(TestServer.TestXid.next());
-            context.createProducer().send(jobs, "early");
-            CompletableFuture.runAsync(() -> pool.end(false), task -> new Thread(task).start())
-                    .join();
-            pool.destroyAll();
+            if (usedBefore) {
+                context.createProducer().send(jobs, "early");
+            }
+            pool.timeOut();
 
             assertThatThrownBy(() -> context.createProducer().send(jobs, "late"))
                     .isInstanceOf(JMSRuntimeException.class);
-            inTransaction(true, () -> context.createProducer().send(jobs, "next"));
+            pool.end(false);
+            context.createProducer().send(jobs, "after");
         }
 
-        assertThat(sent()).containsExactly("next");
+        assertThat(sent()).containsExactly("after");
+        assertThat(pool.handles).isEmpty();
+    }
+
+    /** A server passes a pooled bean to its next caller before the previous caller's transaction has ended. */
+    @Test
+    void aSendNeverJoinsThePreviousCallersTransaction() throws Exception {
+        try (JMSContext context = factory().createContext()) {
+            JMSProducer producer = context.createProducer();
+            pool.begin(TestServer.TestXid.next());
+            producer.send(jobs, "undone");
+            Runnable previous = pool.suspend();
+
+            inTransaction(true, () -> producer.send(jobs, "kept"));
+            producer.send(jobs, "outside");
+            previous.run();
+            pool.end(false);
+        }
+
+        assertThat(sent()).containsExactly("kept", "outside");
+        assertThat(pool.handles).isEmpty();
+    }
+
+    @Test
+    void aContextThatIsClosedInALaterTransactionReturnsItsConnection() throws Exception {
+        JMSContext context = factory().createContext();
+
+        inTransaction(true, context::close);
+
+        assertThat(pool.handles).isEmpty();
     }
 
     @Test

@@ -195,6 +195,21 @@ class OutboundTest {
     }
 
     @Test
+    void aSecondConnectionOnTheSameSessionDoesNotStopTheFirst() throws Exception {
+        Queue queue = outside.createQueue("two connections");
+        ManagedConnection managed = configuration.createManagedConnection(null, null);
+        try (JMSContext first = factoryOver(managed).createContext();
+                Connection second = factoryOver(managed).createConnection()) {
+            JMSConsumer consumer = first.createConsumer(queue);
+            second.createSession();
+            outside.createProducer().send(queue, "hello");
+
+            assertThat(consumer.receiveBody(String.class, 30_000)).isEqualTo("hello");
+        }
+        managed.destroy();
+    }
+
+    @Test
     void declinesTheNegativeTimeoutOfAnExpiredTransactionWithoutFailing() throws Exception {
         ManagedConnection managed = configuration.createManagedConnection(null, null);
 

@@ -9,11 +9,14 @@ import jakarta.resource.spi.ManagedConnection;
 import jakarta.resource.spi.ManagedConnectionFactory;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
+import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -29,15 +32,22 @@ public final class EagerPool implements ConnectionManager {
     private final List<XAResource> enlisted = new ArrayList<>();
     private final List<Synchronization> synchronizations = new ArrayList<>();
     private @Nullable Xid transaction;
+    private boolean timedOut;
 
     @Override
     public Object allocateConnection(ManagedConnectionFactory factory, ConnectionRequestInfo request)
             throws ResourceException {
+        if (timedOut) {
+            throw new ResourceException("the transaction is not active");
+        }
+        Xid own = transaction;
         ManagedConnection connection = factory.createManagedConnection(null, request);
         all.add(connection);
+        // Like TomEE, it loses a connection that is closed in another transaction.
         connection.addConnectionEventListener(proxy(
                 ConnectionEventListener.class,
-                (proxy, method, arguments) -> handles.remove(((ConnectionEvent) arguments[0]).getConnectionHandle())));
+                (proxy, method, arguments) -> (transaction == null || transaction.equals(own))
+                        && handles.remove(((ConnectionEvent) arguments[0]).getConnectionHandle())));
         if (transaction != null) {
             try {
                 connection
@@ -53,10 +63,47 @@ public final class EagerPool implements ConnectionManager {
         return handle;
     }
 
+    private interface Registry extends TransactionSynchronizationRegistry, TransactionManager {}
+
+    /** Sets the transaction aside, and returns the action that makes it the caller's again. */
+    public Runnable suspend() {
+        Xid xid = transaction;
+        List<XAResource> resources = List.copyOf(enlisted);
+        List<Synchronization> callbacks = List.copyOf(synchronizations);
+        transaction = null;
+        enlisted.clear();
+        synchronizations.clear();
+        return () -> {
+            transaction = xid;
+            enlisted.addAll(resources);
+            synchronizations.addAll(callbacks);
+        };
+    }
+
+    /** Rolls back on another thread. The caller stays in the transaction until {@link #end}. */
+    public void timeOut() {
+        Xid xid = transaction;
+        CompletableFuture.runAsync(() -> end(false), task -> new Thread(task).start())
+                .join();
+        transaction = xid;
+        timedOut = true;
+    }
+
     public TransactionSynchronizationRegistry registry() {
-        return proxy(TransactionSynchronizationRegistry.class, (proxy, method, arguments) -> switch (method.getName()) {
+        return proxy(Registry.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "getTransactionKey" -> transaction;
-            case "getTransactionStatus" -> transaction == null ? Status.STATUS_NO_TRANSACTION : Status.STATUS_ACTIVE;
+            case "getTransactionStatus" ->
+                transaction == null
+                        ? Status.STATUS_NO_TRANSACTION
+                        : timedOut ? Status.STATUS_ROLLEDBACK : Status.STATUS_ACTIVE;
+            case "suspend" -> {
+                Runnable resume = suspend();
+                yield proxy(Transaction.class, (suspended, any, none) -> {
+                    resume.run();
+                    return 0;
+                });
+            }
+            case "resume" -> ((Transaction) arguments[0]).getStatus();
             case "registerInterposedSynchronization" -> synchronizations.add((Synchronization) arguments[0]);
             default -> throw new UnsupportedOperationException(method.getName());
         });
@@ -71,6 +118,7 @@ public final class EagerPool implements ConnectionManager {
     }
 
     public void end(boolean commit) {
+        timedOut = false;
         try {
             for (XAResource each : enlisted) {
                 each.end(transaction, XAResource.TMSUCCESS);

@@ -52,8 +52,11 @@ final class CircuitBreaker {
         return isFailing() ? 1 : most;
     }
 
-    /** Records a successful delivery. */
-    void succeeded() {
+    /** Records a successful delivery, unless it began before the last opening and so says nothing about the present. */
+    void succeeded(long begunNs) {
+        if (isStale(begunNs)) {
+            return;
+        }
         failures = 0;
         lastFailed = null;
         severalFailed = false;
@@ -67,11 +70,11 @@ final class CircuitBreaker {
      * @param message its JMSMessageID; null if it never reached the bean
      */
     void failed(long begunNs, long nowNs, @Nullable String message) {
-        if (isFailing() && begunNs - openedNs < 0) {
+        if (isStale(begunNs)) {
             return;
         }
         if (message != null && !countsBeanFailures) {
-            succeeded(); // the server calls the bean again
+            succeeded(begunNs); // the server calls the bean again
             return;
         }
         failures++;
@@ -82,6 +85,10 @@ final class CircuitBreaker {
             closingNs = nowNs + TimeUnit.MILLISECONDS.toNanos(nextPauseMs());
             openings++;
         }
+    }
+
+    private boolean isStale(long begunNs) {
+        return isFailing() && begunNs - openedNs < 0;
     }
 
     private long nextPauseMs() {

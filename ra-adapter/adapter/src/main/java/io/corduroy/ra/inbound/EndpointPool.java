@@ -41,6 +41,10 @@ final class EndpointPool implements ServerSessionPool {
     // Guarded by this
     private final ArrayDeque<Idle> free = new ArrayDeque<>(); // most recently used first
     private int busyCount;
+    private int endpointCount;
+    /** Whether the server has refused a further endpoint since the last {@link #closeIdle}. */
+    private boolean serverIsFull;
+
     private boolean draining;
     private boolean closed;
     private final CircuitBreaker breaker;
@@ -101,7 +105,9 @@ final class EndpointPool implements ServerSessionPool {
     private void awaitRoom() throws JMSException {
         while (!closed) {
             long pauseMs = breaker.pauseMs(System.nanoTime());
-            if (!draining && pauseMs == 0 && busyCount < breaker.room(settings.maxSessions)) {
+            if (!draining
+                    && pauseMs == 0
+                    && busyCount < breaker.room(serverIsFull ? Math.max(1, endpointCount) : settings.maxSessions)) {
                 return;
             }
             try {
@@ -128,12 +134,32 @@ final class EndpointPool implements ServerSessionPool {
         return transactionTimeout;
     }
 
-    /** Records a successful delivery. */
-    void onSuccess() {
+    synchronized void onEndpoints(int added) {
+        endpointCount += added;
+    }
+
+    /** Returns whether the server merely has a lower limit than {@code maxSessions}, as TomEE's {@code InstanceLimit} is. */
+    boolean onEndpointRefused() {
+        int count;
         boolean first;
         synchronized (this) {
-            first = breaker.isFailing();
-            breaker.succeeded();
+            count = endpointCount;
+            first = !serverIsFull;
+            serverIsFull = count > 0;
+        }
+        if (count > 0 && first) {
+            LOG.info("the server limits a message-driven bean to {} deliveries at a time: {}", count, settings);
+        }
+        return count > 0;
+    }
+
+    /** Records a successful delivery. */
+    void onSuccess(long begunNs) {
+        boolean first;
+        synchronized (this) {
+            boolean before = breaker.isFailing();
+            breaker.succeeded(begunNs);
+            first = before && !breaker.isFailing();
         }
         if (first) {
             LOG.info("message-driven bean recovered; delivery is no longer throttled: {}", settings);
@@ -193,6 +219,8 @@ final class EndpointPool implements ServerSessionPool {
     void closeIdle(int idleMs) {
         List<Idle> unused = new ArrayList<>();
         synchronized (this) {
+            serverIsFull = false;
+            notifyAll();
             long nowNs = System.nanoTime();
             while (!free.isEmpty() && nowNs - free.getLast().sinceNs() >= TimeUnit.MILLISECONDS.toNanos(idleMs)) {
                 unused.add(free.removeLast());

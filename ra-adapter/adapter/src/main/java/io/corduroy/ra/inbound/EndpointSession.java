@@ -6,6 +6,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Session;
 import jakarta.resource.ResourceException;
+import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.resource.spi.work.WorkException;
@@ -91,25 +92,30 @@ final class EndpointSession implements ContainerServerSession, MessageListener {
 
     private void deliver(Runnable onEnded) {
         boolean reusable = false;
+        boolean surplus = false;
         try {
             MessageEndpoint bean = endpoint;
             if (bean == null) {
                 bean = endpoints.createEndpoint(resource);
                 endpoint = bean;
+                pool.onEndpoints(1);
             }
             pool.transactionTimeout().deliver(bean, session);
             reusable = true;
         } catch (ResourceException | NoSuchMethodException | RuntimeException | Error e) {
-            LOG.warn(
-                    "could not deliver a message or complete its transaction; it will be redelivered unless the transaction committed",
-                    e);
-            deliveries.lastFailure.set(e);
+            surplus = endpoint == null && e instanceof UnavailableException && pool.onEndpointRefused();
+            if (!surplus) {
+                LOG.warn(
+                        "could not deliver a message or complete its transaction; it will be redelivered unless the transaction committed",
+                        e);
+                deliveries.lastFailure.set(e);
+            }
         } finally {
             try {
                 if (!reusable) {
                     close(); // releases its undelivered messages
                 }
-                recordOutcome(reusable);
+                recordOutcome(reusable || surplus);
             } finally {
                 onEnded.run();
                 pool.onDone(reusable ? this : null);
@@ -156,7 +162,7 @@ final class EndpointSession implements ContainerServerSession, MessageListener {
         if (!ended || failed || (resource != null && resource.wasRolledBack())) {
             pool.onFailure(begunNs, present == null ? null : idOf(present));
         } else {
-            pool.onSuccess();
+            pool.onSuccess(begunNs);
         }
     }
 
@@ -174,6 +180,7 @@ final class EndpointSession implements ContainerServerSession, MessageListener {
         endpoint = null;
         try {
             if (last != null) {
+                pool.onEndpoints(-1);
                 last.release();
             }
         } finally {

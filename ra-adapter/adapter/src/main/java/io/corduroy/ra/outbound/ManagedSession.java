@@ -123,7 +123,7 @@ class ManagedSession implements ManagedConnection {
         List.copyOf(uses).forEach(SessionLease::leave);
     }
 
-    /** Gives a new allocation to an existing use. */
+    /** Passes an allocation to another use. */
     void replace(SessionLease allocated, SessionLease use) {
         uses.add(use);
         uses.remove(allocated);
@@ -143,8 +143,9 @@ class ManagedSession implements ManagedConnection {
         }
     }
 
-    /** Starts or stops delivery. A pooled connection keeps the state that its last use left. */
-    synchronized void setStarted(boolean start) throws JMSException {
+    /** Starts delivery, or stops it unless another use in the same transaction needs it. The state outlasts the use. */
+    synchronized void updateStarted(boolean wanted) throws JMSException {
+        boolean start = wanted || uses.stream().anyMatch(SessionLease::isStarted);
         if (start == started) {
             return;
         }

@@ -31,9 +31,9 @@ record ServerPool(ConnectionManager manager, CorduroyManagedConnectionFactory co
     }
 
     /** Present if the adapter, not the server, carries handles from one transaction to the next. */
-    Optional<CallerTransaction> callerTransaction() {
+    Optional<TransactionFollower> followerFor(SessionLease lease) {
         return isEager(manager) && configuration.getResourceAdapter() instanceof CorduroyResourceAdapter adapter
-                ? adapter.transactions().map(CallerTransaction::new)
+                ? adapter.transactions().map(registry -> new TransactionFollower(registry, lease))
                 : Optional.empty();
     }
 

@@ -7,8 +7,6 @@ import jakarta.jms.TransactionRolledBackException;
 import java.lang.reflect.Proxy;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One use of a pooled session by an application, from allocation to close. Objects left open are closed with it. The
@@ -16,19 +14,14 @@ import org.slf4j.LoggerFactory;
  */
 final class SessionLease {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SessionLease.class);
-
     final LeaseObjects objects = new LeaseObjects();
 
     /** Replaced when this takes over a new allocation. */
     private volatile Object handle;
     /** The server's proxy of that allocation. TomEE reclaims one that is unreachable. */
-    @SuppressWarnings("UnusedVariable")
     private volatile @Nullable Object reallocated;
     /** Set if this follows the application's transactions by itself; see decisions/0003. */
-    private volatile @Nullable CallerTransaction transaction;
-
-    private volatile boolean warnedOfPin;
+    private volatile @Nullable TransactionFollower follower;
     /** The allocation's stack trace, logged for a leak. */
     private final Throwable place = new Throwable("allocated here");
 
@@ -89,11 +82,14 @@ final class SessionLease {
         use.dupsOk = mode == Session.DUPS_OK_ACKNOWLEDGE;
         use.domain = domain;
         use.started = start;
+        boolean allocated = use.pool == null; // otherwise it was kept
         use.pool = pool;
         try {
-            use.transaction = pool.callerTransaction().orElse(null);
+            if (allocated) {
+                use.follower = pool.followerFor(use).orElse(null);
+                use.onAllocated();
+            }
             use.prepare(use.managed());
-            use.onAllocated();
             use.requireKnown(mode);
         } catch (JMSException | RuntimeException e) {
             use.close();
@@ -142,7 +138,7 @@ final class SessionLease {
         }
     }
 
-    private synchronized @Nullable ManagedSession present() throws IllegalStateException {
+    synchronized @Nullable ManagedSession present() throws IllegalStateException {
         if (closed) {
             throw new IllegalStateException(isContext() ? "the context is closed" : "the session is closed");
         }
@@ -153,7 +149,7 @@ final class SessionLease {
         ManagedSession present = present();
         ServerPool requested = pool;
         if (present == null && requested != null) {
-            if (transaction == null) {
+            if (follower == null) {
                 requested.associate(handle); // by moveTo
             } else {
                 reallocate(requested);
@@ -213,7 +209,12 @@ final class SessionLease {
 
     void setStarted(boolean start) throws JMSException {
         started = start;
-        managed().setStarted(start);
+        followTransaction();
+        managed().updateStarted(start);
+    }
+
+    boolean isStarted() {
+        return started;
     }
 
     /** Applies this use's started state, since a pooled session keeps that of its last use. */
@@ -221,52 +222,41 @@ final class SessionLease {
         if (isContext()) {
             next.context().setAutoStart(started);
         }
-        next.setStarted(started);
+        next.updateStarted(started);
     }
 
     // Following transactions
 
-    /** The server enlists a session when it allocates one, so a session that is older than the transaction is replaced. */
     void followTransaction() throws JMSException {
-        CallerTransaction caller = transaction;
-        if (caller == null || !caller.isNew()) {
-            return;
+        TransactionFollower present = follower;
+        if (present != null) {
+            present.follow();
         }
-        release();
-        if (!managed().isInTransaction() && objects.isPinned() && !warnedOfPin) {
-            warnedOfPin = true;
-            LOG.warn(
-                    "a session with a temporary destination, topic consumer or browser works outside the caller's transaction;"
-                            + " to include it, create it inside the transaction from a transactional factory",
-                    place);
-        }
-        if (transaction != null && caller.isNew()) {
-            caller.enter(this::release);
-        }
+    }
+
+    void liftFence() {
+        fenced = false;
     }
 
     private void onAllocated() throws JMSException {
-        CallerTransaction caller = transaction;
-        if (caller == null || !caller.isNew()) {
-            return;
-        }
-        if (managed().isInTransaction()) {
-            caller.enter(this::release);
-        } else {
-            transaction = null; // the pool takes no part in transactions
+        TransactionFollower present = follower;
+        if (present != null && !present.onAllocated(managed())) {
+            follower = null;
         }
     }
 
-    /** Returns the session to the pool until the application's next call, unless it is in a transaction or pinned. */
-    private void release() {
-        ManagedSession former;
-        synchronized (this) {
-            former = managed;
+    /** Separates this use from its allocation, if it has one. Closing the result returns that to the pool. */
+    @Nullable
+    SessionLease split() {
+        ManagedSession former = detach();
+        if (former == null) {
+            return null;
         }
-        if (former != null && !former.isInTransaction() && !objects.isPinned()) {
-            detach();
-            former.onClosed(this);
-        }
+        SessionLease allocation = new SessionLease(former, leaks);
+        allocation.handle = handle;
+        allocation.reallocated = reallocated;
+        former.replace(this, allocation);
+        return allocation;
     }
 
     private void reallocate(ServerPool from) throws JMSException {
@@ -279,8 +269,8 @@ final class SessionLease {
             managed = next;
         }
         next.replace(fresh, this);
-        prepare(next);
         onAllocated();
+        prepare(next);
     }
 
     // Lifecycle
@@ -345,6 +335,10 @@ final class SessionLease {
         if (isContext()) {
             objects.deleteTemporary();
         }
+        TransactionFollower following = follower;
+        if (following != null) {
+            following.onClosing();
+        }
         ManagedSession last;
         boolean before;
         synchronized (this) {
@@ -357,14 +351,14 @@ final class SessionLease {
         ServerPool reported = pool;
         if (last != null) {
             last.onClosed(this);
-        } else if (!before && reported != null && transaction == null) {
+        } else if (!before && reported != null && follower == null) {
             reported.onClosedWithoutSession(handle);
         }
     }
 
     /** Handles the server reclaiming the session before the application has closed it. */
     void onTakenBack() {
-        if (transaction != null && !objects.isPinned()) {
+        if (follower != null && !objects.isPinned()) {
             detach();
             return;
         }

@@ -42,7 +42,7 @@ class CircuitBreakerTest {
         for (int i = 0; i < 30; i++) {
             fail("bad " + i % 9);
             if (i % 9 == 8) {
-                breaker.succeeded();
+                breaker.succeeded(nowNs);
             }
         }
 
@@ -75,7 +75,7 @@ class CircuitBreakerTest {
         failTenTimes();
         passMs(100);
 
-        breaker.succeeded();
+        breaker.succeeded(nowNs);
 
         assertThat(breaker.room(10)).isEqualTo(10);
         fail("3");
@@ -89,6 +89,17 @@ class CircuitBreakerTest {
         for (int i = 0; i < 20; i++) {
             breaker.failed(begunNs, nowNs, "message " + i);
         }
+
+        assertThat(breaker.pauseMs(nowNs)).isEqualTo(100);
+    }
+
+    @Test
+    void aDeliveryThatFinishesWhileTheBeanStopsDoesNotEndThePause() {
+        long begunNs = nowNs;
+        passMs(1);
+        fail(null);
+
+        breaker.succeeded(begunNs);
 
         assertThat(breaker.pauseMs(nowNs)).isEqualTo(100);
     }

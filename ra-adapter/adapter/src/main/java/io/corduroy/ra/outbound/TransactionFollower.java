@@ -1,0 +1,172 @@
+package io.corduroy.ra.outbound;
+
+import jakarta.jms.JMSException;
+import jakarta.transaction.InvalidTransactionException;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a {@link SessionLease} in its caller's transaction, on servers that enlist a session only when they allocate it. Each
+ * allocation serves one transaction, or the time outside of any. Thread-safe, because a server gives a pooled bean to its next caller
+ * while the previous caller's transaction is still completing.
+ */
+final class TransactionFollower {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionFollower.class);
+
+    private final TransactionSynchronizationRegistry registry;
+    private final SessionLease lease;
+
+    // Guarded by this
+    private Owner owner = new Owner(null);
+    private boolean warned;
+
+    /** The transaction that an allocation serves. */
+    private final class Owner implements Synchronization {
+        final @Nullable Object key;
+        final Thread thread = Thread.currentThread();
+        boolean ended;
+        boolean registered;
+        /** The allocation, if the application has moved on before the transaction's end. */
+        @Nullable
+        SessionLease left;
+
+        Owner(@Nullable Object key) {
+            this.key = key;
+            this.ended = key == null;
+        }
+
+        @Override
+        public void beforeCompletion() {}
+
+        @Override
+        public void afterCompletion(int status) {
+            SessionLease allocation;
+            synchronized (TransactionFollower.this) {
+                ended = true;
+                // A timeout thread takes nothing away, because the application may be in a call.
+                boolean releases = equals(owner) && Thread.currentThread().equals(thread) && !lease.objects.isPinned();
+                allocation = releases ? lease.split() : left;
+            }
+            if (allocation != null) {
+                allocation.close();
+            }
+        }
+    }
+
+    TransactionFollower(TransactionSynchronizationRegistry registry, SessionLease lease) {
+        this.registry = registry;
+        this.lease = lease;
+    }
+
+    /** Takes note of a new allocation. Returns false if that shows that the pool takes no part in transactions. */
+    synchronized boolean onAllocated(ManagedSession session) {
+        if (registry.getTransactionStatus() == Status.STATUS_ACTIVE && !session.isInTransaction()) {
+            return false;
+        }
+        enter(callerKey());
+        return true;
+    }
+
+    /** Before each call of the application: gives up an allocation that does not belong to the caller's transaction. */
+    synchronized void follow() throws JMSException {
+        Object key = callerKey();
+        boolean same = Objects.equals(key, owner.key);
+        if (same && key != null) {
+            return;
+        }
+        ManagedSession session = lease.present();
+        if (session != null && owner.ended && session.isInTransaction()) {
+            enter(key); // WildFly's UserTransaction.begin has enlisted it
+        } else if (session != null && lease.objects.isPinned()) {
+            stayPinned(key, session);
+        } else if (session == null || !same || session.isFenced()) {
+            giveUp();
+            lease.liftFence(); // the server refuses an allocation in a transaction that has timed out
+        }
+    }
+
+    /** Before the application's close, which the server would attribute to the caller's transaction. */
+    synchronized void onClosing() {
+        if (!Objects.equals(callerKey(), owner.key)) {
+            giveUp();
+        }
+    }
+
+    /** A callback of a committed transaction counts as outside of it, unless the allocation is that transaction's. */
+    private @Nullable Object callerKey() {
+        Object key = registry.getTransactionKey();
+        boolean over =
+                key != null && !key.equals(owner.key) && registry.getTransactionStatus() == Status.STATUS_COMMITTED;
+        return over ? null : key;
+    }
+
+    private void enter(@Nullable Object key) {
+        owner = new Owner(key);
+        try {
+            if (key != null) {
+                registry.registerInterposedSynchronization(owner);
+                owner.registered = true;
+            }
+        } catch (IllegalStateException e) {
+            LOG.debug(
+                    "the transaction can only roll back; the session keeps its pooled connection until its next use",
+                    e);
+        }
+    }
+
+    private void stayPinned(@Nullable Object key, ManagedSession session) throws JMSException {
+        if (key == null) {
+            return;
+        }
+        String subject = "a session with a temporary destination, topic consumer or browser";
+        if (session.isInTransaction() && !Thread.currentThread().equals(owner.thread)) {
+            throw new jakarta.jms.IllegalStateException(
+                    subject + " is still in another thread's transaction; create one for each transaction");
+        }
+        if (!session.isInTransaction() && !warned) {
+            warned = true;
+            LOG.warn(
+                    "{} works outside the caller's transaction; to include it, create it inside the transaction",
+                    subject,
+                    new Throwable("used here"));
+        }
+    }
+
+    private void giveUp() {
+        Owner former = owner;
+        owner = new Owner(null);
+        SessionLease allocation = lease.split();
+        if (former.registered && !former.ended) {
+            former.left = allocation; // the pools do not expect a close from outside a running transaction
+        } else if (allocation != null) {
+            closeOutsideTransaction(allocation);
+        }
+    }
+
+    /** TomEE never gets a connection back that is closed in another transaction than its own. Its registry is its manager. */
+    private void closeOutsideTransaction(SessionLease allocation) {
+        if (registry.getTransactionKey() == null || !(registry instanceof TransactionManager manager)) {
+            allocation.close();
+            return;
+        }
+        try {
+            Transaction suspended = manager.suspend();
+            try {
+                allocation.close();
+            } finally {
+                manager.resume(suspended);
+            }
+        } catch (SystemException | InvalidTransactionException e) {
+            throw new IllegalStateException("cannot suspend the transaction to return a pooled connection", e);
+        }
+    }
+}
