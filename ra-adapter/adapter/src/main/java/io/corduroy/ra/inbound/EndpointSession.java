@@ -10,8 +10,6 @@ import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.resource.spi.work.WorkException;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,11 +21,6 @@ import org.slf4j.LoggerFactory;
 final class EndpointSession implements ContainerServerSession, MessageListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(EndpointSession.class);
-
-    /** What WildFly throws instead of calling a bean that it is stopping, before it deactivates the endpoint. */
-    private static final Set<String> BEAN_IS_STOPPING = Set.of(
-            "org.jboss.as.ejb3.component.EJBComponentUnavailableException",
-            "org.jboss.as.ee.component.ComponentIsStoppedException");
 
     private final EndpointPool pool;
     private final Session session;
@@ -134,7 +127,7 @@ final class EndpointSession implements ContainerServerSession, MessageListener {
             bean.onMessage(present);
         } catch (RuntimeException | Error e) {
             failed = true;
-            if (isBeanStopping(e)) {
+            if (Undeployment.explains(e)) {
                 message = null;
             }
             deliveries.onFailed(e);
@@ -144,13 +137,6 @@ final class EndpointSession implements ContainerServerSession, MessageListener {
             }
             LOG.debug("message-driven bean failed; its transaction is rolled back", e);
         }
-    }
-
-    /** The server may wrap the exception once. */
-    private static boolean isBeanStopping(Throwable failure) {
-        return Stream.of(failure, failure.getCause())
-                .anyMatch(each -> each != null
-                        && BEAN_IS_STOPPING.contains(each.getClass().getName()));
     }
 
     private void recordOutcome(boolean ended) {
