@@ -200,10 +200,24 @@ public final class StompClient implements AutoCloseable {
 
     private byte[] readUntil(int end) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        for (int next = readByte(); next != end; next = readByte()) {
-            bytes.write(next);
+        byte[] block = new byte[256];
+        while (true) {
+            in.mark(block.length);
+            int count = in.read(block);
+            if (count < 0) {
+                throw new EOFException("the broker has closed the connection");
+            }
+            int length = 0;
+            while (length < count && block[length] != end) {
+                length++;
+            }
+            bytes.write(block, 0, length);
+            if (length < count) {
+                in.reset();
+                in.skipNBytes(length + 1L);
+                return bytes.toByteArray();
+            }
         }
-        return bytes.toByteArray();
     }
 
     private String escape(String text) {

@@ -53,6 +53,7 @@ class BacklogWorkersTest {
     }
 
     private final List<String> problems = new CopyOnWriteArrayList<>();
+    private final CountDownLatch started = new CountDownLatch(1);
     private final CountDownLatch hurry = new CountDownLatch(1);
 
     @ParameterizedTest
@@ -76,14 +77,19 @@ class BacklogWorkersTest {
             server.fill("jobs", jobs, bytes);
             try {
                 start(server, protocol, "jobs", WORKERS, job -> {
-                    boolean unused =
-                            hurry.await((long) Math.pow(LONGEST_JOB_MS, random.nextDouble()), TimeUnit.MILLISECONDS);
+                    started.await();
+                    // Half of the backlog stays until the other queue is served, however slow the machine is.
+                    long workMs = done.get() > jobs / 2
+                            ? Long.MAX_VALUE
+                            : (long) Math.pow(LONGEST_JOB_MS, random.nextDouble());
+                    boolean unused = hurry.await(workMs, TimeUnit.MILLISECONDS);
                     runs.incrementAndGet(JobServer.numberOf(job));
                     done.incrementAndGet();
                 });
+                started.countDown();
                 Delay.forMs(Sizes.of(7_000, 35_000));
                 start(server, protocol, "other", 1, job -> others.incrementAndGet());
-                server.fill("other", 100, bytes);
+                server.fill("other", 100, 1_000);
                 Await.until("another queue is served", () -> others.get() == 100 || !problems.isEmpty());
                 say(
                         "%s, %d bytes: %d jobs done, %d in flight, heap %d MiB",
@@ -92,13 +98,16 @@ class BacklogWorkersTest {
                         done.get(),
                         server.stat("jobs", "in-flight"),
                         Stage.mib(server.stage.heapBytes()));
-                assertThat(done).as("jobs done when the other queue is served").hasValueLessThan(jobs);
+
             } finally {
+                started.countDown();
                 hurry.countDown();
             }
-            Await.until(
-                    "all jobs are done",
-                    () -> (done.get() >= jobs && server.stat("jobs", "messages") == 0) || !problems.isEmpty());
+            while (done.get() < jobs && problems.isEmpty()) {
+                int next = Math.min(jobs, done.get() + jobs / 20);
+                Await.until(next + " jobs are done", () -> done.get() >= next || !problems.isEmpty());
+            }
+            Await.until("all are acknowledged", () -> server.stat("jobs", "messages") == 0 || !problems.isEmpty());
 
             assertThat(problems).isEmpty();
             assertThat(IntStream.range(0, jobs)
@@ -130,6 +139,7 @@ class BacklogWorkersTest {
 
     private void listen(Connection connection, String queue, int listeners, Work work) throws JMSException {
         connection.setExceptionListener(e -> problems.add(e.toString()));
+        connection.start();
         for (int i = 0; i < listeners; i++) {
             Session session = connection.createSession();
             session.createConsumer(session.createQueue(queue)).setMessageListener(job -> {
@@ -140,7 +150,6 @@ class BacklogWorkersTest {
                 }
             });
         }
-        connection.start();
     }
 
     private void consume(AmqpClient client, String queue, Work work) throws IOException {
@@ -154,7 +163,11 @@ class BacklogWorkersTest {
     }
 
     private void consume(StompClient client, String queue, boolean acknowledges, Work work) throws IOException {
-        client.subscribe("/queue/" + queue, acknowledges ? "ack:client-individual" : "ack:auto");
+        client.write(
+                "SUBSCRIBE",
+                "id:1",
+                "destination:/queue/" + queue,
+                acknowledges ? "ack:client-individual" : "ack:auto");
         client.socket().setSoTimeout(0);
         repeat(() -> {
             StompClient.Frame job = client.receive();

@@ -228,7 +228,7 @@ final class FrameInputs implements Catalogue {
             int logged = target.log().length();
             crowd.stuff(FramePeer.encode(2, i -> i == 0 ? browser : new ClientFrame.Credit(1, 1, Integer.MAX_VALUE)));
             target.awaitLog("the memory for unsent data", logged);
-            return "some are disconnected";
+            return "their messages wait";
         }
     }
 

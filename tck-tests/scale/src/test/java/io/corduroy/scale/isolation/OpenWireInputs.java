@@ -225,7 +225,7 @@ final class OpenWireInputs implements Catalogue {
             ended += late.next(MessageDispatch.class).getMessage() == null ? 1 : 0;
         }
         int logged = clients.target().log().length();
-        for (int i = 0; i < size(60, 300); i++) {
+        for (int i = 0; i < size(150, 300); i++) {
             browse(clients.logIn(), queue);
         }
         clients.target().awaitLog("the memory for unsent", logged);

@@ -135,7 +135,7 @@ abstract class StreamSocketInputs implements Catalogue {
     }
 
     private void deaf(Target target) throws Exception {
-        neverRead(target, size(60, 300), browsers(fill(target, 40, 400_000), 12));
+        neverRead(target, size(150, 300), browsers(fill(target, 40, 400_000), 12));
     }
 
     private void unreadResponses(Target target) throws Exception {
