@@ -129,6 +129,37 @@ class BeanDeliveryTest extends DeployedBeans {
     }
 
     @Test
+    void aBeanThatFailsWhileAnotherIsUndeployedIsThrottled() throws Exception {
+        CompletableFuture<Void> slow = new CompletableFuture<>();
+        Thread undeploy = new Thread(deploy(
+                new TestServer.Bean(true, message -> {
+                    seen.add(text(message));
+                    slow.join();
+                }),
+                "destination=slow",
+                QUEUE,
+                "stopTimeoutMs=600000"));
+        deploy(
+                new TestServer.Bean(true, message -> {
+                    throw new IllegalStateException("the application is gone");
+                }),
+                "destination=jobs",
+                QUEUE,
+                "maxDeliveries=-1");
+        send("slow", "slow");
+        assertThat(next()).isEqualTo("slow");
+        try {
+            undeploy.start();
+            send("jobs", "good");
+
+            assertThat(awaitLog("keeps failing")).contains("jobs");
+        } finally {
+            slow.complete(null);
+        }
+        undeploy.join();
+    }
+
+    @Test
     void badMessagesDoNotHoldUpAGoodOne() throws Exception {
         for (int i = 0; i < 30; i++) {
             send("jobs", "bad");

@@ -62,8 +62,10 @@ class LongLivedHandlesTest extends DeployedBeans {
         return texts;
     }
 
-    @Test
-    void aProducerJoinsEachTransactionAndWorksBetweenThem() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aProducerJoinsEachTransactionAndWorksBetweenThem(boolean tomee) throws Exception {
+        pool.isTomee = tomee;
         try (JMSContext context = factory().createContext()) {
             JMSProducer producer = context.createProducer().send(jobs, "before");
             inTransaction(false, () -> producer.send(jobs, "undone"));
@@ -142,8 +144,10 @@ class LongLivedHandlesTest extends DeployedBeans {
     }
 
     /** A server passes a pooled bean to its next caller before the previous caller's transaction has ended. */
-    @Test
-    void aSendNeverJoinsThePreviousCallersTransaction() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSendNeverJoinsThePreviousCallersTransaction(boolean tomee) throws Exception {
+        pool.isTomee = tomee;
         try (JMSContext context = factory().createContext()) {
             JMSProducer producer = context.createProducer();
             pool.begin(TestServer.TestXid.next());
@@ -160,12 +164,29 @@ class LongLivedHandlesTest extends DeployedBeans {
         assertThat(pool.handles).isEmpty();
     }
 
-    @Test
-    void aContextThatIsClosedInALaterTransactionReturnsItsConnection() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aContextThatIsClosedInALaterTransactionReturnsItsConnection(boolean tomee) throws Exception {
+        pool.isTomee = tomee;
         JMSContext context = factory().createContext();
 
         inTransaction(true, context::close);
 
+        assertThat(pool.handles).isEmpty();
+    }
+
+    @Test
+    void onTomeeACallbackOfACompletedTransactionCanSend() throws Exception {
+        pool.isTomee = true;
+        pool.begin(TestServer.TestXid.next());
+        pool.timeOut(); // TomEE shows this status only to callbacks
+
+        JMSContext context = factory().createContext();
+        context.createProducer().send(jobs, "notice");
+        pool.end(false);
+        context.close();
+
+        assertThat(sent()).containsExactly("notice");
         assertThat(pool.handles).isEmpty();
     }
 

@@ -33,20 +33,22 @@ public final class EagerPool implements ConnectionManager {
     private final List<Synchronization> synchronizations = new ArrayList<>();
     private @Nullable Xid transaction;
     private boolean timedOut;
+    /** Otherwise it behaves like WildFly. */
+    public boolean isTomee;
 
     @Override
     public Object allocateConnection(ManagedConnectionFactory factory, ConnectionRequestInfo request)
             throws ResourceException {
-        if (timedOut) {
+        if (timedOut && transaction != null) {
             throw new ResourceException("the transaction is not active");
         }
         Xid own = transaction;
         ManagedConnection connection = factory.createManagedConnection(null, request);
         all.add(connection);
-        // Like TomEE, it loses a connection that is closed in another transaction.
+        // TomEE loses a connection that is closed in another transaction.
         connection.addConnectionEventListener(proxy(
                 ConnectionEventListener.class,
-                (proxy, method, arguments) -> (transaction == null || transaction.equals(own))
+                (proxy, method, arguments) -> (!isTomee || transaction == null || transaction.equals(own))
                         && handles.remove(((ConnectionEvent) arguments[0]).getConnectionHandle())));
         if (transaction != null) {
             try {
@@ -90,7 +92,9 @@ public final class EagerPool implements ConnectionManager {
     }
 
     public TransactionSynchronizationRegistry registry() {
-        return proxy(Registry.class, (proxy, method, arguments) -> switch (method.getName()) {
+        Class<? extends TransactionSynchronizationRegistry> type =
+                isTomee ? Registry.class : TransactionSynchronizationRegistry.class;
+        return proxy(type, (proxy, method, arguments) -> switch (method.getName()) {
             case "getTransactionKey" -> transaction;
             case "getTransactionStatus" ->
                 transaction == null

@@ -157,12 +157,23 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
                     failures = 0;
                 }
             }
-            if (!served) {
+            if (served) {
+                startDelivery(begun.connection());
+            } else {
                 begun.end(spec.getStopTimeoutMs());
                 connectLater(); // unless it is stopped or paused
             }
         } catch (JMSException | NamingException | ResourceException | RuntimeException | Error e) {
             onFailed(e);
+        }
+    }
+
+    /** Last, so that a bean which was deactivated while it connected gets no message. */
+    private void startDelivery(XAConnection connection) {
+        try {
+            connection.start();
+        } catch (JMSException e) {
+            onLost(connection, e);
         }
     }
 
@@ -264,7 +275,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
             }
         }
         if (last != null) {
-            last.end(spec.getStopTimeoutMs());
+            Undeployment.deactivating(() -> last.end(spec.getStopTimeoutMs()));
             LOG.info("message-driven bean deactivated: {}", bean);
         }
     }

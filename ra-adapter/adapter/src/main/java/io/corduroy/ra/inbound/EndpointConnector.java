@@ -44,7 +44,7 @@ final class EndpointConnector {
     }
 
     /**
-     * Connects and starts delivery.
+     * Connects and subscribes. The caller starts the connection.
      *
      * @param onLost receives the connection and the cause when the client gives up on it
      */
@@ -71,7 +71,6 @@ final class EndpointConnector {
                 }
             });
             warnIfSharedUnasked(factory, source);
-            connection.start();
             LOG.info("message-driven bean connected: {}: {}", bean, source.destinationName());
             return new ConnectedEndpoint(connection, pool, consumer);
         } catch (JMSException | ResourceException | RuntimeException | Error e) {

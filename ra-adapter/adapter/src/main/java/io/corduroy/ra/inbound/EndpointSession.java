@@ -146,7 +146,7 @@ final class EndpointSession implements ContainerServerSession, MessageListener {
             return; // recalled before delivery, as happens after an earlier message fails
         }
         if (!ended || failed || (resource != null && resource.wasRolledBack())) {
-            pool.onFailure(begunNs, present == null ? null : idOf(present));
+            pool.onFailure(begunNs, present == null || Undeployment.isUnderWay() ? null : idOf(present));
         } else {
             pool.onSuccess(begunNs);
         }

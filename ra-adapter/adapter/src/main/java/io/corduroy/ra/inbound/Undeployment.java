@@ -1,5 +1,6 @@
 package io.corduroy.ra.inbound;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
 /** Recognizes a delivery that failed because the server stops an application before it deactivates the application's beans. */
@@ -11,7 +12,23 @@ final class Undeployment {
 
     private static final int MAX_CAUSES = 10;
 
+    private static final AtomicInteger DEACTIVATIONS = new AtomicInteger();
+
     private Undeployment() {}
+
+    static void deactivating(Runnable deactivation) {
+        DEACTIVATIONS.incrementAndGet();
+        try {
+            deactivation.run();
+        } finally {
+            DEACTIVATIONS.decrementAndGet();
+        }
+    }
+
+    /** Servers deactivate beans one by one. This is the only sign for a later one that catches its exceptions and rolls back. */
+    static boolean isUnderWay() {
+        return DEACTIVATIONS.get() > 0;
+    }
 
     static boolean explains(Throwable failure) {
         Throwable each = failure;

@@ -7,8 +7,12 @@ import jakarta.resource.spi.ConnectionManager;
 import jakarta.resource.spi.LazyAssociatableConnectionManager;
 import jakarta.resource.spi.LazyEnlistableConnectionManager;
 import jakarta.resource.spi.TransactionSupport.TransactionSupportLevel;
+import jakarta.transaction.Status;
+import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The server's connection manager for one user, including lazy enlistment and association. */
 record ServerPool(ConnectionManager manager, CorduroyManagedConnectionFactory configuration, SessionRequest request) {
@@ -17,6 +21,7 @@ record ServerPool(ConnectionManager manager, CorduroyManagedConnectionFactory co
     private static final List<String> EAGER_SERVERS =
             List.of("org.jboss.jca.", "org.apache.geronimo.connector.", "org.apache.openejb.");
 
+    private static final Set<Integer> COMPLETED = Set.of(Status.STATUS_COMMITTED, Status.STATUS_ROLLEDBACK);
     private static final String NO_SESSION = "cannot allocate a connection from the server's pool";
 
     /** Whether this manager's server gets {@link LazySession}s. */
@@ -32,14 +37,24 @@ record ServerPool(ConnectionManager manager, CorduroyManagedConnectionFactory co
 
     /** Present if the adapter, not the server, carries handles from one transaction to the next. */
     Optional<TransactionFollower> followerFor(SessionLease lease) {
+        return registry().map(registry -> new TransactionFollower(registry, lease));
+    }
+
+    /** TomEE's is also its transaction manager. */
+    private Optional<TransactionSynchronizationRegistry> registry() {
         return isEager(manager) && configuration.getResourceAdapter() instanceof CorduroyResourceAdapter adapter
-                ? adapter.transactions().map(registry -> new TransactionFollower(registry, lease))
+                ? adapter.transactions()
                 : Optional.empty();
     }
 
     /** Allocates a session and returns the server's handle. */
     Object allocate() throws JMSException {
-        try {
+        TransactionSynchronizationRegistry registry = registry().orElse(null);
+        Suspension completed = registry instanceof TransactionManager transactions
+                        && COMPLETED.contains(registry.getTransactionStatus())
+                ? Suspension.by(transactions)
+                : null;
+        try (completed) {
             return manager.allocateConnection(configuration, request);
         } catch (ResourceException e) {
             throw ExceptionMapper.of(NO_SESSION, e);

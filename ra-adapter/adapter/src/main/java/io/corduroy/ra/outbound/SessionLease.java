@@ -149,10 +149,11 @@ final class SessionLease {
         ManagedSession present = present();
         ServerPool requested = pool;
         if (present == null && requested != null) {
-            if (follower == null) {
+            TransactionFollower following = follower;
+            if (following == null) {
                 requested.associate(handle); // by moveTo
             } else {
-                reallocate(requested);
+                takeOver(following.allocate(requested));
             }
             present = present();
         }
@@ -259,12 +260,16 @@ final class SessionLease {
         return allocation;
     }
 
-    private void reallocate(ServerPool from) throws JMSException {
-        Object given = from.allocate();
-        SessionLease fresh = of(given);
+    static SessionLease allocated(Object given) {
+        SessionLease allocation = of(given);
+        allocation.reallocated = given;
+        return allocation;
+    }
+
+    private void takeOver(SessionLease fresh) throws JMSException {
         ManagedSession next = fresh.managed();
         handle = fresh.handle;
-        reallocated = given;
+        reallocated = fresh.reallocated;
         synchronized (this) {
             managed = next;
         }

@@ -1,11 +1,8 @@
 package io.corduroy.ra.outbound;
 
 import jakarta.jms.JMSException;
-import jakarta.transaction.InvalidTransactionException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
-import jakarta.transaction.SystemException;
-import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Objects;
@@ -28,6 +25,11 @@ final class TransactionFollower {
     // Guarded by this
     private Owner owner = new Owner(null);
     private boolean warned;
+    /**
+     * The allocation for calls outside transactions, while the application is in one. If another component closed it, WildFly would
+     * still enlist it at its first component's next {@code UserTransaction.begin}, whoever has it then.
+     */
+    private @Nullable SessionLease parked;
 
     /** The transaction that an allocation serves. */
     private final class Owner implements Synchronization {
@@ -67,12 +69,34 @@ final class TransactionFollower {
         this.lease = lease;
     }
 
+    /** Returns the allocation for the caller's transaction. */
+    SessionLease allocate(ServerPool pool) throws JMSException {
+        synchronized (this) {
+            enter(callerKey()); // first, or TomEE's own callback reports a leak before ours has run
+            SessionLease former = parked;
+            if (former != null && owner.key == null) {
+                parked = null;
+                ManagedSession session = former.isOpen() ? former.present() : null;
+                if (session != null && !session.isInTransaction() && !session.isFenced()) {
+                    return former;
+                }
+                former.close();
+            }
+        }
+        return SessionLease.allocated(
+                pool.allocate()); // may wait for a connection that another thread's callback returns
+    }
+
     /** Takes note of a new allocation. Returns false if that shows that the pool takes no part in transactions. */
     synchronized boolean onAllocated(ManagedSession session) {
         if (registry.getTransactionStatus() == Status.STATUS_ACTIVE && !session.isInTransaction()) {
+            owner = new Owner(null);
+            closeParked();
             return false;
         }
-        enter(callerKey());
+        if (!Objects.equals(callerKey(), owner.key)) {
+            enter(callerKey());
+        }
         return true;
     }
 
@@ -99,6 +123,14 @@ final class TransactionFollower {
         if (!Objects.equals(callerKey(), owner.key)) {
             giveUp();
         }
+        closeParked();
+    }
+
+    private void closeParked() {
+        if (parked != null) {
+            parked.close();
+            parked = null;
+        }
     }
 
     /** A callback of a committed transaction counts as outside of it, unless the allocation is that transaction's. */
@@ -124,18 +156,18 @@ final class TransactionFollower {
     }
 
     private void stayPinned(@Nullable Object key, ManagedSession session) throws JMSException {
-        if (key == null) {
+        if (key == null && !session.isInTransaction()) {
             return;
         }
         String subject = "a session with a temporary destination, topic consumer or browser";
-        if (session.isInTransaction() && !Thread.currentThread().equals(owner.thread)) {
+        if (key != null && session.isInTransaction() && !Thread.currentThread().equals(owner.thread)) {
             throw new jakarta.jms.IllegalStateException(
                     subject + " is still in another thread's transaction; create one for each transaction");
         }
-        if (!session.isInTransaction() && !warned) {
+        if (!warned) {
             warned = true;
             LOG.warn(
-                    "{} works outside the caller's transaction; to include it, create it inside the transaction",
+                    "{} cannot follow its caller into or out of a transaction; create one for each transaction",
                     subject,
                     new Throwable("used here"));
         }
@@ -147,26 +179,17 @@ final class TransactionFollower {
         SessionLease allocation = lease.split();
         if (former.registered && !former.ended) {
             former.left = allocation; // the pools do not expect a close from outside a running transaction
+        } else if (former.key == null && parked == null && !(registry instanceof TransactionManager)) {
+            parked = allocation;
         } else if (allocation != null) {
-            closeOutsideTransaction(allocation);
+            close(allocation);
         }
     }
 
-    /** TomEE never gets a connection back that is closed in another transaction than its own. Its registry is its manager. */
-    private void closeOutsideTransaction(SessionLease allocation) {
-        if (registry.getTransactionKey() == null || !(registry instanceof TransactionManager manager)) {
+    private void close(SessionLease allocation) {
+        Suspension suspension = registry instanceof TransactionManager manager ? Suspension.by(manager) : null;
+        try (suspension) {
             allocation.close();
-            return;
-        }
-        try {
-            Transaction suspended = manager.suspend();
-            try {
-                allocation.close();
-            } finally {
-                manager.resume(suspended);
-            }
-        } catch (SystemException | InvalidTransactionException e) {
-            throw new IllegalStateException("cannot suspend the transaction to return a pooled connection", e);
         }
     }
 }
