@@ -338,11 +338,17 @@ public final class GatewayConnection {
                 host.backlog.add(0);
                 host.engine.whenAcknowledged(session.id(), () -> host.backlog.remove(0));
             }
-            host.backlog.whenEmpty(() -> host.run(() -> {
-                timeout.cancel();
-                end(true);
-            }));
+            host.backlog.whenEmpty(() -> host.run(() -> endAfterReturns(timeout)));
         });
+    }
+
+    /** The broker may count messages as delivered if the connection ends before their release is confirmed. */
+    private void endAfterReturns(Cancellable timeout) {
+        host.receivers.values().forEach(each -> host.steps.<Nothing>start(Completion.ignored(), each::returnUnwritten));
+        host.steps.run(() -> host.backlog.whenEmpty(() -> host.run(() -> {
+            timeout.cancel();
+            end(true);
+        })));
     }
 
     /** The socket's last writes decide which messages count as delivered. A stopping server does not wait long for them. */
@@ -390,7 +396,7 @@ public final class GatewayConnection {
         if (waitingLimit != null) {
             waitingLimit.cancel();
         }
-        host.receivers.values().forEach(Receiver::returnUnwritten);
+        host.receivers.values().forEach(each -> each.returnUnwritten(Completion.ignored()));
         host.receivers.values().forEach(Receiver::discard);
         host.receivers.clear();
         host.engine.close();

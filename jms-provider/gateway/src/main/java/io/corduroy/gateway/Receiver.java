@@ -291,13 +291,15 @@ public final class Receiver {
     }
 
     /** The connection is about to end. The broker would count what is still here as delivered. */
-    void returnUnwritten() {
+    void returnUnwritten(Completion<Nothing> completion) {
         LaneRangeSet unseen = new LaneRangeSet();
         unseen.addAll(settlement.take(settlement.select(
                 each -> each.progress == Progress.UNWRITTEN || each.progress == Progress.QUEUED_TO_CONSUME)));
         unseen.addAll(credit.takeUnsent());
         if (!browses && !unseen.isEmpty()) {
-            host.engine.release(id, false, unseen.toList(), Completion.ignored());
+            host.engine.release(id, false, unseen.toList(), completion);
+        } else {
+            completion.onDone(Nothing.NOTHING);
         }
     }
 

@@ -33,6 +33,14 @@ class OverloadSimulationTest {
                 .allMatch(what -> runs.totals().of(what) > 0);
     }
 
+    /** A worker crashes while the release of its unwritten messages has to wait. */
+    @Test
+    void aRareScheduleChargesNoDelivery() {
+        assertThat(Seeds.run(LongStream.of(261), seed -> Shape.mixed(seed, Mix.OVERLOAD))
+                        .failures())
+                .isEmpty();
+    }
+
     @Test
     void aSeedRepeatsItsRun() {
         assertThat(simulation(3, GatewayMutant.NONE).run().world().eventCount())
