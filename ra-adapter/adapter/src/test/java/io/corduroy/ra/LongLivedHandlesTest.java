@@ -18,6 +18,7 @@ import jakarta.jms.XAJMSContext;
 import jakarta.jms.XASession;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import javax.transaction.xa.XAResource;
 import org.jboss.jca.EagerPool;
 import org.junit.jupiter.api.AfterEach;
@@ -188,6 +189,37 @@ class LongLivedHandlesTest extends DeployedBeans {
 
         assertThat(sent()).containsExactly("notice");
         assertThat(pool.handles).isEmpty();
+    }
+
+    /** GlassFish and Open Liberty move handles by themselves, so the adapter does not. */
+    private ConnectionFactory factoryOfAnotherServer() throws Exception {
+        factory();
+        return (ConnectionFactory) configuration.createConnectionFactory(pool::allocateConnection);
+    }
+
+    @Test
+    void aSessionThatCannotMoveRefusesAnotherThreadsTransaction() throws Exception {
+        pool.begin(TestServer.TestXid.next());
+        try (JMSContext context = factoryOfAnotherServer().createContext()) {
+            Runnable previous = pool.suspend();
+            pool.begin(TestServer.TestXid.next());
+
+            assertThatThrownBy(() -> CompletableFuture.runAsync(
+                                    () -> context.createProducer().send(jobs, "lost"), task -> new Thread(task).start())
+                            .join())
+                    .hasMessageContaining("still in another thread's transaction");
+            previous.run();
+            pool.end(false);
+        }
+    }
+
+    @Test
+    void aSessionThatStaysOutOfATransactionSaysSo() throws Exception {
+        try (JMSContext context = factoryOfAnotherServer().createContext()) {
+            inTransaction(true, () -> context.createProducer().send(jobs, "at once"));
+        }
+
+        assertThat(awaitLog("does not commit or roll back")).contains("inject a JMSContext");
     }
 
     @Test

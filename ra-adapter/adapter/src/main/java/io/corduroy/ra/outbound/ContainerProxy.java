@@ -105,6 +105,7 @@ final class ContainerProxy implements InvocationHandler {
             }
             if (rule.isWork) {
                 use.enlist(); // may switch to another session
+                use.checkTransaction();
             } else {
                 use.followTransaction(); // before the call creates something that pins the session
             }

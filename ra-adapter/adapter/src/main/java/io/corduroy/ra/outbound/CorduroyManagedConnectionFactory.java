@@ -251,6 +251,8 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
                 lazy ? new LazySession(access, factory, metrics()) : new ManagedSession(access, factory, metrics());
         if (detached) {
             session.detach();
+        } else if (adapter != null) {
+            adapter.transactions().ifPresent(session.resource::watch);
         }
         return session;
     }

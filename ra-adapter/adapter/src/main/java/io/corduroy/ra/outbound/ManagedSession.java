@@ -4,7 +4,6 @@ import io.corduroy.client.ContainerSession;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.ra.BrokerAccess;
-import io.corduroy.ra.SessionResource;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
@@ -43,7 +42,7 @@ class ManagedSession implements ManagedConnection {
     private final XAConnection connection;
     private final ContainerSession session;
     private final JMSContext context;
-    private final SessionResource resource;
+    final WatchedResource resource;
     private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
     private final Set<SessionLease> uses = ConcurrentHashMap.newKeySet();
     private volatile @Nullable XAResource detached;
@@ -59,7 +58,7 @@ class ManagedSession implements ManagedConnection {
             connection.setExceptionListener(this::onLost);
             session = (ContainerSession) connection.createXASession();
             context = CorduroyXAConnectionFactory.contextOver(connection, session);
-            resource = new SessionResource(session.getXAResource());
+            resource = new WatchedResource(session.getXAResource());
         } catch (JMSException | RuntimeException e) {
             connection.close();
             throw e;

@@ -7,12 +7,16 @@ import jakarta.jms.TransactionRolledBackException;
 import java.lang.reflect.Proxy;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One use of a pooled session by an application, from allocation to close. Objects left open are closed with it. The
  * server holds it as a {@link SessionHandle}, and the application as a Session or JMSContext behind a {@link ContainerProxy}.
  */
 final class SessionLease {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SessionLease.class);
 
     final LeaseObjects objects = new LeaseObjects();
 
@@ -39,6 +43,8 @@ final class SessionLease {
     private volatile boolean fenced;
 
     private volatile boolean dupsOk;
+    /** False after the warning, or once the pool has shown that it takes no part in transactions. */
+    private volatile boolean warnsOfTransaction = true;
 
     // Guarded by this
     /** Null from dissociation until the application's next call. */
@@ -239,7 +245,31 @@ final class SessionLease {
         fenced = false;
     }
 
+    /** Where neither the server nor the adapter can move the session into the caller's transaction, that must not go unnoticed. */
+    void checkTransaction() throws JMSException {
+        ManagedSession session = managed();
+        session.resource.requireNoOtherThread();
+        if (warnsOfTransaction && (!session.resource.servesCaller() || isLeftOut(session))) {
+            warnsOfTransaction = false;
+            LOG.warn(
+                    "a session that was created in another transaction, or outside of any, does not commit or roll back with its"
+                            + " caller; inject a JMSContext, or create and close a session in each transaction",
+                    place);
+        }
+    }
+
+    /** A lazy session has just been offered to the server, so it stays out only if its pool has no transactions. */
+    private static boolean isLeftOut(ManagedSession session) {
+        return !(session instanceof LazySession)
+                && !session.isInTransaction()
+                && !session.isFenced()
+                && session.resource.callerTransaction() != null;
+    }
+
     private void onAllocated() throws JMSException {
+        if (isLeftOut(managed())) {
+            warnsOfTransaction = false;
+        }
         TransactionFollower present = follower;
         if (present != null && !present.onAllocated(managed())) {
             follower = null;

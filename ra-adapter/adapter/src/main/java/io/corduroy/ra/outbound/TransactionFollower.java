@@ -24,7 +24,6 @@ final class TransactionFollower {
 
     // Guarded by this
     private Owner owner = new Owner(null);
-    private boolean warned;
     /**
      * The allocation for calls outside transactions, while the application is in one. If another component closed it, WildFly would
      * still enlist it at its first component's next {@code UserTransaction.begin}, whoever has it then.
@@ -75,12 +74,13 @@ final class TransactionFollower {
             enter(callerKey()); // first, or TomEE's own callback reports a leak before ours has run
             SessionLease former = parked;
             if (former != null && owner.key == null) {
-                parked = null;
                 ManagedSession session = former.isOpen() ? former.present() : null;
-                if (session != null && !session.isInTransaction() && !session.isFenced()) {
+                if (session == null || session.isFenced()) {
+                    closeParked();
+                } else if (!session.isInTransaction()) {
+                    parked = null;
                     return former;
                 }
-                former.close();
             }
         }
         return SessionLease.allocated(
@@ -108,11 +108,10 @@ final class TransactionFollower {
             return;
         }
         ManagedSession session = lease.present();
-        if (session != null && owner.ended && session.isInTransaction()) {
+        if (session != null && owner.ended && session.isInTransaction() && session.resource.servesCaller()) {
             enter(key); // WildFly's UserTransaction.begin has enlisted it
-        } else if (session != null && lease.objects.isPinned()) {
-            stayPinned(key, session);
-        } else if (session == null || !same || session.isFenced()) {
+        } else if (session == null
+                || (!lease.objects.isPinned() && (!same || session.isInTransaction() || session.isFenced()))) {
             giveUp();
             lease.liftFence(); // the server refuses an allocation in a transaction that has timed out
         }
@@ -152,24 +151,6 @@ final class TransactionFollower {
             LOG.debug(
                     "the transaction can only roll back; the session keeps its pooled connection until its next use",
                     e);
-        }
-    }
-
-    private void stayPinned(@Nullable Object key, ManagedSession session) throws JMSException {
-        if (key == null && !session.isInTransaction()) {
-            return;
-        }
-        String subject = "a session with a temporary destination, topic consumer or browser";
-        if (key != null && session.isInTransaction() && !Thread.currentThread().equals(owner.thread)) {
-            throw new jakarta.jms.IllegalStateException(
-                    subject + " is still in another thread's transaction; create one for each transaction");
-        }
-        if (!warned) {
-            warned = true;
-            LOG.warn(
-                    "{} cannot follow its caller into or out of a transaction; create one for each transaction",
-                    subject,
-                    new Throwable("used here"));
         }
     }
 
