@@ -67,7 +67,7 @@ class ServerCommandTest {
     @Test
     void versionIdentifiesTheNewestReleaseOfTheManual() throws IOException {
         String[] release = Files.readAllLines(Path.of("../../docs/upgrades.md")).stream()
-                .filter(line -> line.startsWith("| Release "))
+                .filter(line -> line.matches("\\| \\[?\\d+\\.\\d+\\.\\d+.*"))
                 .findFirst()
                 .orElseThrow()
                 .split(" *\\| *", -1);
