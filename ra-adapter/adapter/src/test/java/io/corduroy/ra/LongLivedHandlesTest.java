@@ -192,6 +192,7 @@ class LongLivedHandlesTest extends DeployedBeans {
     }
 
     /** GlassFish and Open Liberty move handles by themselves, so the adapter does not. */
+    @SuppressWarnings("UnnecessaryMethodReference") // it hides the package by which the adapter knows the pool
     private ConnectionFactory factoryOfAnotherServer() throws Exception {
         factory();
         return (ConnectionFactory) configuration.createConnectionFactory(pool::allocateConnection);
