@@ -26,7 +26,7 @@ final class TransactionFollower {
     private Owner owner = new Owner(null);
     /**
      * The allocation for calls outside transactions, while the application is in one. If another component closed it, WildFly would
-     * still enlist it at its first component's next {@code UserTransaction.begin}, whoever has it then.
+     * still enlist it at its first component's next {@code UserTransaction.begin}, even while another request uses it.
      */
     private @Nullable SessionLease parked;
 
@@ -83,8 +83,8 @@ final class TransactionFollower {
                 }
             }
         }
-        return SessionLease.allocated(
-                pool.allocate()); // may wait for a connection that another thread's callback returns
+        // Without the lock: the pool may wait for a connection that another thread's callback returns.
+        return SessionLease.allocated(pool.allocate());
     }
 
     /** Takes note of a new allocation. Returns false if that shows that the pool takes no part in transactions. */
