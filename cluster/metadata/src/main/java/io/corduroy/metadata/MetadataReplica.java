@@ -339,7 +339,7 @@ public final class MetadataReplica {
             announcedPosition = replica.commitPosition();
             replica.announce(nowNs); // nominees need not wait for the next heartbeat
         }
-        maintainLog(nowMs);
+        maintainLog(nowNs);
     }
 
     private void apply() {
@@ -456,7 +456,7 @@ public final class MetadataReplica {
                 >= log.config().segmentBytes();
     }
 
-    private void maintainLog(long nowMs) {
+    private void maintainLog(long nowNs) {
         // The first checkpoint is written early: a restarted node must know its cluster ID before it contacts other
         // nodes.
         boolean isFirst = log.checkpointPosition() == 0 && image.id() != 0;
@@ -468,7 +468,7 @@ public final class MetadataReplica {
                 outbox.checkpoint(task);
             }
         }
-        MaintenanceTask maintenance = log.takeMaintenance(nowMs);
+        MaintenanceTask maintenance = log.takeMaintenance(nowNs / 1_000_000);
         if (maintenance != null) {
             outbox.maintain(maintenance);
         }

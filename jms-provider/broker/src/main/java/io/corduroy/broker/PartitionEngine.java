@@ -102,8 +102,8 @@ public final class PartitionEngine {
      * @param newLogId random identity for a log that is empty; ignored otherwise
      * @throws IOException if the log cannot be read
      */
-    public void recover(OpenedLog opened, long newLogId, long nowMs) throws IOException {
-        journal.setNow(nowMs);
+    public void recover(OpenedLog opened, long newLogId, long wallClockMs) throws IOException {
+        journal.setNow(wallClockMs);
         new StateRecovery(partition, logs.durable(), state).run(opened);
         requireKafkaDecoder();
         logs.durable().beginEpoch(Math.max(logs.durable().epoch(), state.epoch()) + 1);
@@ -119,9 +119,9 @@ public final class PartitionEngine {
      * @param found receives every batch after the checkpoint
      * @throws IOException if the log cannot be read
      */
-    public void follow(OpenedLog opened, Consumer<ByteBuffer> replicas, OpenedLog.BatchConsumer found, long nowMs)
+    public void follow(OpenedLog opened, Consumer<ByteBuffer> replicas, OpenedLog.BatchConsumer found, long wallClockMs)
             throws IOException {
-        journal.setNow(nowMs);
+        journal.setNow(wallClockMs);
         following = true;
         parts.flushes.setFollowing(true);
         new StateRecovery(partition, logs.durable(), state).restore(opened, replicas);
@@ -152,12 +152,12 @@ public final class PartitionEngine {
      *
      * @param newLogId random identity for a log that is new
      */
-    public void lead(long newLogId, long nowMs) {
+    public void lead(long newLogId, long wallClockMs) {
         if (!following || !isFolded()) {
             throw new IllegalStateException(
                     "partition " + partition + " is not a follower, or has not applied all of its log");
         }
-        journal.setNow(nowMs);
+        journal.setNow(wallClockMs);
         following = false;
         parts.flushes.setFollowing(false);
         begin(newLogId);
@@ -236,8 +236,8 @@ public final class PartitionEngine {
     }
 
     /** Handles a client command. Payloads need to be valid only during the call. */
-    public void onCommand(ClientInstanceId instance, ClientFrame.Command command, long nowMs) {
-        journal.setNow(nowMs);
+    public void onCommand(ClientInstanceId instance, ClientFrame.Command command, long wallClockMs) {
+        journal.setNow(wallClockMs);
         AttachedClient client = clients.find(instance);
         if (command instanceof ClientFrame.SendRun run) {
             for (ClientFrame.Send send : run.sends()) {
@@ -273,8 +273,8 @@ public final class PartitionEngine {
      *
      * @param orderly whether the client sent Bye and will not return
      */
-    public void onDisconnected(ClientInstanceId instance, boolean orderly, long nowMs) {
-        journal.setNow(nowMs);
+    public void onDisconnected(ClientInstanceId instance, boolean orderly, long wallClockMs) {
+        journal.setNow(wallClockMs);
         AttachedClient client = clients.find(instance);
         if (client != null && failure == null) {
             parts.deliveries.receipts.settleAll();
@@ -323,8 +323,8 @@ public final class PartitionEngine {
     }
 
     /** Handles a message from another partition, or drops it if that is not possible now; the sender retries. */
-    public void onPartitionMessage(PartitionMessage message, long nowMs) {
-        journal.setNow(nowMs);
+    public void onPartitionMessage(PartitionMessage message, long wallClockMs) {
+        journal.setNow(wallClockMs);
         if (turns.isStarted() && failure == null && !journal.isWaitingForSpace()) {
             if (message instanceof PartitionMessage.Policy policy) {
                 parts.policies.onMessage(policy.from(), policy.version(), policy.text());
@@ -349,8 +349,8 @@ public final class PartitionEngine {
     // Mirrors
 
     /** Records how far a mirror has come, so that every replica keeps the rest. Requires a leader at cluster level 3. */
-    public void onMirrorAt(long mirror, long position, long nowMs) {
-        journal.setNow(nowMs);
+    public void onMirrorAt(long mirror, long position, long wallClockMs) {
+        journal.setNow(wallClockMs);
         if (!journal.isWaitingForSpace()
                 && MirrorRetention.isWorthRecording(logs.durable(), state.mirrors(), mirror, position)) {
             journal.append(journal.write.mirrorPosition(mirror, position));
@@ -366,8 +366,8 @@ public final class PartitionEngine {
      * Changes the {@link io.corduroy.protocol.mirror.Fence} if it has the expected value. The shell refuses the clients of
      * a fenced partition. Requires a leader at cluster level 3.
      */
-    public void changeFence(long expected, long next, long nowMs, Runnable whenApplied) {
-        journal.setNow(nowMs);
+    public void changeFence(long expected, long next, long wallClockMs, Runnable whenApplied) {
+        journal.setNow(wallClockMs);
         journal.append(journal.write.fenceChanged(expected, next));
         journal.whenApplied(whenApplied);
     }
@@ -375,15 +375,15 @@ public final class PartitionEngine {
     // Turns and time
 
     /** Ends a burst of events. */
-    public void onTurnEnd(long nowMs) {
-        journal.setNow(nowMs);
+    public void onTurnEnd(long wallClockMs) {
+        journal.setNow(wallClockMs);
         if (failure != null) {
             return;
         }
         if (following) {
             turns.runAsFollower();
         } else {
-            turns.runAsLeader(nowMs);
+            turns.runAsLeader(journal.nowMs());
         }
     }
 
@@ -401,8 +401,8 @@ public final class PartitionEngine {
     }
 
     /** Handles the timer set by {@link PartitionShell#wakeAt}. */
-    public void onTimer(long nowMs) {
-        journal.setNow(nowMs);
+    public void onTimer(long wallClockMs) {
+        journal.setNow(wallClockMs);
         if (failure == null && turns.isStarted()) {
             clients.onTimer();
         }
@@ -412,8 +412,8 @@ public final class PartitionEngine {
     // Tasks
 
     /** Applies the records that a flush made durable, and sends their responses. */
-    public void onFlushed(LogName name, FlushTask.Result result, long nowMs) {
-        journal.setNow(nowMs);
+    public void onFlushed(LogName name, FlushTask.Result result, long wallClockMs) {
+        journal.setNow(wallClockMs);
         if (failure != null) {
             return;
         }
@@ -427,8 +427,8 @@ public final class PartitionEngine {
     }
 
     /** Applies the records that replication has committed, and sends their responses. */
-    public void onCommitted(long nowMs) {
-        journal.setNow(nowMs);
+    public void onCommitted(long wallClockMs) {
+        journal.setNow(wallClockMs);
         if (failure == null && !following) {
             journal.applyCommitted();
             confirm();

@@ -48,7 +48,10 @@ public interface PartitionShell {
         return Long.MIN_VALUE;
     }
 
-    /** The present time on a clock that is never set, with any origin. The default suits a wall clock that is simulated. */
+    /**
+     * The present time on a clock that is never set, and whose zero is at least a day ago. Every time in this interface is on
+     * that clock. The default suits a wall clock that is simulated and never set.
+     */
     default long monotonicMs(long wallClockMs) {
         return wallClockMs;
     }

@@ -45,7 +45,7 @@ final class Settlement {
 
     /** A message is about to be passed on. */
     Unsettled add(Delivery delivery) {
-        if (unsettled.isEmpty() && host.gateway.nowMs() - lastHandledMs > IDLE_MS) {
+        if (unsettled.isEmpty() && host.nowMs() - lastHandledMs > IDLE_MS) {
             handledCount = 0;
         }
         Unsettled handle = new Unsettled(receiver, delivery);
@@ -115,7 +115,7 @@ final class Settlement {
 
     void countHandled(int messages) {
         handledCount += messages;
-        lastHandledMs = host.gateway.nowMs();
+        lastHandledMs = host.nowMs();
     }
 
     /** If the client crashes, the broker blames this message and not the rest of the prefetch. */

@@ -53,7 +53,7 @@ public final class AdminTables {
 
     /** With the totals of all its subscriptions. */
     Map<String, String> destination(
-            AdminVerb verb, Destination destination, SubscriptionTotals totals, long oldestMs, long nowMs) {
+            AdminVerb verb, Destination destination, SubscriptionTotals totals, long oldestMs, long wallClockMs) {
         Map<AdminColumn, String> cells = new LinkedHashMap<>();
         cells.put(AdminColumn.NAME, destination.name().name());
         cells.put(AdminColumn.KIND, kind(destination.name().kind()));
@@ -63,7 +63,7 @@ public final class AdminTables {
         cells.put(AdminColumn.DELAYED, text(destination.scheduledCount() + totals.delayed));
         cells.put(AdminColumn.CONSUMERS, text(totals.consumers));
         cells.put(AdminColumn.SUBSCRIPTIONS, Integer.toString(destination.subscriptionCount()));
-        cells.put(AdminColumn.OLDEST_MS, age(oldestMs, nowMs));
+        cells.put(AdminColumn.OLDEST_MS, age(oldestMs, wallClockMs));
         cells.put(AdminColumn.RETAINED, Long.toString(destination.retainedCount()));
         cells.put(AdminColumn.RETAINED_BYTES, Long.toString(destination.retainedBytes()));
         Traffic traffic = destination.traffic();
@@ -74,7 +74,7 @@ public final class AdminTables {
         cells.put(AdminColumn.DEAD_LETTERED, Long.toString(traffic.deadLettered()));
         cells.put(AdminColumn.DROPPED, Long.toString(traffic.dropped()));
         cells.put(AdminColumn.BLOCKED_PRODUCERS, Integer.toString(destination.blockedProducerCount()));
-        putUse(verb, cells, destination.usedMs(), totals.consumers > 0, nowMs);
+        putUse(verb, cells, destination.usedMs(), totals.consumers > 0, wallClockMs);
         Row row = row(verb, cells);
         row.set(AdminColumn.PAUSED.key(), String.valueOf(destination.settings().paused()));
         if (row.containsKey(DestinationSetting.MAX_DELIVERIES.key())) { // lists have no other setting
@@ -83,7 +83,7 @@ public final class AdminTables {
         return row;
     }
 
-    Map<String, String> subscription(AdminVerb verb, Subscription subscription, long oldestMs, long nowMs) {
+    Map<String, String> subscription(AdminVerb verb, Subscription subscription, long oldestMs, long wallClockMs) {
         Map<AdminColumn, String> cells = new LinkedHashMap<>();
         cells.put(AdminColumn.TOPIC, subscription.destination().name().name());
         cells.put(AdminColumn.SUBSCRIPTION, subscription.spec().name());
@@ -92,23 +92,26 @@ public final class AdminTables {
         cells.put(AdminColumn.SELECTOR, subscription.selectorText());
         cells.put(AdminColumn.NO_LOCAL, String.valueOf(subscription.spec().noLocal()));
         cells.put(AdminColumn.PARTITION, Integer.toString(partition));
-        SubscriptionTotals totals = SubscriptionTotals.of(List.of(subscription), nowMs);
+        SubscriptionTotals totals = SubscriptionTotals.of(List.of(subscription), wallClockMs);
         cells.put(AdminColumn.MESSAGES, text(totals.messages));
         cells.put(AdminColumn.DELAYED, text(totals.delayed));
         cells.put(AdminColumn.IN_FLIGHT, text(totals.inFlight));
         cells.put(AdminColumn.CONSUMERS, text(totals.consumers));
-        cells.put(AdminColumn.OLDEST_MS, age(oldestMs, nowMs));
-        putUse(verb, cells, subscription.usedMs(), totals.consumers > 0, nowMs);
+        cells.put(AdminColumn.OLDEST_MS, age(oldestMs, wallClockMs));
+        putUse(verb, cells, subscription.usedMs(), totals.consumers > 0, wallClockMs);
         return row(verb, cells);
     }
 
-    private void putUse(AdminVerb verb, Map<AdminColumn, String> cells, long usedMs, boolean hasConsumers, long nowMs) {
+    private void putUse(
+            AdminVerb verb, Map<AdminColumn, String> cells, long usedMs, boolean hasConsumers, long wallClockMs) {
         cells.put(AdminColumn.IDLE_MS, text(hasConsumers ? 0 : state.uses().idleMs(usedMs)));
         if (!verb.isList() && (hasConsumers || state.uses().isKnown(usedMs))) {
             cells.put(
                     AdminColumn.LAST_USED,
                     ReplayPoint.textOf(
-                            hasConsumers ? nowMs : nowMs - state.uses().idleMs(usedMs)));
+                            hasConsumers
+                                    ? wallClockMs
+                                    : wallClockMs - state.uses().idleMs(usedMs)));
         }
     }
 
@@ -182,9 +185,9 @@ public final class AdminTables {
     }
 
     /** A subscription's row, with everything needed to copy it to another stream partition. */
-    Map<String, String> subscriptionToCopy(Subscription subscription, long nowMs) {
+    Map<String, String> subscriptionToCopy(Subscription subscription, long wallClockMs) {
         Map<String, String> row = new LinkedHashMap<>(
-                subscription(AdminVerb.SUBSCRIPTION_STAT, subscription, OldestMessageSearch.NONE, nowMs));
+                subscription(AdminVerb.SUBSCRIPTION_STAT, subscription, OldestMessageSearch.NONE, wallClockMs));
         row.put(AdminColumn.USER.key(), subscription.user());
         return row;
     }
@@ -198,8 +201,8 @@ public final class AdminTables {
         return dispatcher.of(subscription);
     }
 
-    private static String age(long oldestMs, long nowMs) {
-        return oldestMs == OldestMessageSearch.NONE ? "" : Long.toString(Math.max(0, nowMs - oldestMs));
+    private static String age(long oldestMs, long wallClockMs) {
+        return oldestMs == OldestMessageSearch.NONE ? "" : Long.toString(Math.max(0, wallClockMs - oldestMs));
     }
 
     static String kind(DestinationName.Kind kind) {

@@ -235,7 +235,7 @@ public final class Administration {
                 replays.replay(call.request(), subscriptions.subscription(call), call.response());
             case MESSAGE_TRACE -> replays.trace(call.request(), call.response());
             case MESSAGE_RETRY -> chores.add(messages.retry(call));
-            case TRANSACTION_LIST -> listings.add(user, call, transactions.all(journal::nowMs));
+            case TRANSACTION_LIST -> listings.add(user, call, transactions.all(journal::wallClockMs));
             case TRANSACTION_COMMIT, TRANSACTION_ROLLBACK -> branchVerbs.decide(call);
             case TRANSACTION_FORGET -> branchVerbs.forget(call);
             case NODE_STAT -> call.respond(List.of(tables.partition(call.verb())));

@@ -378,9 +378,9 @@ final class DestinationVerbs {
                         : Optional.of(tables.destination(
                                 call.verb(),
                                 item,
-                                SubscriptionTotals.of(item.subscriptions(), journal.nowMs()),
+                                SubscriptionTotals.of(item.subscriptions(), journal.wallClockMs()),
                                 OldestMessageSearch.NONE,
-                                journal.nowMs()));
+                                journal.wallClockMs()));
             }
 
             @Override
@@ -402,13 +402,13 @@ final class DestinationVerbs {
     }
 
     private SubscriptionSurvey survey(AdminCall call, Destination destination) {
-        return new SubscriptionSurvey(destination.subscriptions(), journal::nowMs, (totals, slowest) -> {
+        return new SubscriptionSurvey(destination.subscriptions(), journal::wallClockMs, (totals, slowest) -> {
             if (destination.isDeleted()) {
                 call.fail(ErrorCode.DESTINATION_UNKNOWN, destination.name() + " does not exist");
                 return;
             }
             LongConsumer response = oldestMs -> call.respond(
-                    List.of(tables.destination(call.verb(), destination, totals, oldestMs, journal.nowMs())));
+                    List.of(tables.destination(call.verb(), destination, totals, oldestMs, journal.wallClockMs())));
             new OldestMessageSearch(slowest, port, dispatcher, response).find();
         });
     }

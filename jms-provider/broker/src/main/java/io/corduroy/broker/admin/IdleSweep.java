@@ -24,7 +24,7 @@ public final class IdleSweep {
     private int lastId;
     /** The shortest idle time of this pass, which is the pause before the next. */
     private long pauseMs = MAX_PAUSE_MS;
-    /** By the monotonic clock. */
+
     private long dueMs = Long.MIN_VALUE;
 
     public IdleSweep(PartitionContext context, AttachedClients clients, Deletions deletions, TopicMoves moves) {
@@ -45,7 +45,7 @@ public final class IdleSweep {
         subscriptions.run();
         if (destinations.isInRound()) {
             destinations.advance();
-        } else if (state.uses().nowMs() >= dueMs) {
+        } else if (journal.nowMs() >= dueMs) {
             search();
         }
     }
@@ -54,7 +54,7 @@ public final class IdleSweep {
         for (int left = ITEMS_PER_TURN; left > 0 && !destinations.isFull(); ) {
             Destination next = state.nextWithIdleTime(lastId);
             if (next == null) {
-                dueMs = state.uses().nowMs() + Math.max(MIN_PAUSE_MS, pauseMs);
+                dueMs = journal.nowMs() + Math.max(MIN_PAUSE_MS, pauseMs);
                 pauseMs = MAX_PAUSE_MS;
                 lastId = 0;
                 destinations.beginRound();
@@ -79,9 +79,7 @@ public final class IdleSweep {
         if (destinations.isInRound()) {
             return journal.nowMs() + MAX_PAUSE_MS;
         }
-        long nowMs = state.uses().nowMs();
-        return state.nextWithIdleTime(0) == null
-                ? Long.MAX_VALUE
-                : journal.nowMs() + (Math.max(dueMs, nowMs + 1) - nowMs);
+
+        return state.nextWithIdleTime(0) == null ? Long.MAX_VALUE : Math.max(dueMs, journal.nowMs() + 1);
     }
 }

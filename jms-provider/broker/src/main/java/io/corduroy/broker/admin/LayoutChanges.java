@@ -170,7 +170,7 @@ final class LayoutChanges {
         if (!widening.add(stream.id())) {
             throw new Refused(ErrorCode.IN_USE, stream.name() + " is being altered by another request; try again");
         }
-        String id = before.isExplicit() ? before.id() : ShareLayout.idWithHome(journal.nowMs(), stream.id());
+        String id = before.isExplicit() ? before.id() : ShareLayout.idWithHome(journal.wallClockMs(), stream.id());
         ShareLayout after = new ShareLayout(partitions, writable, id);
         journal.append(journal.write.destinationAltered(
                 stream.id(), Map.of(LAYOUT, after.text(), PARTITIONS, String.valueOf(writable))));

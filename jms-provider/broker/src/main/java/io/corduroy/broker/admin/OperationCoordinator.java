@@ -122,7 +122,7 @@ final class OperationCoordinator {
         }
         if (waiter.lock().isEmpty() || locks.add(waiter.lock())) {
             // The time keeps IDs apart when a restore repeats an epoch.
-            String id = partition + "-" + state.epoch() + "-" + Long.toHexString(journal.nowMs()) + "-" + ++begun;
+            String id = partition + "-" + state.epoch() + "-" + Long.toHexString(journal.wallClockMs()) + "-" + ++begun;
             undecided.put(id, new Undecided(waiter.lock(), waiter.link()));
             waiter.link()
                     .send(new ServerFrame.Rows(partition, waiter.requestId(), List.of(Map.of(OperationCall.ID, id))));

@@ -67,7 +67,7 @@ public final class PolicyReplication {
         if (!link.isInternal() || partition != ORIGIN) {
             throw new InvalidArgumentException("acl commands must be sent to the administration service");
         }
-        AccessPolicy changed = PolicyEdits.apply(newest(), request, journal.nowMs());
+        AccessPolicy changed = PolicyEdits.apply(newest(), request, journal.wallClockMs());
         if (changed.level() > journal.level()) {
             throw new InvalidArgumentException(ClusterLevel.required("this right", changed.level()));
         }
@@ -85,7 +85,7 @@ public final class PolicyReplication {
     void onChange(LoginTable.Change change, AttachedClient.LinkSide link, long requestId)
             throws InvalidArgumentException {
         Feature.STORED_LOGINS.require(journal.level(), InvalidArgumentException::new);
-        AccessPolicy changed = PolicyEdits.apply(newest(), change, maxBytes, journal.nowMs());
+        AccessPolicy changed = PolicyEdits.apply(newest(), change, maxBytes, journal.wallClockMs());
         append(changed, changed.text());
         changes.add(new Change(changed, link, requestId, journal.nowMs() + CONFIRM_TIMEOUT_MS));
     }

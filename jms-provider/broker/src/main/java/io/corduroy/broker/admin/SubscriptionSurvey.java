@@ -18,7 +18,7 @@ final class SubscriptionSurvey implements IncrementalTasks.SteppedTask {
     static final int PER_STEP = 256;
 
     private final List<Subscription> subscriptions;
-    private final LongSupplier nowMs;
+    private final LongSupplier wallClockMs;
     private final BiConsumer<SubscriptionTotals, List<Subscription>> whenDone;
     private final SubscriptionTotals totals = new SubscriptionTotals();
     private final @Nullable Subscription[] slowest = new Subscription[LaneRange.LANES];
@@ -27,10 +27,10 @@ final class SubscriptionSurvey implements IncrementalTasks.SteppedTask {
 
     SubscriptionSurvey(
             List<Subscription> subscriptions,
-            LongSupplier nowMs,
+            LongSupplier wallClockMs,
             BiConsumer<SubscriptionTotals, List<Subscription>> whenDone) {
         this.subscriptions = List.copyOf(subscriptions);
-        this.nowMs = nowMs;
+        this.wallClockMs = wallClockMs;
         this.whenDone = whenDone;
         Arrays.fill(lowestSequences, Long.MAX_VALUE);
     }
@@ -56,7 +56,7 @@ final class SubscriptionSurvey implements IncrementalTasks.SteppedTask {
     }
 
     private void visit(Subscription subscription) {
-        totals.add(subscription, nowMs.getAsLong());
+        totals.add(subscription, wallClockMs.getAsLong());
         for (int lane = 0; lane < LaneRange.LANES; lane++) {
             LaneProgress progress = subscription.lane(lane);
             long sequence = progress == null ? -1 : progress.nextPending(0);

@@ -11,9 +11,9 @@ final class SubscriptionTotals {
     long inFlight;
     long consumers;
 
-    static SubscriptionTotals of(List<Subscription> subscriptions, long nowMs) {
+    static SubscriptionTotals of(List<Subscription> subscriptions, long wallClockMs) {
         SubscriptionTotals totals = new SubscriptionTotals();
-        subscriptions.forEach(each -> totals.add(each, nowMs));
+        subscriptions.forEach(each -> totals.add(each, wallClockMs));
         return totals;
     }
 
@@ -24,9 +24,9 @@ final class SubscriptionTotals {
                 : 0;
     }
 
-    void add(Subscription subscription, long nowMs) {
+    void add(Subscription subscription, long wallClockMs) {
         messages += subscription.depth();
-        subscription.forEachResting(nowMs, (key, untilMs) -> delayed++);
+        subscription.forEachResting(wallClockMs, (key, untilMs) -> delayed++);
         if (subscription.watcher() instanceof SubscriptionDelivery delivery) {
             inFlight += delivery.consumers().heldCount();
             consumers += delivery.consumers().openCount();

@@ -74,8 +74,9 @@ final class SubscriptionVerbs {
                 }
                 return Optional.of(
                         call.address().given() && call.link().isInternal()
-                                ? tables.subscriptionToCopy(item, journal.nowMs())
-                                : tables.subscription(call.verb(), item, OldestMessageSearch.NONE, journal.nowMs()));
+                                ? tables.subscriptionToCopy(item, journal.wallClockMs())
+                                : tables.subscription(
+                                        call.verb(), item, OldestMessageSearch.NONE, journal.wallClockMs()));
             }
         };
     }
@@ -252,8 +253,8 @@ final class SubscriptionVerbs {
                         List.of(found),
                         port,
                         dispatcher,
-                        oldest ->
-                                call.respond(List.of(tables.subscription(call.verb(), found, oldest, journal.nowMs()))))
+                        oldest -> call.respond(
+                                List.of(tables.subscription(call.verb(), found, oldest, journal.wallClockMs()))))
                 .find();
     }
 }

@@ -62,11 +62,11 @@ public final class TransactionTable {
         Optional<Map<String, String>> row();
     }
 
-    Listing.Source<Listed> all(LongSupplier nowMs) {
+    Listing.Source<Listed> all(LongSupplier wallClockMs) {
         return new Listing.Source<>() {
             @Override
             public void forEach(Consumer<Listed> action) {
-                state.transactions().forEach(each -> action.accept(() -> rowIfOpen(each, nowMs.getAsLong())));
+                state.transactions().forEach(each -> action.accept(() -> rowIfOpen(each, wallClockMs.getAsLong())));
                 state.preparations()
                         .decisions()
                         .forEach(each -> action.accept(() -> Optional.of(TransactionTable.this.row(each))));
@@ -77,8 +77,8 @@ public final class TransactionTable {
                                         .findFirst()));
                 state.transactionalIds()
                         .unfinished()
-                        .forEach(each ->
-                                action.accept(() -> Optional.of(TransactionTable.this.row(each, nowMs.getAsLong()))));
+                        .forEach(each -> action.accept(
+                                () -> Optional.of(TransactionTable.this.row(each, wallClockMs.getAsLong()))));
             }
 
             @Override
@@ -93,13 +93,13 @@ public final class TransactionTable {
         };
     }
 
-    private Optional<Map<String, String>> rowIfOpen(Transaction transaction, long nowMs) {
+    private Optional<Map<String, String>> rowIfOpen(Transaction transaction, long wallClockMs) {
         return state.transactions().get(transaction.id()) == transaction
-                ? Optional.of(row(transaction, nowMs))
+                ? Optional.of(row(transaction, wallClockMs))
                 : Optional.empty();
     }
 
-    private Map<String, String> row(Transaction transaction, long nowMs) {
+    private Map<String, String> row(Transaction transaction, long wallClockMs) {
         Prepared prepared = transaction.prepared();
         String word = "open";
         String coordinator = "";
@@ -110,7 +110,7 @@ public final class TransactionTable {
         Map<AdminColumn, String> cells = cells(transaction.name(), word, coordinator);
         if (prepared != null && prepared.branch() != null) {
             cells.put(AdminColumn.BRANCH, prepared.branch().toString());
-            cells.put(AdminColumn.AGE_MS, Long.toString(Math.max(0, nowMs - prepared.timeMs())));
+            cells.put(AdminColumn.AGE_MS, Long.toString(Math.max(0, wallClockMs - prepared.timeMs())));
         }
         cells.put(AdminColumn.CLIENT_ID, transaction.client().clientId());
         cells.put(AdminColumn.SENDS, Long.toString(transaction.sendCount()));
@@ -119,14 +119,14 @@ public final class TransactionTable {
     }
 
     /** The row of a Kafka transaction; a decided one has not reached all its partitions yet. */
-    private Map<String, String> row(TransactionView view, long nowMs) {
+    private Map<String, String> row(TransactionView view, long wallClockMs) {
         String word = !view.state().isEnding() ? "open" : view.state().isCommit() ? "committed" : "rolled back";
         Map<AdminColumn, String> cells = new LinkedHashMap<>();
         cells.put(AdminColumn.TRANSACTION, KafkaTransactionName.of(view.transactionalId()));
         cells.put(AdminColumn.PARTITION, Integer.toString(partition));
         cells.put(AdminColumn.STATE, word);
         cells.put(AdminColumn.DECIDER, Integer.toString(partition));
-        cells.put(AdminColumn.AGE_MS, Long.toString(Math.max(0, nowMs - view.startedMs())));
+        cells.put(AdminColumn.AGE_MS, Long.toString(Math.max(0, wallClockMs - view.startedMs())));
         cells.put(AdminColumn.USER, view.owner());
         cells.put(AdminColumn.TOPICS, topicsOf(view));
         return AdminTables.row(AdminVerb.TRANSACTION_LIST, cells);

@@ -100,7 +100,7 @@ public final class Compactor {
             if (stream == null || lane == null || notBeforeMs.get(stream.id()) != null) {
                 continue;
             }
-            if (!state.replays().isPinned(stream) && PassSchedule.isDue(stream, lane, journal.nowMs())) {
+            if (!state.replays().isPinned(stream) && PassSchedule.isDue(stream, lane, journal.wallClockMs())) {
                 pass = new Pass(workspace, stream, lane);
                 return true;
             }

@@ -33,6 +33,7 @@ final class Pass {
 
     final Destination stream;
     final long begunMs;
+    private final long begunWallClockMs;
 
     private final Workspace workspace;
     private final Lane lane;
@@ -58,14 +59,15 @@ final class Pass {
         this.workspace = workspace;
         this.stream = stream;
         this.lane = lane;
-        begunMs = workspace.nowMs();
+        begunMs = workspace.journal().nowMs();
+        begunWallClockMs = workspace.wallClockMs();
         settings = stream.settings().compaction();
         before = stream.compactionMark();
-        removesTombstones = before.hasDueTombstones(settings.tombstoneRetentionMs(), begunMs);
+        removesTombstones = before.hasDueTombstones(settings.tombstoneRetentionMs(), begunWallClockMs);
         endOffset = stream.stableOffset();
         long messages = lane.liveCount();
         source = workspace.durableSource();
-        hash = new KeyHash(31 * workspace.journal().endPosition() + begunMs);
+        hash = new KeyHash(31 * workspace.journal().endPosition() + begunWallClockMs);
         newest = new NewestOffsets(workspace, messages);
         values = new OffsetRanges(workspace, messages);
         tombstones = new OffsetRanges(workspace, messages);
@@ -111,7 +113,7 @@ final class Pass {
             if (offset < 0 || offset >= endOffset) {
                 return Progress.DONE;
             }
-            if (!PassSchedule.isEligible(lane, offset, settings, begunMs)) {
+            if (!PassSchedule.isEligible(lane, offset, settings, begunWallClockMs)) {
                 endOffset = offset;
                 return Progress.DONE;
             }
@@ -176,15 +178,15 @@ final class Pass {
         if (lackedSpace() || endOffset < before.compactedTo()) {
             return Optional.empty();
         }
-        long nowMs = workspace.nowMs();
+        long wallClockMs = workspace.wallClockMs();
         long bytes = scannedBytes - removals.removedBytes();
         if (before.tombstonesBelow() > 0 && !removesTombstones) {
             // Newer tombstones start to wait when the pass that removes the older ones has ended.
-            return Optional.of(
-                    new CompactionMark(endOffset, bytes, nowMs, before.tombstonesBelow(), before.tombstonesSinceMs()));
+            return Optional.of(new CompactionMark(
+                    endOffset, bytes, wallClockMs, before.tombstonesBelow(), before.tombstonesSinceMs()));
         }
         return Optional.of(new CompactionMark(
-                endOffset, bytes, nowMs, keepsTombstones ? endOffset : 0, keepsTombstones ? nowMs : 0));
+                endOffset, bytes, wallClockMs, keepsTombstones ? endOffset : 0, keepsTombstones ? wallClockMs : 0));
     }
 
     /** Frees the disk space that the pass has spilled to. */

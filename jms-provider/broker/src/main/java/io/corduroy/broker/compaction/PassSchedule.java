@@ -25,13 +25,16 @@ final class PassSchedule {
     private PassSchedule() {}
 
     /** Whether a retained message may supersede others and be removed: it is old enough, and no subscription needs it. */
-    static boolean isEligible(Lane lane, long offset, Compaction settings, long nowMs) {
-        return lane.referencesOf(offset) == 1 && nowMs - lane.cameMs(offset) >= Math.max(MIN_WAIT_MS, settings.lagMs());
+    static boolean isEligible(Lane lane, long offset, Compaction settings, long wallClockMs) {
+        return lane.referencesOf(offset) == 1
+                && wallClockMs - lane.cameMs(offset) >= Math.max(MIN_WAIT_MS, settings.lagMs());
     }
 
-    static boolean isDue(Destination stream, Lane lane, long nowMs) {
+    static boolean isDue(Destination stream, Lane lane, long wallClockMs) {
         CompactionMark mark = stream.compactionMark();
-        long sinceMs = nowMs < mark.passMs() ? Long.MAX_VALUE : nowMs - mark.passMs(); // a new leader has another clock
+        long sinceMs = wallClockMs < mark.passMs()
+                ? Long.MAX_VALUE
+                : wallClockMs - mark.passMs(); // a new leader has another clock
         if (sinceMs < MIN_WAIT_MS) {
             return false;
         }
@@ -43,23 +46,23 @@ final class PassSchedule {
         double readMs = (oldBytes + (double) oldCount * Throttle.MESSAGE_BYTES) / Throttle.BYTES_PER_MS;
         double demand = Math.min(1, WAIT_FACTOR * readMs / sinceMs);
         if (demand < TOMBSTONE_DEMAND
-                && mark.hasDueTombstones(stream.settings().compaction().tombstoneRetentionMs(), nowMs)) {
+                && mark.hasDueTombstones(stream.settings().compaction().tombstoneRetentionMs(), wallClockMs)) {
             return true;
         }
         long needed = demand < LEAST_DEMAND
                 ? 0
                 : (long) (demand * Math.min((double) oldCount, newCount * oldBytes / newBytes));
-        return canCover(stream, lane, from, nowMs) && canCover(stream, lane, from + needed, nowMs);
+        return canCover(stream, lane, from, wallClockMs) && canCover(stream, lane, from + needed, wallClockMs);
     }
 
     /** Whether a pass would get beyond an offset, which may be in a gap. */
-    private static boolean canCover(Destination stream, Lane lane, long offset, long nowMs) {
+    private static boolean canCover(Destination stream, Lane lane, long offset, long wallClockMs) {
         if (offset >= stream.stableOffset()) {
             return false;
         }
         long next = lane.nextRetained(offset);
         return next < 0
                 || next >= stream.stableOffset()
-                || isEligible(lane, next, stream.settings().compaction(), nowMs);
+                || isEligible(lane, next, stream.settings().compaction(), wallClockMs);
     }
 }

@@ -46,7 +46,8 @@ final class Spill {
             return;
         }
         log.sealForRead(); // a batch of its own makes the position the whole address
-        log.append(workspace.nowMs(), ByteBuffer.wrap(new byte[] {RecordType.SPILLED}), block, Durability.WRITTEN);
+        log.append(
+                workspace.wallClockMs(), ByteBuffer.wrap(new byte[] {RecordType.SPILLED}), block, Durability.WRITTEN);
         long position = log.appendPosition();
         log.sealForRead();
         log.addLive(position);

@@ -45,8 +45,8 @@ record Workspace(
         return new Workspace(logs, journal, dispatcher, throttle, readAheadBytes, bytes, perStep);
     }
 
-    long nowMs() {
-        return journal.nowMs();
+    long wallClockMs() {
+        return journal.wallClockMs();
     }
 
     BatchSource durableSource() {

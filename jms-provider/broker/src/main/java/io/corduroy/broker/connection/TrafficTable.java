@@ -54,7 +54,7 @@ public final class TrafficTable {
     }
 
     private @Nullable Target open(ClientTraffic traffic, int destinationId) {
-        if (targetCount >= MAX_TARGETS && Math.abs(journal.nowMs() - sweptMs) >= SWEEP_MS) {
+        if (targetCount >= MAX_TARGETS && journal.nowMs() - sweptMs >= SWEEP_MS) {
             sweep(CROWDED_KEPT_MS);
         }
         if (targetCount >= MAX_TARGETS) {
@@ -103,7 +103,7 @@ public final class TrafficTable {
         List<Target> targets = own.targets.select(any -> true);
         targets.forEach(own::remove);
         targetCount -= targets.size();
-        if (departed.size() >= MAX_DEPARTED_USERS && Math.abs(journal.nowMs() - sweptMs) >= SWEEP_MS) {
+        if (departed.size() >= MAX_DEPARTED_USERS && journal.nowMs() - sweptMs >= SWEEP_MS) {
             sweep(CROWDED_KEPT_MS);
         }
         if (departed.size() >= MAX_DEPARTED_USERS && !departed.containsKey(client.info.user())) {

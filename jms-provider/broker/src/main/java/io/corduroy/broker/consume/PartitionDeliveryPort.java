@@ -67,6 +67,11 @@ public final class PartitionDeliveryPort implements DeliveryPort {
     }
 
     @Override
+    public long wallClockMs() {
+        return journal.wallClockMs();
+    }
+
+    @Override
     public long nowMs() {
         return journal.nowMs();
     }

@@ -52,7 +52,7 @@ public final class Receipts {
 
     /** Settles all receipts if the oldest is due, or if the clock was set back. */
     public void run() {
-        if (!senders.isEmpty() && (journal.nowMs() >= nextDueMs() || journal.nowMs() < sinceMs)) {
+        if (!senders.isEmpty() && journal.nowMs() >= nextDueMs()) {
             settleAll();
         }
     }

@@ -50,8 +50,13 @@ public interface DeliveryPort {
     /** Where a message of a subscription was sent to, if it was moved. */
     Origin origin(Destination destination, Lane lane, long sequence, MessageRecord message);
 
-    /** The time, milliseconds since 1970. */
+    /** The monotonic clock. */
     long nowMs();
+
+    /** The wall clock, by which messages expire. */
+    default long wallClockMs() {
+        return nowMs();
+    }
 
     /** The clock of idle times. The default one stands still, so nothing becomes idle. */
     default UseClock uses() {

@@ -55,7 +55,7 @@ public final class Diagnosis {
         }
         explainHeld();
         long[] backingOff = new long[1];
-        queue.forEachResting(nowMs, (key, untilMs) -> backingOff[0]++);
+        queue.forEachResting(delivery.wallClockMs(), (key, untilMs) -> backingOff[0]++);
         add(
                 "in-transaction",
                 taken - backingOff[0] - delivery.consumers().heldCount(),

@@ -92,7 +92,7 @@ public final class Dispatcher {
     }
 
     boolean isExpired(long expirationMs) {
-        return expirationMs != 0 && expirationMs <= port.nowMs();
+        return expirationMs != 0 && expirationMs <= port.wallClockMs();
     }
 
     /** The body length of a large message; 0 for other messages. */

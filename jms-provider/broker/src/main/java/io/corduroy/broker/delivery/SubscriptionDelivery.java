@@ -629,6 +629,10 @@ public final class SubscriptionDelivery
         return true;
     }
 
+    long wallClockMs() {
+        return dispatcher.port.wallClockMs();
+    }
+
     long nowMs() {
         return dispatcher.port.nowMs();
     }

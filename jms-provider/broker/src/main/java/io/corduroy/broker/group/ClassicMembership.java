@@ -341,7 +341,7 @@ final class ClassicMembership implements Membership {
             return; // only static members are left, until one of them joins or their sessions time out
         }
         generation++;
-        changedMs = context.nowMs();
+        changedMs = context.wallClockMs();
         if (isEmpty()) {
             protocol = "";
             leader = "";

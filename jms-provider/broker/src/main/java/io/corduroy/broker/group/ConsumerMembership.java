@@ -196,7 +196,7 @@ final class ConsumerMembership implements Membership {
             return !wanted.names().stream().allMatch(topic -> topics.isFresh(topic, nowMs));
         }
         long intervalMs = Math.max(GroupTopics.FRESH_MS, (long) MATCH_INTERVAL_MS_PER_MEMBER * members.size());
-        return !wanted.equals(member.subscription) || Math.abs(nowMs - member.matchedMs) >= intervalMs;
+        return !wanted.equals(member.subscription) || nowMs - member.matchedMs >= intervalMs;
     }
 
     /** Changes nothing if it fails. */
@@ -257,8 +257,7 @@ final class ConsumerMembership implements Membership {
     // The target
 
     private void assignIfDue() {
-        if (!targetOutdated
-                || (members.size() > 1 && Math.abs(context.nowMs() - assignedMs) < ASSIGNMENT_INTERVAL_MS)) {
+        if (!targetOutdated || (members.size() > 1 && context.nowMs() - assignedMs < ASSIGNMENT_INTERVAL_MS)) {
             return;
         }
         targetOutdated = false;
@@ -404,7 +403,7 @@ final class ConsumerMembership implements Membership {
     }
 
     private void record(List<GroupMember> changed) {
-        changedMs = context.nowMs();
+        changedMs = context.wallClockMs();
         context.append(GroupRecord.members(view(isEmpty() ? GroupState.EMPTY : GroupState.STABLE, changed)));
     }
 

@@ -181,7 +181,7 @@ final class Group {
     List<GroupOffset> stamped(List<GroupOffset> arrived) {
         long timeMs = context.pendingOffsets(name).stream()
                 .mapToLong(pending -> pending.commitMs() + 1)
-                .reduce(context.nowMs(), Math::max);
+                .reduce(context.wallClockMs(), Math::max);
         Map<GroupOffset.Key, GroupOffset> stored = offsets.find(arrived);
         return arrived.stream()
                 .map(offset -> offset.committedAt(Math.max(timeMs, commitMsOf(stored.get(offset.key())))))
@@ -221,7 +221,7 @@ final class Group {
 
     /** An offset is kept while a member subscribes to its topic, and for the retention time after its last use (KIP-211). */
     void expireOffsets() {
-        long oldestMs = context.nowMs() - RETENTION_MS;
+        long oldestMs = context.wallClockMs() - RETENTION_MS;
         if (membership.isOpaque() || (membership.isEmpty() && membership.changedMs() > oldestMs)) {
             return;
         }

@@ -8,7 +8,11 @@ import java.util.function.Consumer;
 
 /** What a group needs from its coordinator. */
 interface GroupContext {
+    /** The monotonic clock. */
     long nowMs();
+
+    /** The wall clock, for the times that are stored. */
+    long wallClockMs();
 
     /** Appends a record. Responses that are given afterwards are sent once it is committed. */
     void append(ByteBuffer record);

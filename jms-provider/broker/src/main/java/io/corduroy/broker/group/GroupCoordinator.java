@@ -354,6 +354,11 @@ public final class GroupCoordinator {
 
     private final class Context implements GroupContext {
         @Override
+        public long wallClockMs() {
+            return journal.wallClockMs();
+        }
+
+        @Override
         public long nowMs() {
             return journal.nowMs();
         }
@@ -368,7 +373,7 @@ public final class GroupCoordinator {
             StringBuilder id = new StringBuilder();
             prefix.codePoints().limit(MAX_ID_PREFIX_LENGTH).forEach(id::appendCodePoint);
             // With the time, because epochs repeat after a restore from a backup.
-            return id + "-" + Long.toHexString(nowMs()) + "-" + state.epoch() + "-" + ++memberCount;
+            return id + "-" + Long.toHexString(wallClockMs()) + "-" + state.epoch() + "-" + ++memberCount;
         }
 
         @Override

@@ -26,6 +26,7 @@ import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.Times;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import java.nio.ByteBuffer;
@@ -62,6 +63,7 @@ public final class Journal {
     private final ReplicaView replication;
     private final LingerPolicy linger = new LingerPolicy();
     private long nowMs;
+    private long wallClockMs;
     private int appendedLevel = ClusterLevel.L1;
     /** Records appended and applied by this epoch's leader. */
     private long appendedRecords;
@@ -96,18 +98,28 @@ public final class Journal {
      * Sets the time, between commands. A message's age counts from the start of its batch, rounded up to a second, so a
      * batch that waits for a slow flush is sealed when that second has passed.
      */
-    public void setNow(long newNowMs) {
-        if ((newNowMs - 1) / MS_PER_S != (nowMs - 1) / MS_PER_S && !log.isFailed()) {
+    public void setNow(long newWallClockMs) {
+        if ((newWallClockMs - 1) / MS_PER_S != (wallClockMs - 1) / MS_PER_S && !log.isFailed()) {
             log.sealForRead();
         }
-        if (newNowMs != nowMs) {
-            state.uses().setNow(shell.monotonicMs(newNowMs));
-        }
-        nowMs = newNowMs;
+        wallClockMs = newWallClockMs;
+        nowMs = shell.monotonicMs(newWallClockMs);
+        state.uses().setNow(nowMs);
     }
 
+    /** The monotonic clock, for every interval, sweep and timeout. Its times mean nothing outside this process. */
     public long nowMs() {
         return nowMs;
+    }
+
+    /** Milliseconds since 1970, for the times of messages and other stored times. It can jump in both directions. */
+    public long wallClockMs() {
+        return wallClockMs;
+    }
+
+    /** When, by {@link #nowMs}, the wall clock reaches a time unless it is set before. {@link Long#MAX_VALUE} means never. */
+    public long whenWallClockReaches(long timeMs) {
+        return timeMs == Long.MAX_VALUE ? timeMs : Times.plus(nowMs, Times.until(wallClockMs, timeMs));
     }
 
     /** The cluster level at the end of the log: the level at which a record appended now will be applied. */
@@ -151,7 +163,7 @@ public final class Journal {
     /** Appends a record that may linger until the next flush; see {@link LingerPolicy}. */
     public void appendLingering(ByteBuffer record) {
         beforeAppend(record);
-        overflow.append(nowMs, record, config.durability());
+        overflow.append(wallClockMs, record, config.durability());
         appendedRecords++;
         linger.begin(nowMs);
     }
@@ -165,7 +177,7 @@ public final class Journal {
     /** Appends a record with the destination's durability; it may linger. */
     public void appendLingering(ByteBuffer record, Destination destination) {
         beforeAppend(record);
-        overflow.append(nowMs, record, durabilityOf(destination));
+        overflow.append(wallClockMs, record, durabilityOf(destination));
         appendedRecords++;
         linger.begin(nowMs);
     }
@@ -252,13 +264,14 @@ public final class Journal {
         // A stream's destination ID is assigned, and put into its layout ID, when the record is applied.
         boolean stream =
                 Feature.STREAM_IDS.isAt(level()) && "true".equals(settings.get(DestinationSetting.STREAM.key()));
-        NewLayouts.resolve(name, settings, level(), shell, stream ? ShareLayout.idWithHome(nowMs, 0) : newLayoutId());
+        NewLayouts.resolve(
+                name, settings, level(), shell, stream ? ShareLayout.idWithHome(wallClockMs, 0) : newLayoutId());
         return settings;
     }
 
     /** Differs from the ID of every earlier destination of the same name. */
     private String newLayoutId() {
-        return Long.toHexString((nowMs << 20) + (state.epoch() << 10) + appendedRecords);
+        return Long.toHexString((wallClockMs << 20) + (state.epoch() << 10) + appendedRecords);
     }
 
     /** The settings that the configuration gives to a new destination. */
@@ -310,12 +323,12 @@ public final class Journal {
      */
     public long reserve(int recordCount, int totalBytes) {
         requireNotStuck(log);
-        return log.reserve(nowMs, recordCount, totalBytes);
+        return log.reserve(wallClockMs, recordCount, totalBytes);
     }
 
     /** Appends a further record after {@link #reserve}. The first record sets the durability of their batch. */
     public void appendReserved(ByteBuffer head, ByteBuffer body) {
-        log.append(nowMs, head, body, Durability.WRITTEN);
+        log.append(wallClockMs, head, body, Durability.WRITTEN);
         appendedRecords++;
     }
 
@@ -359,9 +372,9 @@ public final class Journal {
             Durability durability) {
         requireNotStuck(to);
         int bound = MessageRecord.headBound(send) + send.message().remaining();
-        long base = to.baseTimestampFor(nowMs, bound);
+        long base = to.baseTimestampFor(wallClockMs, bound);
         ByteBuffer head = write.messageHead(send, transaction, repeated, hasDuplicateId, base);
-        to.append(nowMs, head, send.message(), durability);
+        to.append(wallClockMs, head, send.message(), durability);
     }
 
     /** A message must not overtake buffered records: one of them may begin its transaction. */
@@ -380,11 +393,11 @@ public final class Journal {
         requireNotStuck(chunk.persistent() ? log : transientLog);
         ByteBuffer head = write.pieceHead(chunk.producer(), chunk.sequence(), chunk.piece());
         if (chunk.persistent()) {
-            log.append(nowMs, head, chunk.bytes(), config.durability());
+            log.append(wallClockMs, head, chunk.bytes(), config.durability());
             appendedRecords++;
             linger.requestFlush();
         } else {
-            transientLog.append(nowMs, head, chunk.bytes(), Durability.WRITTEN);
+            transientLog.append(wallClockMs, head, chunk.bytes(), Durability.WRITTEN);
         }
     }
 
@@ -394,7 +407,7 @@ public final class Journal {
         if (persistent) {
             append(record);
         } else {
-            transientLog.append(nowMs, record, Durability.WRITTEN);
+            transientLog.append(wallClockMs, record, Durability.WRITTEN);
         }
     }
 
@@ -403,14 +416,14 @@ public final class Journal {
             LogKind name, int holder, long owner, int part, long item, ByteBuffer record, long baseTimestampMs) {
         PartitionLog to = name == LogKind.DURABLE ? log : transientLog;
         requireNotStuck(to);
-        long base = to.baseTimestampFor(nowMs, RelocatedRecord.MAX_HEAD_BYTES + record.remaining());
+        long base = to.baseTimestampFor(wallClockMs, RelocatedRecord.MAX_HEAD_BYTES + record.remaining());
         ByteBuffer head = write.relocatedHead(holder, owner, part, item, baseTimestampMs - base);
         if (name == LogKind.DURABLE) {
-            to.append(nowMs, head, record, config.durability());
+            to.append(wallClockMs, head, record, config.durability());
             appendedRecords++;
             linger.begin(nowMs);
         } else {
-            to.append(nowMs, head, record, Durability.WRITTEN);
+            to.append(wallClockMs, head, record, Durability.WRITTEN);
         }
     }
 
@@ -584,7 +597,7 @@ public final class Journal {
 
     /** Retries the records that are waiting for disk space. */
     public void drainOverflow() {
-        if (overflow.drain(nowMs)) {
+        if (overflow.drain(wallClockMs)) {
             linger.requestFlush(); // earlier flush requests came when there was nothing to flush
         }
     }

@@ -29,8 +29,8 @@ final class OverflowBuffer {
     }
 
     /** Appends a record to the log, or buffers it if the log is full or others are waiting. */
-    void append(long nowMs, ByteBuffer record, Durability durability) {
-        if (waiting.isEmpty() && placed(nowMs, record, durability)) {
+    void append(long wallClockMs, ByteBuffer record, Durability durability) {
+        if (waiting.isEmpty() && placed(wallClockMs, record, durability)) {
             return;
         }
         if (waiting.isEmpty()) {
@@ -41,12 +41,12 @@ final class OverflowBuffer {
         bytes += copy.limit();
     }
 
-    private boolean placed(long nowMs, ByteBuffer record, Durability durability) {
+    private boolean placed(long wallClockMs, ByteBuffer record, Durability durability) {
         if (!space.admits(record.remaining())) {
             return false;
         }
         try {
-            log.append(nowMs, record, durability);
+            log.append(wallClockMs, record, durability);
             return true;
         } catch (LogFullException e) {
             return false;
@@ -54,13 +54,13 @@ final class OverflowBuffer {
     }
 
     /** Appends as many buffered records as fit; returns whether any did. */
-    boolean drain(long nowMs) {
+    boolean drain(long wallClockMs) {
         if (waiting.isEmpty()) {
             return false;
         }
         int before = waiting.size();
         for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {
-            if (!placed(nowMs, next.record, next.durability)) {
+            if (!placed(wallClockMs, next.record, next.durability)) {
                 return waiting.size() < before;
             }
             waiting.remove();

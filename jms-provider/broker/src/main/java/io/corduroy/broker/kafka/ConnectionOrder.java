@@ -51,7 +51,6 @@ final class ConnectionOrder {
     /** Whether a request may take effect. If so, its connection is the producer's newest from now on. */
     boolean admits(long producerId, Caller caller, long nowMs) {
         Bound bound = bounds.getOrDefault(producerId, common);
-        bound.connectedMs = Math.min(bound.connectedMs, nowMs); // a clock that is set back must not lock clients out
         boolean older = caller.connection() < bound.connection && caller.connectedMs() <= bound.usedMs;
         if (older || caller.connectedMs() < bound.connectedMs) {
             return false;

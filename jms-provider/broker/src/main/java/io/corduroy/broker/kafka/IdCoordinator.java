@@ -20,6 +20,7 @@ import io.corduroy.protocol.transaction.TransactionRequest.Init;
 import io.corduroy.protocol.transaction.TransactionResponse;
 import io.corduroy.protocol.transaction.TransactionView;
 import io.corduroy.protocol.transaction.TransactionView.Producer;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,9 @@ final class IdCoordinator {
 
     /** At most one request per ID, the oldest first. */
     private final Map<String, Waiting> waiting = new LinkedHashMap<>();
+
+    /** When each ongoing transaction times out, by the monotonic clock. For look-ups only. */
+    private final Map<String, Long> deadlinesMs = new HashMap<>();
 
     private long nextDueMs = Long.MAX_VALUE;
 
@@ -107,7 +111,8 @@ final class IdCoordinator {
             return;
         }
         if (view.state() == ONGOING && !repeats) {
-            view = store(view.with(PREPARE_ABORT, successor(request, old.id(), old.epoch() + 1), journal.nowMs()));
+            view = store(
+                    view.with(PREPARE_ABORT, successor(request, old.id(), old.epoch() + 1), journal.wallClockMs()));
         }
         if (view.state().isEnding()) {
             await(
@@ -123,14 +128,22 @@ final class IdCoordinator {
                     ? successor(request, old.id(), old.epoch() + 1)
                     : successor(request, newProducerId(), 0);
             connections.admits(next.id(), caller, journal.nowMs());
-            respond(reply, store(view.with(EMPTY, next, journal.nowMs())));
+            respond(reply, store(view.with(EMPTY, next, journal.wallClockMs())));
         }
     }
 
     private void create(Init request, String user, Consumer<TransactionResponse> reply) {
         Producer first = successor(request, newProducerId(), 0);
         TransactionView view = new TransactionView(
-                request.caller().transactionalId(), user, first, EMPTY, 0, -1, journal.nowMs(), List.of(), List.of());
+                request.caller().transactionalId(),
+                user,
+                first,
+                EMPTY,
+                0,
+                -1,
+                journal.wallClockMs(),
+                List.of(),
+                List.of());
         if (journal.isReserveLow() || !ids.makeRoomFor(view)) {
             respond(reply, TransactionError.COORDINATOR_NOT_AVAILABLE);
         } else if (admit(view, request.caller(), reply)) {
@@ -146,7 +159,7 @@ final class IdCoordinator {
     /** 62 bits that are as good as random. They depend on the time, because positions repeat after a restore. */
     private long newProducerId() {
         long hash = 0;
-        for (long part : new long[] {state.logId(), state.epoch(), journal.appendedRecords(), journal.nowMs()}) {
+        for (long part : new long[] {state.logId(), state.epoch(), journal.appendedRecords(), journal.wallClockMs()}) {
             hash = (hash ^ part) * 0x9e3779b97f4a7c15L;
             hash ^= hash >>> 29;
         }
@@ -165,7 +178,7 @@ final class IdCoordinator {
                             .sorted()
                             .toList(),
                     union(view.topics(), request.topics()),
-                    journal.nowMs());
+                    journal.wallClockMs());
             if (!added.participants().equals(view.participants())
                     || !added.topics().equals(view.topics())) {
                 if (TransactionCodec.encode(added).remaining() > Math.min(MAX_ID_BYTES, journal.maxRecordBytes() / 2)) {
@@ -206,8 +219,8 @@ final class IdCoordinator {
             return;
         }
         if (view.state() == ONGOING) {
-            view = store(
-                    view.with(request.commit() ? PREPARE_COMMIT : PREPARE_ABORT, view.producer(), journal.nowMs()));
+            view = store(view.with(
+                    request.commit() ? PREPARE_COMMIT : PREPARE_ABORT, view.producer(), journal.wallClockMs()));
         }
         if (view.state() == EMPTY || view.state().isCommit() != request.commit()) {
             respond(reply, TransactionError.INVALID_TXN_STATE);
@@ -234,7 +247,7 @@ final class IdCoordinator {
     private void timeOut(TransactionView view) {
         Producer old = view.producer();
         Producer next = new Producer(old.id(), old.epoch() + 1, old.timeoutMs(), old.id(), old.epoch());
-        store(view.with(PREPARE_ABORT, next, journal.nowMs()));
+        store(view.with(PREPARE_ABORT, next, journal.wallClockMs()));
     }
 
     /** Aborts an open transaction and fences its producer. Returns false if the ID has none. */
@@ -243,7 +256,7 @@ final class IdCoordinator {
         if (view == null || view.state() != ONGOING) {
             return false;
         }
-        store(view.with(PREPARE_ABORT, view.producer().fenced(view.producer().epoch() + 1), journal.nowMs()));
+        store(view.with(PREPARE_ABORT, view.producer().fenced(view.producer().epoch() + 1), journal.wallClockMs()));
         return true;
     }
 
@@ -280,6 +293,11 @@ final class IdCoordinator {
 
     private TransactionView store(TransactionView view) {
         ids.put(view);
+        if (view.state() == ONGOING) {
+            startTimeout(view);
+        } else {
+            deadlinesMs.remove(view.transactionalId());
+        }
         if (view.state().isUnfinished()) {
             journal.requestFlush();
         }
@@ -310,7 +328,9 @@ final class IdCoordinator {
         }
         if (view.state().isEnding()) {
             store(view.with(
-                    view.state().isCommit() ? COMPLETE_COMMIT : COMPLETE_ABORT, view.producer(), journal.nowMs()));
+                    view.state().isCommit() ? COMPLETE_COMMIT : COMPLETE_ABORT,
+                    view.producer(),
+                    journal.wallClockMs()));
         }
         Waiting request = waiting.remove(view.transactionalId());
         if (request != null) {
@@ -347,8 +367,9 @@ final class IdCoordinator {
             dueMs = Math.min(dueMs, rounds.resend(view));
             TransactionView latest = ids.get(view.transactionalId());
             if (latest != null && latest.state() == ONGOING) {
-                dueMs = Math.min(dueMs, latest.deadlineMs());
-                if (nowMs >= latest.deadlineMs()) {
+                long deadlineMs = startTimeout(latest);
+                dueMs = Math.min(dueMs, deadlineMs);
+                if (nowMs >= deadlineMs) {
                     timeOut(latest);
                     LOG.info(
                             "aborting a Kafka transaction that has timed out: transactionalId={} timeoutMs={}",
@@ -358,6 +379,15 @@ final class IdCoordinator {
             }
         }
         nextDueMs = Math.max(dueMs, nowMs + TIMER_STEP_MS);
+    }
+
+    /** Returns the deadline, which only the first call sets. A new leader has just the stored start time to go by. */
+    private long startTimeout(TransactionView view) {
+        return deadlinesMs.computeIfAbsent(
+                view.transactionalId(),
+                id -> Math.min(
+                        journal.whenWallClockReaches(view.deadlineMs()),
+                        journal.nowMs() + view.producer().timeoutMs()));
     }
 
     static String printable(String text) {

@@ -68,13 +68,14 @@ final class IdTable {
         String id = changed.transactionalId();
         boolean isNew = get(id) == null;
         for (int forgotten = 0; !shares.admits(owner, growth(get(id), changed), isNew, maxBytes); forgotten++) {
-            TransactionView idle = forgotten < FORGOTTEN_PER_RUN ? finished.displacedBy(owner, journal.nowMs()) : null;
+            TransactionView idle =
+                    forgotten < FORGOTTEN_PER_RUN ? finished.displacedBy(owner, journal.wallClockMs()) : null;
             if (idle == null) {
                 warn(changed.owner());
                 return false;
             }
             if (idle.transactionalId().equals(id)) { // it is in use again
-                put(idle.with(idle.state(), idle.producer(), journal.nowMs()));
+                put(idle.with(idle.state(), idle.producer(), journal.wallClockMs()));
             } else {
                 forget(idle.transactionalId());
             }
@@ -139,7 +140,7 @@ final class IdTable {
         }
         applied.finished().stream()
                 .limit(FORGOTTEN_PER_RUN)
-                .takeWhile(view -> view.changedMs() + EXPIRY_MS <= journal.nowMs())
+                .takeWhile(view -> view.changedMs() + EXPIRY_MS <= journal.wallClockMs())
                 .map(TransactionView::transactionalId)
                 .filter(id -> !unapplied.containsKey(id)) // in use again
                 .toList()
@@ -152,6 +153,7 @@ final class IdTable {
     long nextDueMs() {
         return forgetting || applied.finished().isEmpty()
                 ? Long.MAX_VALUE
-                : applied.finished().iterator().next().changedMs() + EXPIRY_MS;
+                : journal.whenWallClockReaches(
+                        applied.finished().iterator().next().changedMs() + EXPIRY_MS);
     }
 }

@@ -135,7 +135,7 @@ final class Selection {
 
         /** An expired message would only go to the expiry queue a second time. */
         private void take(long expirationMs) {
-            if (expirationMs != 0 && expirationMs <= work.journal.nowMs()) {
+            if (expirationMs != 0 && expirationMs <= work.journal.wallClockMs()) {
                 expiredCount++;
                 return;
             }

@@ -48,7 +48,7 @@ final class StartSearch {
         switch (point.kind()) {
             case EARLIEST -> then.run();
             case TIME -> findTime(point.value(), then);
-            case AGE -> findTime(work.journal.nowMs() - point.value(), then);
+            case AGE -> findTime(work.journal.wallClockMs() - point.value(), then);
             case OFFSET -> findOffset(point.value(), then);
             case MESSAGE -> findMessage(text, then);
         }
@@ -100,7 +100,7 @@ final class StartSearch {
         // The margin lets an age equal to the retention time pass on every partition.
         return Math.max(
                 discardedMs,
-                retentionMs == 0 ? 0 : Math.min(oldestMs(), work.journal.nowMs() - retentionMs) - SECOND_MS);
+                retentionMs == 0 ? 0 : Math.min(oldestMs(), work.journal.wallClockMs() - retentionMs) - SECOND_MS);
     }
 
     private long oldestMs() {
@@ -108,12 +108,12 @@ final class StartSearch {
                 .filter(lane -> lane.nextRetained(0) >= 0)
                 .mapToLong(lane -> lane.cameMs(lane.nextRetained(0)))
                 .min()
-                .orElse(work.journal.nowMs());
+                .orElse(work.journal.wallClockMs());
     }
 
     private String range(long startMs) {
         return "the retained range of " + destination.name() + ", " + ReplayPoint.textOf(startMs) + " to "
-                + ReplayPoint.textOf(Math.max(startMs, work.journal.nowMs()));
+                + ReplayPoint.textOf(Math.max(startMs, work.journal.wallClockMs()));
     }
 
     private void findMessage(String id, Runnable then) {

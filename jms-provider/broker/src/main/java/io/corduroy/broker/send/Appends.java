@@ -132,8 +132,8 @@ final class Appends {
             return;
         }
         KafkaConfigs configs = stream.settings().kafkaConfigs();
-        Request request =
-                new Request(client.link, append.requestId(), stream, configs.logAppendTime() ? journal.nowMs() : -1);
+        Request request = new Request(
+                client.link, append.requestId(), stream, configs.logAppendTime() ? journal.wallClockMs() : -1);
         Contents contents = inspect(client, append, configs);
         BatchRecord batch = new BatchRecord(
                 stream.id(),
@@ -190,7 +190,7 @@ final class Appends {
         MessageBatch messages = new MessageBatch(append.messages());
         try {
             while (contents.addNext(messages, client.info)) {
-                contents.hasInvalidTimestamp |= !configs.allowsTimestamp(messages.timestampMs(), journal.nowMs());
+                contents.hasInvalidTimestamp |= !configs.allowsTimestamp(messages.timestampMs(), journal.wallClockMs());
             }
         } catch (MalformedMessageException e) {
             contents.invalid = "message " + contents.groupIds.size() + " of the batch is malformed: " + e.getMessage();
@@ -241,7 +241,7 @@ final class Appends {
         if (journal.isFull(LogKind.DURABLE)) {
             return Sends.DISK_FULL;
         }
-        if (!state.batches().producers().hasRoomFor(stream.name(), batch, journal.nowMs())) {
+        if (!state.batches().producers().hasRoomFor(stream.name(), batch, journal.wallClockMs())) {
             return tooManyProducers();
         }
         Overflow full = quotas.overflow(stream, bytes, 0);
@@ -276,7 +276,7 @@ final class Appends {
                 batch.count(),
                 state.batchProducer(),
                 journal.endPosition(),
-                journal.nowMs(),
+                journal.wallClockMs(),
                 contents.highestTimestampMs,
                 contents.hasGroups,
                 append.messages().remaining(),

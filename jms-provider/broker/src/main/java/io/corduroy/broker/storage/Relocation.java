@@ -441,7 +441,7 @@ final class Relocation {
 
     private void refill() {
         long now = journal.nowMs();
-        if (refilledMs > now || refilledMs == Long.MIN_VALUE) {
+        if (refilledMs == Long.MIN_VALUE) {
             refilledMs = now - THROTTLED_MS;
         }
         long most = Math.max(BYTES_PER_APPEND, bytesPerSecond / 10);

@@ -113,9 +113,9 @@ public final class Expiry {
         long from = withheld ? progress.redeliveredBelow() : 0;
         // What the selector rejects must not go to the expiry queue.
         long end = selectors.sweptBelow(subscription, number);
-        for (long s = lane.nextExpired(from, journal.nowMs());
+        for (long s = lane.nextExpired(from, journal.wallClockMs());
                 s >= 0 && s < end;
-                s = lane.nextExpired(s + 1, journal.nowMs())) {
+                s = lane.nextExpired(s + 1, journal.wallClockMs())) {
             if (progress.isPending(s) && !progress.isTaken(s)) {
                 if (foundCount >= atMost) {
                     return false;

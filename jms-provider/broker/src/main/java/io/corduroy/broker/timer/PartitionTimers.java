@@ -44,18 +44,18 @@ public final class PartitionTimers {
      * @return whether more work is ready
      */
     public boolean run() {
-        long nowMs = journal.nowMs();
+        long wallClockMs = journal.wallClockMs();
         boolean more = redelivery.run(AT_ONCE);
-        releaseDelayed(nowMs);
+        releaseDelayed(wallClockMs);
         more |= selectors.run();
         more |= expiry.sweep(AT_ONCE, dropOldest::check);
         expiry.removeFound();
         more |= retention.run();
         more |= measure.run();
-        state.releaseTransient(nowMs, AT_ONCE);
+        state.releaseTransient(wallClockMs, AT_ONCE);
         more |= dropOldest.run();
         more |= state.volatileChanges().releaseEnded();
-        return more || state.nextTransientDueMs() <= nowMs;
+        return more || state.nextTransientDueMs() <= wallClockMs;
     }
 
     /** Whether expired or unfiltered messages were found since the last run. */
@@ -63,18 +63,19 @@ public final class PartitionTimers {
         return expiry.hasFound() || selectors.hasWork();
     }
 
-    private void releaseDelayed(long nowMs) {
-        if (releasing || state.nextDueMs() > nowMs) {
+    private void releaseDelayed(long wallClockMs) {
+        if (releasing || state.nextDueMs() > wallClockMs) {
             return;
         }
-        journal.append(journal.write.due(nowMs, AT_ONCE));
+        journal.append(journal.write.due(wallClockMs, AT_ONCE));
         releasing = true;
         journal.whenApplied(() -> releasing = false); // the end of the turn checks for more
     }
 
-    /** When work is next due, or {@link #NEVER}. */
+    /** When work is next due by the monotonic clock, or {@link #NEVER}. */
     public long nextDueMs() {
         long durableMs = releasing ? NEVER : state.nextDueMs();
-        return Math.min(Math.min(durableMs, state.nextTransientDueMs()), redelivery.nextDueMs());
+        return journal.whenWallClockReaches(
+                Math.min(Math.min(durableMs, state.nextTransientDueMs()), redelivery.nextDueMs()));
     }
 }

@@ -180,7 +180,7 @@ public final class Redelivery {
 
     private long dueMs(DestinationSettings settings, int deliveries) {
         long delayMs = settings.delayAfterDeliveriesMs(deliveries);
-        return delayMs == 0 ? 0 : journal.nowMs() + delayMs;
+        return delayMs == 0 ? 0 : journal.wallClockMs() + delayMs;
     }
 
     /** Whether a message's release is appended and not yet applied. */
@@ -231,7 +231,7 @@ public final class Redelivery {
      */
     boolean run(int atMost) {
         Map<Subscription, RangeBuilder> delayEnded = new LinkedHashMap<>();
-        for (int i = 0; i < atMost && nextDueMs() <= journal.nowMs(); i++) {
+        for (int i = 0; i < atMost && nextDueMs() <= journal.wallClockMs(); i++) {
             DelayedRedelivery rest = delayed.remove();
             Subscription subscription = rest.subscription();
             LaneProgress progress = subscription.isDeleted() ? null : subscription.lane(rest.lane());
@@ -248,12 +248,12 @@ public final class Redelivery {
             }
         }
         delayEnded.forEach((subscription, ranges) -> endDelay(subscription, ranges.build()));
-        return nextDueMs() <= journal.nowMs();
+        return nextDueMs() <= journal.wallClockMs();
     }
 
     private void endDelay(Subscription subscription, List<LaneRange> ranges) {
         Runnable returned = returning.add(subscription, ranges);
-        journal.append(ranges, part -> journal.write.rested(subscription.id(), journal.nowMs(), part));
+        journal.append(ranges, part -> journal.write.rested(subscription.id(), journal.wallClockMs(), part));
         journal.whenApplied(returned);
     }
 

@@ -77,7 +77,7 @@ public final class RetentionSweep {
                 || state.replays().isPinned(destination)) {
             return false;
         }
-        long tooOldMs = settings.retentionMs() == 0 ? Long.MIN_VALUE : journal.nowMs() - settings.retentionMs();
+        long tooOldMs = settings.retentionMs() == 0 ? Long.MIN_VALUE : journal.wallClockMs() - settings.retentionMs();
         long excess = settings.retentionBytes() == 0 ? 0 : destination.retainedBytes() - settings.retentionBytes();
         Arrays.fill(ends, -1);
         int entries = 0;

@@ -184,8 +184,8 @@ public final class XABranches {
         BranchId branch = command.branch();
         journal.append(
                 command.partial() && Feature.PARTLY_PREPARED_BRANCHES.isAt(journal.level())
-                        ? journal.write.branchPartlyPrepared(draft.id, journal.nowMs(), others, branch)
-                        : journal.write.branchPrepared(draft.id, journal.nowMs(), others, branch));
+                        ? journal.write.branchPartlyPrepared(draft.id, journal.wallClockMs(), others, branch)
+                        : journal.write.branchPrepared(draft.id, journal.wallClockMs(), others, branch));
         draft.prepared = true;
         draft.branch = branch;
         draft.others = List.copyOf(others);

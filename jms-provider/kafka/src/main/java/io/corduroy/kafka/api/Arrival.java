@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * in which it has used its connections.
  *
  * @param number rises with each connection
- * @param timeMs by the clock of the node's partitions
+ * @param timeMs by the monotonic clock of the node's partitions
  */
 public record Arrival(long number, long timeMs) {
     private static final AtomicLong CONNECTIONS = new AtomicLong();

@@ -101,7 +101,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         this.apis = apis;
         this.link = link;
         this.state = new ConnectionState(records);
-        state.get(Arrival.class, () -> Arrival.at(context.clockMs().getAsLong()));
+        state.get(Arrival.class, () -> Arrival.at(context.monotonicMs()));
         this.memory = new RequestMemory(requests);
         this.refusals = refusals;
         this.failures = new FailureLog(refusals);

@@ -6,7 +6,7 @@ package io.corduroy.protocol.transaction;
  *
  * @param producerId {@link #NONE} in a producer's first request, and so is the epoch
  * @param connection a number that rises with each connection that the node accepts
- * @param connectedMs when the node accepted the connection, by its clock
+ * @param connectedMs when the node accepted the connection, by its monotonic clock
  */
 public record Caller(String transactionalId, long producerId, int epoch, long connection, long connectedMs) {
     /** No producer ID, or no epoch. */

@@ -16,6 +16,7 @@ import io.corduroy.protocol.mirror.MirrorRequest;
 import io.corduroy.server.access.UserQuota;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.LoopTasks;
+import io.corduroy.server.partition.NodeClock;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
@@ -71,7 +72,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private final LinkCounters counters;
     private final Kind kind;
     private final AdminEndpoint admin;
-    private final LongSupplier clockMs;
+    private final NodeClock clock;
     private final long openedMs;
     private final LoginLease lease;
     private final LoginStanding standing;
@@ -101,8 +102,8 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         this.counters = counters;
         this.kind = kind;
         this.admin = admin;
-        this.clockMs = clockMs;
-        this.openedMs = clockMs.getAsLong();
+        this.clock = NodeClock.of(clockMs);
+        this.openedMs = clock.monotonicMs();
         this.lease = new LoginLease(this, context.authenticator());
         this.standing = new LoginStanding(this, context.authenticator().directory(), clockMs);
     }
@@ -324,7 +325,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     /** 0 if the client shares our clock, runs in a node or cannot read the time. */
     long timeFor(ClientLogin client) {
         return isTcp() && gateway.isEmpty() && OlderClients.readsClock(client.protocolVersion())
-                ? clockMs.getAsLong()
+                ? clock.wallClockMs()
                 : 0;
     }
 
@@ -432,7 +433,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     }
 
     long ageMs() {
-        return Math.max(0, clockMs.getAsLong() - openedMs);
+        return clock.monotonicMs() - openedMs;
     }
 
     Optional<ClientLogin> login() {

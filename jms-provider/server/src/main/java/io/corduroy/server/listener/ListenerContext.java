@@ -6,6 +6,7 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.heap.Heap;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.partition.NodeClock;
 import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loops;
@@ -52,5 +53,10 @@ public record ListenerContext(
     public interface Queries {
         /** Fails if the node does not respond or has no such handler. */
         CompletionStage<List<Map<String, String>>> ask(int node, String name, Map<String, String> arguments);
+    }
+
+    /** The present time on the monotonic clock of the node's partitions. */
+    public long monotonicMs() {
+        return NodeClock.of(clockMs).monotonicMs();
     }
 }

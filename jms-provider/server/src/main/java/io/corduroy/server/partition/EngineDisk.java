@@ -56,7 +56,7 @@ final class EngineDisk {
             turns.stalls.record(before == Stage.FSYNC ? turns.stalls.diskStage() : before, startNs, endNs, mark);
             return running -> {
                 turns.stalls.record(Stage.EVENT_LOOP, endNs, loop.nowNs(), mark);
-                running.onFlushed(name, result, turns.clockMs.getAsLong());
+                running.onFlushed(name, result, turns.clock.wallClockMs());
                 if (name == LogName.DURABLE) {
                     turns.onFsynced(running, result.endPosition());
                     turns.role.onFlushed(running);
@@ -106,7 +106,7 @@ final class EngineDisk {
     void maintain(LogName name, MaintenanceTask task) {
         inBackground(Stage.SEGMENT_PREPARATION, () -> {
             MaintenanceTask.Result result = task.run(threads::isBackgroundWanted);
-            mirrors.onMaintained(result.diskFull(), turns.clockMs.getAsLong());
+            mirrors.onMaintained(result.diskFull(), turns.clock.monotonicMs());
             return running -> running.onMaintained(name, result);
         });
     }

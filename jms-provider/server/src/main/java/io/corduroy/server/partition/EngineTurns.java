@@ -55,7 +55,7 @@ final class EngineTurns {
     }
 
     final Loop loop;
-    final LongSupplier clockMs;
+    final NodeClock clock;
     final Stalls stalls;
 
     // Set by the runner. The engine and its log are null while the partition is not open.
@@ -83,7 +83,7 @@ final class EngineTurns {
         this.stalls = stalls;
         this.quorumWait = new QuorumWait(stalls);
         this.loop = loop;
-        this.clockMs = clockMs;
+        this.clock = NodeClock.of(clockMs);
         this.access = access;
         this.whenFailed = whenFailed;
     }
@@ -137,7 +137,7 @@ final class EngineTurns {
         }
         try {
             role.onTurnEnding(running);
-            running.onTurnEnd(clockMs.getAsLong());
+            running.onTurnEnd(clock.wallClockMs());
             access.offer(running.state().access().policy());
             role.onTurnEnd(running);
             while (!atNextTurnEnd.isEmpty()) {
@@ -180,14 +180,14 @@ final class EngineTurns {
         if (timeMs < timerAtMs) {
             cancelTimer();
             timerAtMs = timeMs;
-            timer = loop.schedule(Math.max(0, timeMs - clockMs.getAsLong()), this::onTimer);
+            timer = loop.schedule(Math.max(0, timeMs - clock.monotonicMs()), this::onTimer);
         }
     }
 
     private void onTimer() {
         timer = null;
         timerAtMs = NEVER;
-        guarded(running -> running.onTimer(clockMs.getAsLong()));
+        guarded(running -> running.onTimer(clock.wallClockMs()));
     }
 
     private void cancelTimer() {

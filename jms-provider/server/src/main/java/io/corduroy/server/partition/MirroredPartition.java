@@ -64,9 +64,9 @@ final class MirroredPartition {
         PartitionState state = Objects.requireNonNull(turns.engine).state();
         long end = pinned == null ? log().appliedPosition() : pinned.endPosition();
         turns.guarded(engine ->
-                engine.onMirrorAt(mirror, pinned == null ? Math.min(position, end) : end, turns.clockMs.getAsLong()));
+                engine.onMirrorAt(mirror, pinned == null ? Math.min(position, end) : end, turns.clock.wallClockMs()));
         turns.guarded(engine ->
-                engine.mirrorContacts().onCut(mirror, position, end, pinned != null, turns.clockMs.getAsLong()));
+                engine.mirrorContacts().onCut(mirror, position, end, pinned != null, turns.clock.monotonicMs()));
         return new LogEnd(
                 number,
                 state.logId(),
@@ -84,7 +84,7 @@ final class MirroredPartition {
                 listing.set(false);
                 PartitionEngine engine = turns.engine;
                 listed = engine != null && engine.isLeading()
-                        ? engine.mirrorContacts().list(turns.clockMs.getAsLong())
+                        ? engine.mirrorContacts().list(turns.clock.monotonicMs())
                         : List.of();
             });
         }
@@ -132,7 +132,7 @@ final class MirroredPartition {
         turns.guarded(engine -> engine.changeFence(
                 expected,
                 next,
-                turns.clockMs.getAsLong(),
+                turns.clock.wallClockMs(),
                 () -> turns.queueFor(leader, same -> {
                     enforceFence();
                     result.complete(same.state().mirrors().fence());

@@ -93,7 +93,7 @@ final class PartitionClients {
             long nowNs = turns.loop.nowNs();
             run.sends().forEach(send -> sends.onSend(send.producer(), send.sequence(), nowNs));
         }
-        turns.guarded(running -> running.onCommand(client, command, turns.clockMs.getAsLong()));
+        turns.guarded(running -> running.onCommand(client, command, turns.clock.wallClockMs()));
     }
 
     /** The node's own clients may look at a fenced partition: the console does, and so does the check of a mirror's rights. */
@@ -116,7 +116,7 @@ final class PartitionClients {
         ClientPort port = ports.remove(client);
         if (port != null) {
             backupHold.emit(() -> port.refuse(ErrorCode.NOT_LEADER, reason));
-            turns.guarded(running -> running.onDisconnected(client, false, turns.clockMs.getAsLong()));
+            turns.guarded(running -> running.onDisconnected(client, false, turns.clock.wallClockMs()));
         }
     }
 
@@ -132,7 +132,7 @@ final class PartitionClients {
             // Its sessions end only after the responses to all its earlier commands.
             turns.whenConfirmed((running, task) -> running.whenDone(client, task), () -> leave(client, port));
         } else if (ports.remove(client, port)) { // otherwise it has already attached on a newer link
-            turns.guarded(running -> running.onDisconnected(client, false, turns.clockMs.getAsLong()));
+            turns.guarded(running -> running.onDisconnected(client, false, turns.clock.wallClockMs()));
         }
     }
 
@@ -143,7 +143,7 @@ final class PartitionClients {
         }
         turns.guarded(
                 running -> { // if the partition stops meanwhile, refuse() completes the Bye
-                    running.onDisconnected(client, true, turns.clockMs.getAsLong());
+                    running.onDisconnected(client, true, turns.clock.wallClockMs());
                     running.whenGone(client, () -> {
                         ports.remove(client, port);
                         sayFarewell(port);

@@ -41,7 +41,7 @@ final class PartitionMetrics {
         if (running == null) {
             throw beingOpened();
         }
-        return finish(running, new DestinationRanking(running, traffic, maxDestinations, turns.clockMs.getAsLong()));
+        return finish(running, new DestinationRanking(running, traffic, maxDestinations, turns.clock.monotonicMs()));
     }
 
     private CompletableFuture<PartitionSnapshot> finish(PartitionEngine running, DestinationRanking ranking) {
@@ -62,7 +62,7 @@ final class PartitionMetrics {
     }
 
     private PartitionSnapshot look(PartitionEngine running, PartitionLog of, DestinationRanking ranking) {
-        List<DestinationSnapshot> deepest = ranking.deepest(counters, turns.clockMs.getAsLong());
+        List<DestinationSnapshot> deepest = ranking.deepest(counters, turns.clock.wallClockMs());
         return new PartitionSnapshot(
                 number,
                 turns.failure() != null,
@@ -82,6 +82,6 @@ final class PartitionMetrics {
                 counters.total(),
                 sends.latency,
                 ranking.deepestSubscriptions(),
-                kafka.sample(running.state(), running.isLeading(), turns.clockMs.getAsLong()));
+                kafka.sample(running.state(), running.isLeading(), turns.clock.wallClockMs()));
     }
 }

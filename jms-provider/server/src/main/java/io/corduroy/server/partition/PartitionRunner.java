@@ -67,7 +67,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
      * @param number of the partition
      * @param loop owns the partition
      * @param neighbours the router that it joins when started
-     * @param clockMs wall clock
+     * @param clockMs the wall clock, or both clocks as a {@link NodeClock}
      */
     public PartitionRunner(int number, Loop loop, DiskThreads disks, Neighbours neighbours, LongSupplier clockMs) {
         this.number = number;
@@ -95,7 +95,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
             whenFailed = ready::completeExceptionally;
             open(recovered, recoveredLog, FixedRole.STANDALONE);
             turns.guarded(running -> {
-                running.onTimer(turns.clockMs.getAsLong());
+                running.onTimer(turns.clock.wallClockMs());
                 running.whenDone(() -> turns.queue(same -> mirrored.enforceFence()));
                 running.whenDone(() -> ready.complete(new PartitionIdentity(
                         running.state().epoch(), running.state().logId())));
@@ -236,7 +236,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     @Override
     public long monotonicMs(long wallClockMs) {
-        return turns.clockMs instanceof SystemClock clock ? clock.monotonicMs() : wallClockMs;
+        return turns.clock.monotonicMs();
     }
 
     @Override
@@ -246,7 +246,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     /** Suspends or starts the grace periods of clients that were connected before a restart. Any thread. */
     public void setServing(boolean serving) {
-        servingSinceMs = serving ? turns.clockMs.getAsLong() : Long.MAX_VALUE;
+        servingSinceMs = serving ? turns.clock.monotonicMs() : Long.MAX_VALUE;
     }
 
     @Override
@@ -278,7 +278,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     /** Always deferred to a later turn, even if the sender is on the same loop. */
     void onPartitionMessage(PartitionMessage message) {
-        turns.queue(running -> running.onPartitionMessage(message, turns.clockMs.getAsLong()));
+        turns.queue(running -> running.onPartitionMessage(message, turns.clock.wallClockMs()));
     }
 
     // Requests from the engine
@@ -387,7 +387,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     @Override
     public boolean isOutOfSpace() {
-        return neighbours.mirrorBudget().isOutOfSpace(turns.clockMs.getAsLong());
+        return neighbours.mirrorBudget().isOutOfSpace(turns.clock.monotonicMs());
     }
 
     @Override
@@ -397,12 +397,12 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     @Override
     public long mirrorKeepBytes() {
-        return neighbours.mirrorBudget().keepBytes(turns.clockMs.getAsLong());
+        return neighbours.mirrorBudget().keepBytes(turns.clock.monotonicMs());
     }
 
     /** Whether any log of the node has just found the disk full, or nearly so. */
     boolean isDiskFull() {
-        return neighbours.mirrorBudget().isDiskFull(turns.clockMs.getAsLong());
+        return neighbours.mirrorBudget().isDiskFull(turns.clock.monotonicMs());
     }
 
     /** The mirrors as of the previous call; empty unless this node leads. Any thread; does not block. */

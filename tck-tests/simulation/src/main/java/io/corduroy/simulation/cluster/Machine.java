@@ -77,6 +77,18 @@ final class Machine {
         return world.nowMs() + wallClockErrorMs;
     }
 
+    /** The partitions' monotonic clock. It is decades from the wall clock and days from other machines', so that a mix-up shows. */
+    long monotonicMs() {
+        return (1L << 36) + clockOffsetNs / 1_000_000 + world.nowUs() / 1_000;
+    }
+
+    /** Sets the wall clock forward or back, until the next process starts. */
+    void stepClock(long byMs) {
+        wallClockErrorMs += byMs;
+        totals.count(byMs > 0 ? "clocks set forward" : "clocks set back");
+        world.note("clock step", "node " + number + " by " + byMs + " ms", byMs);
+    }
+
     /** Converts a duration on this machine's clock to world time, rounded up. */
     long worldUs(long ms) {
         return (long) (ms * 1_000 / clockRate) + 1;

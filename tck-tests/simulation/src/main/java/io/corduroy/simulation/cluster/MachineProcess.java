@@ -27,6 +27,7 @@ import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.MirrorGateway;
 import io.corduroy.server.partition.Neighbours;
+import io.corduroy.server.partition.NodeClock;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.script.OpenCalls;
@@ -85,8 +86,12 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
             @Override
             public PartitionRunner add(int number) {
                 cluster.watchUpTo(number);
-                PartitionRunner runner =
-                        new PartitionRunner(number, loopFor(number - 1), disks, neighbours, machine::nowMs);
+                PartitionRunner runner = new PartitionRunner(
+                        number,
+                        loopFor(number - 1),
+                        disks,
+                        neighbours,
+                        NodeClock.of(machine::nowMs, machine::monotonicMs));
                 partitions.add(new WatchedPartition(MachineProcess.this, runner));
                 return runner;
             }

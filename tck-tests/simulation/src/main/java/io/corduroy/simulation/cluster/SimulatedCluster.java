@@ -273,13 +273,13 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         return settings.chunkBytes();
     }
 
-    /** The wall clock of the node at an address. */
+    /** The monotonic clock of the node at an address. */
     public long clockOf(String address) {
         return machines.stream()
                 .filter(each -> addressOf(each.number).equals(address))
                 .findFirst()
                 .orElseThrow()
-                .nowMs();
+                .monotonicMs();
     }
 
     /** Only the founding nodes; clients discover the others. */

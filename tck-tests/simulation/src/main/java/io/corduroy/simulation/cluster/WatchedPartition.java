@@ -427,6 +427,11 @@ final class WatchedPartition implements PartitionDoor {
         }
 
         @Override
+        public long monotonicMs(long wallClockMs) {
+            return runner.monotonicMs(wallClockMs);
+        }
+
+        @Override
         public void wakeAt(long timeMs) {
             runner.wakeAt(timeMs);
         }

@@ -60,7 +60,7 @@ final class ListenerSession implements LinkEnd {
         side = stage.network.connect(address, this);
     }
 
-    /** When the node accepted the connection, by its clock. */
+    /** When the node accepted the connection, by its monotonic clock. */
     long acceptedMs() {
         return acceptedMs;
     }

@@ -32,7 +32,7 @@ public final class Stage {
     /**
      * Begins without connections.
      *
-     * @param clocks the wall clock of the node at an address
+     * @param clocks the monotonic clock of the node at an address
      * @param attached receives the partitions that a client attaches to
      */
     public Stage(
@@ -71,7 +71,7 @@ public final class Stage {
         atLevel(ClusterLevel.L2, action);
     }
 
-    /** The wall clock of the node at an address. */
+    /** The monotonic clock of the node at an address. */
     public long clockOf(String address) {
         return clocks.applyAsLong(address);
     }
