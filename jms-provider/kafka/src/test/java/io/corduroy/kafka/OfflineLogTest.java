@@ -115,6 +115,10 @@ class OfflineLogTest {
                     .containsExactlyInAnyOrder(
                             created + " NONE 3", widened + " NONE 4", single + " LEADER_NOT_AVAILABLE 0");
             assertThat(client.leaderEpoch(created)).isNotNegative();
+            assertThat(ErrorResponsesTest.describe(node, "apache-kafka-java", ids.get(single))
+                            .errors())
+                    .as("what a pattern consumer reads")
+                    .isEqualTo(Map.of(single, Errors.LEADER_NOT_AVAILABLE));
         }
         config.put("group.id", groupOnAnOnlineLog());
         try (Admin admin = Admin.create(config);

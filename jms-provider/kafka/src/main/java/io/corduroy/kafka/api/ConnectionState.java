@@ -17,6 +17,7 @@ public final class ConnectionState {
     private long heldBytes;
     private boolean closed;
     private boolean librdkafka;
+    private boolean javaClient;
     private CompletableFuture<?> started = Futures.done();
 
     /**
@@ -38,7 +39,13 @@ public final class ConnectionState {
         return librdkafka;
     }
 
+    /** Whether the client library is Apache Kafka's own. */
+    public boolean isJavaClient() {
+        return javaClient;
+    }
+
     public void onClientSoftware(String name) {
+        javaClient = name.equals("apache-kafka-java");
         librdkafka = name.contains("rdkafka") || name.startsWith("confluent-kafka");
     }
 

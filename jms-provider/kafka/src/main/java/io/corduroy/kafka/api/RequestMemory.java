@@ -22,7 +22,7 @@ public final class RequestMemory {
      * What all connections share.
      *
      * @param buffers counts copies of requests as input, so that further large requests are not read
-     * @param parsed requests that are running; a large one is refused beyond it
+     * @param parsed requests that are running; a large one waits beyond it
      * @param converted record batches until they are appended; a large one waits beyond it
      * @param abandoned requests that were unread when their client disconnected; they are discarded beyond it
      */
@@ -57,9 +57,41 @@ public final class RequestMemory {
         return true;
     }
 
-    /** Whether a parsed request of this size may run. */
+    /** Whether there is room for a parsed request of this size. */
     public boolean admitsParsed(long bytes) {
         return bytes <= SMALL_BYTES || budgets.parsed().excess() == 0;
+    }
+
+    /**
+     * Counts a parsed request if it may run. Large ones take turns.
+     *
+     * @param onTurn is run on any thread when a refused request may ask again; the caller then does so, or calls {@link #leaveLine}
+     */
+    public boolean tryHoldParsed(long bytes, Runnable onTurn) {
+        boolean large = bytes > SMALL_BYTES;
+        if (large && !budgets.parsed().admits(onTurn)) {
+            return false;
+        }
+        holdParsed(bytes);
+        if (large) {
+            leaveLine(onTurn);
+        }
+        return true;
+    }
+
+    /** Passes the turn of a refused request on. */
+    public void leaveLine(Runnable onTurn) {
+        budgets.parsed().leave(onTurn);
+    }
+
+    /** Whether its running requests are large, and leave no room for other large ones. */
+    public boolean exhaustsParsed() {
+        return !admitsParsed(parsedBytes);
+    }
+
+    /** The listener's memory for input and output. */
+    public BufferBudget buffers() {
+        return budgets.buffers();
     }
 
     /** Counts a parsed request, or releases it if negative. */

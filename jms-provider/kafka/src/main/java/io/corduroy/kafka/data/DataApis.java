@@ -32,10 +32,13 @@ public final class DataApis {
         int batches = (int) (heap.bytes(Share.KAFKA_READ_AHEAD) / PartitionFetch.MAX_BYTES);
         Semaphore permits = new Semaphore(batches);
         BufferPool pool = new BufferPool(Math.min(batches, MAX_POOLED_BUFFERS));
-        ResponseMemory responses = new ResponseMemory(heap.bytes(Share.KAFKA_FETCHES));
         apis.add(ApiKeys.FETCH, 4, 18, FetchRequestData.class, (call, request) -> {
             ReadAhead ahead = call.connection()
                     .get(ReadAhead.class, () -> new ReadAhead(call.session().loop(), permits, pool));
+            ResponseMemory responses = call.listener()
+                    .get(
+                            ResponseMemory.class,
+                            () -> new ResponseMemory(call.memory().buffers()));
             return withNames(call, request)
                     .thenCompose(named -> new FetchOperation(call, ahead, responses, named).start());
         });

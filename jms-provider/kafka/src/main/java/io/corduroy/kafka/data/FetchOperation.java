@@ -40,6 +40,9 @@ final class FetchOperation {
 
     private static final int ROOM_CHECK_MS = 10;
 
+    /** The longest poll of a request for whose memory other large requests have to wait. */
+    private static final int CROWDED_WAIT_MS = 100;
+
     private final ConnectionState connection;
     private final Loop loop;
     private final int minBytes;
@@ -68,7 +71,9 @@ final class FetchOperation {
         this.memory = memory;
         records = memory.new Account(maxBytes);
         minBytes = Math.min(request.minBytes(), Math.min(maxBytes, ENOUGH_BYTES));
-        deadlineNs = loop.nowNs() + TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs());
+        int waitMs =
+                Math.min(request.maxWaitMs(), call.memory().exhaustsParsed() ? CROWDED_WAIT_MS : Integer.MAX_VALUE);
+        deadlineNs = loop.nowNs() + TimeUnit.MILLISECONDS.toNanos(waitMs);
         boolean uncommitted = request.isolationLevel() == IsolationLevel.READ_UNCOMMITTED.id();
         for (FetchTopic topic : request.topics()) {
             FetchableTopicResponse ofTopic =

@@ -159,7 +159,11 @@ final class PartitionFetch {
 
     void fail(Throwable failure) {
         Errors error = OpenShares.onFailure(call, topic, failure).error();
-        fail(isById() && OpenShares.isDeleted(failure) ? Errors.UNKNOWN_TOPIC_ID : error);
+        // A Java consumer throws IllegalStateException if a Fetch calls a topic invalid. Its metadata says so instead.
+        if (OpenShares.isDeleted(failure) || error == Errors.INVALID_TOPIC_EXCEPTION) {
+            error = isById() ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+        }
+        fail(error);
     }
 
     /** Records that were read before an error are returned, and the next fetch gets the error. */

@@ -1,5 +1,6 @@
 package io.corduroy.kafka.data;
 
+import io.corduroy.transport.BufferBudget;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -10,7 +11,7 @@ final class ResponseMemory {
     /** A response may have this much whatever the others hold. */
     static final int FREE_BYTES = 16 << 10;
 
-    private final long limitBytes;
+    private final BufferBudget buffers;
     private final AtomicLong usedBytes = new AtomicLong();
 
     /** Adds records to a response. */
@@ -24,12 +25,16 @@ final class ResponseMemory {
         int add(int roomBytes, boolean atLeastOne);
     }
 
-    ResponseMemory(long limitBytes) {
-        this.limitBytes = limitBytes;
+    ResponseMemory(BufferBudget buffers) {
+        this.buffers = buffers;
     }
 
+    /**
+     * Records get four fifths of the memory for unsent data. If they took all of it, the transport would close consumers that are
+     * reading. With less than half, it would not close those that have stopped.
+     */
     boolean isFull() {
-        return usedBytes.get() >= limitBytes;
+        return usedBytes.get() >= buffers.outputLimitBytes() / 5 * 4;
     }
 
     /** Counts the records of one response. On its connection's loop only. */

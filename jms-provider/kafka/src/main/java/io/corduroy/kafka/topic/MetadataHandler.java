@@ -90,9 +90,7 @@ record MetadataHandler(NodeConfig config, Topology topology, Brokers brokers)
                         id -> resolved.find(id)
                                 .handle((topic, failure) -> failure == null
                                         ? found.add(topic)
-                                        : failed.add(failed(call, failure)
-                                                .setName(null)
-                                                .setTopicId(id)))))
+                                        : failed.addAll(failedById(call, id, resolved, failure)))))
                 .thenApply(done -> respond(call, request, found, failed));
     }
 
@@ -139,6 +137,19 @@ record MetadataHandler(NodeConfig config, Topology topology, Brokers brokers)
         boolean temporary = error.is(Errors.NOT_LEADER_OR_FOLLOWER) || error.is(Errors.KAFKA_STORAGE_ERROR);
         return new MetadataResponseTopic()
                 .setErrorCode((temporary ? Errors.LEADER_NOT_AVAILABLE : error.error()).code());
+    }
+
+    /**
+     * A topic without a name ends the metadata updates of a Java consumer for good, and it would take an empty name for the real
+     * one. So that client gets no entry unless the topic can be named. It treats a missing ID as unknown, and asks again.
+     */
+    private static List<MetadataResponseTopic> failedById(Call call, Uuid id, TopicIds resolved, Throwable failure) {
+        MetadataResponseTopic topic = failed(call, failure).setTopicId(id);
+        topic.setName(resolved.nameOf(id)
+                .filter(name -> topic.errorCode() == Errors.LEADER_NOT_AVAILABLE.code()
+                        && call.session().permissions().sees(Topics.destination(name)))
+                .orElse(null));
+        return topic.name() == null && call.connection().isJavaClient() ? List.of() : List.of(topic);
     }
 
     /** Every node serves administrative requests, so each names itself as the controller. */

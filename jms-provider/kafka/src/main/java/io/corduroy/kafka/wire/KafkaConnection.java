@@ -12,6 +12,7 @@ import io.corduroy.kafka.api.RequestMemory;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.NativeSession;
 import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.server.text.Printable;
 import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.CloseReason;
@@ -61,6 +62,11 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     }
 
     private record Exchange(KafkaRequest request, CompletableFuture<? extends ApiMessage> response) {
+        boolean isLongPoll() {
+            ApiKeys key = request.header().apiKey();
+            return key == ApiKeys.FETCH || key == ApiKeys.JOIN_GROUP || key == ApiKeys.SYNC_GROUP;
+        }
+
         boolean isProduce() {
             return request.header().apiKey() == ApiKeys.PRODUCE;
         }
@@ -77,10 +83,12 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     private final FailureLog failures;
     private final ArrayDeque<ByteBuffer> waiting = new ArrayDeque<>();
     private final ArrayDeque<Exchange> running = new ArrayDeque<>();
+    private final Runnable onMemory = this::retryWithMemory;
     private long waitingBytes;
     private @Nullable Cancellable stallTimer;
     private long responses;
     private boolean loggingIn;
+    private boolean awaitsMemory;
     private boolean writingRecords;
     private boolean advancing;
     private boolean yielding;
@@ -129,8 +137,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             onBareToken(bytes);
         } else if (bytes.remaining() < HEADER_BYTES) {
             reject(Cause.KAFKA_PROTOCOL, "malformed Kafka request: it is shorter than a header");
-        } else if (waiting.isEmpty() && !discarding && !needsLogin(bytes) && mayStart(bytes)) {
-            start(bytes);
+        } else if (waiting.isEmpty() && !discarding && !needsLogin(bytes) && mayStart(bytes) && start(bytes)) {
             advance();
         } else if (!ended && ((!paused && !discarding) || keepsAbandoned(bytes))) {
             waitingBytes += bytes.remaining();
@@ -201,6 +208,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         if (ended
                 || session.hasEnded()
                 || loggingIn
+                || awaitsMemory
                 || !state.started().isDone()
                 || !(disconnected || (link.isWritable() && !writingRecords))) {
             return false;
@@ -216,21 +224,20 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         return state.heldBytes() >= (state.isMemoryLow() ? MAX_WAITING_BYTES : MAX_RUNNING_BYTES);
     }
 
-    private void start(ByteBuffer bytes) {
+    /** Returns false if the request has to wait for memory. It is parsed again then, because its bytes take less heap. */
+    private boolean start(ByteBuffer bytes) {
         KafkaRequest request;
         try {
             request = KafkaRequest.parse(bytes);
         } catch (MalformedFrameException e) {
             reject(Cause.KAFKA_PROTOCOL, String.valueOf(e.getMessage()));
-            return;
+            return true;
         }
-        if (!memory.admitsParsed(request.footprintBytes())) {
-            reject(
-                    Cause.KAFKA_MEMORY,
-                    "the memory for large requests is used up; use fewer partitions per client, or raise the heap");
-            return;
+        if (!memory.tryHoldParsed(request.footprintBytes(), onMemory)) {
+            awaitsMemory = true;
+            return false;
         }
-        holdParsed(request, request.footprintBytes());
+        holdIfProduce(request, request.footprintBytes());
         CompletableFuture<? extends ApiMessage> response;
         try {
             response = dispatch(request);
@@ -242,10 +249,21 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         if (!state.started().isDone()) {
             state.started().thenRun(this::advance);
         }
+        return true;
     }
 
-    private void holdParsed(KafkaRequest request, long bytes) {
-        memory.holdParsed(bytes);
+    /** Any thread. A connection that cannot use its turn passes it on. */
+    private void retryWithMemory() {
+        LoopTasks.queue(link.loop(), () -> {
+            awaitsMemory = false;
+            advance();
+            if (!awaitsMemory) {
+                memory.leaveLine(onMemory);
+            }
+        });
+    }
+
+    private void holdIfProduce(KafkaRequest request, long bytes) {
         if (request.header().apiKey() == ApiKeys.PRODUCE) {
             state.hold(bytes); // limits how many overlap
         }
@@ -290,10 +308,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
                 } else if (++starts > MAX_STARTS_PER_TURN) {
                     continueInNextTurn();
                 } else {
-                    int bytes = waiting.element().remaining();
-                    waitingBytes -= bytes;
-                    start(waiting.remove());
-                    memory.holdCopy(-bytes);
+                    startWaiting();
                 }
             }
         } catch (RuntimeException e) {
@@ -301,6 +316,17 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             end("internal error");
         } finally {
             advancing = false;
+        }
+    }
+
+    private void startWaiting() {
+        ByteBuffer next = waiting.remove();
+        int bytes = next.remaining();
+        if (start(next)) {
+            waitingBytes -= bytes;
+            memory.holdCopy(-bytes);
+        } else {
+            waiting.addFirst(next);
         }
     }
 
@@ -345,9 +371,9 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         });
     }
 
-    /** Apart from a rate limit, only the log and the memory for batches hold up a Produce request. */
+    /** Whether it waits for memory, a leader or the log, and not for a time that the client or its rate limit has set. */
     private boolean awaitsServer() {
-        return !running.isEmpty() && running.element().isProduce() && !session.isThrottled();
+        return running.isEmpty() ? awaitsMemory : !running.element().isLongPoll() && !session.isThrottled();
     }
 
     private void logIn() {
@@ -387,7 +413,8 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     private void respond(Exchange exchange) {
         KafkaRequest request = exchange.request();
         responses++;
-        holdParsed(request, -request.footprintBytes());
+        memory.holdParsed(-request.footprintBytes());
+        holdIfProduce(request, -request.footprintBytes());
         ApiMessage body;
         try {
             body = exchange.response().join();
@@ -438,6 +465,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             waiting.clear();
             running.clear();
             state.close();
+            memory.leaveLine(onMemory);
             memory.close();
             if (stallTimer != null) {
                 stallTimer.cancel();

@@ -2,13 +2,14 @@ package io.corduroy.kafka.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.transport.BufferBudget;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ResponseMemoryTest {
     private static final int MIB = 1 << 20;
 
-    private final ResponseMemory memory = new ResponseMemory(4 * MIB);
+    private final ResponseMemory memory = new ResponseMemory(new BufferBudget(MIB, 5 * MIB));
 
     private static ResponseMemory.Source record(int bytes) {
         return (roomBytes, atLeastOne) -> atLeastOne || bytes <= roomBytes ? bytes : 0;

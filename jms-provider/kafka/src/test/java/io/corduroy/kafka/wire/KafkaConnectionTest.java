@@ -37,6 +37,7 @@ import io.corduroy.transport.SocketLimit;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -64,6 +66,7 @@ class KafkaConnectionTest {
     private final ManualLoop loop = new ManualLoop();
     private final Apis apis = new Apis(Heap.ofProcess());
     private final Socket socket = new Socket();
+    private final MemoryBudget budget = new MemoryBudget(BUDGET_BYTES);
     private final NodeAccess access = new NodeAccess();
     private final ListenerContext context = context();
 
@@ -86,6 +89,47 @@ class KafkaConnectionTest {
         stall(new ProduceRequestData().setAcks((short) -1));
 
         assertThat(socket.closeReason).contains("stalled");
+    }
+
+    @Test
+    void aLookUpThatWaitsForALeaderKeepsItsConnection() {
+        stall(new MetadataRequestData());
+
+        assertThat(socket.closeReason).isEmpty();
+    }
+
+    @Test
+    void largeRequestsWaitForMemoryInTheirOrderAndNotForAClientThatHasLeft() {
+        List<Integer> started = new ArrayList<>();
+        CompletableFuture<ApiMessage> response = new CompletableFuture<>();
+        apis.add(ApiKeys.FETCH, VERSION, VERSION, FetchRequestData.class, (call, request) -> {
+            started.add(request.minBytes());
+            return response;
+        });
+        List<Socket> sockets = List.of(socket, new Socket(), new Socket(), new Socket(), new Socket());
+        List<KafkaConnection> connections = sockets.stream().map(this::connect).toList();
+        for (int i = 0; i < sockets.size(); i++) {
+            FetchRequestData.FetchTopic topic = new FetchRequestData.FetchTopic()
+                    .setPartitions(Collections.nCopies(5_000, new FetchRequestData.FetchPartition()));
+            connections
+                    .get(i)
+                    .onFrame(
+                            sockets.get(i),
+                            frame(new FetchRequestData().setMinBytes(i).setTopics(List.of(topic))));
+            loop.runTasks();
+        }
+        loop.passTenSeconds();
+        assertThat(sockets).allMatch(Socket::isOpen);
+        assertThat(started).containsExactly(0);
+
+        connections.get(1).onClosed(sockets.get(1), new CloseReason(CloseReason.Kind.PEER, "gone"));
+        sockets.get(2).writable = false;
+        response.complete(new FetchResponseData());
+        loop.runTasks();
+        sockets.get(2).writable = true;
+        connections.get(2).onWritable(sockets.get(2));
+
+        assertThat(started).containsExactly(0, 3, 4, 2);
     }
 
     @Test
@@ -193,7 +237,10 @@ class KafkaConnectionTest {
     }
 
     private KafkaConnection connect() {
-        MemoryBudget budget = new MemoryBudget(BUDGET_BYTES);
+        return connect(socket);
+    }
+
+    private KafkaConnection connect(Socket link) {
         return new KafkaConnection(
                 context,
                 apis,
@@ -201,7 +248,7 @@ class KafkaConnectionTest {
                 new RequestMemory.Budgets(
                         new BufferBudget(BUDGET_BYTES, BUDGET_BYTES), budget, budget, new MemoryBudget(BUDGET_BYTES)),
                 new RefusalLog(),
-                socket);
+                link);
     }
 
     private static KafkaFrame frame(ApiMessage request) {
@@ -236,7 +283,7 @@ class KafkaConnectionTest {
                         BUDGET_BYTES,
                         BUDGET_BYTES,
                         0),
-                1);
+                10);
         acceptor.limitWith(access);
         return new ListenerContext(
                 NodeConfig.defaults(),

@@ -41,10 +41,12 @@ public enum Share {
     KAFKA_ABANDONED(8),
     KAFKA_READ_AHEAD(32),
     /**
-     * The records in Fetch responses. Long polls hold up to 1/16, so at this limit more than half of {@link #KAFKA_OUTPUT} is
-     * unsent, and the transport closes the connections that have stopped reading.
+     * The records in Fetch responses.
+     *
+     * @deprecated their limit follows that of {@link #KAFKA_OUTPUT}, which falls when other protocols need the memory
      */
-    KAFKA_FETCHES(4),
+    @Deprecated
+    KAFKA_FETCHES(5),
     KAFKA_TOPIC_NAMES(64),
 
     /** Request bodies, and as much for responses. */

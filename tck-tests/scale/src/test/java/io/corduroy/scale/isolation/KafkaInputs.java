@@ -299,9 +299,7 @@ final class KafkaInputs implements Catalogue {
         ask(target, fetch(topic, MAX_ENTRIES, 0), 4).is(CLOSED);
         Request request = Request.of(fetch(topic, size(10_000, MAX_ENTRIES - 1), 60_000), 4);
         try (Crowd<KafkaPeer> crowd = crowd(target, size(2, 20))) {
-            return Tally.sum(crowd.each(peer -> peer.ask(request)))
-                    .isAmong("NONE", CLOSED)
-                    .toString();
+            return Tally.sum(crowd.each(peer -> peer.ask(request))).is("NONE").toString();
         }
     }
 
@@ -322,7 +320,7 @@ final class KafkaInputs implements Catalogue {
         }
     }
 
-    /** Retries as a client does, since any response with a backlog closes its connection beyond the budget. */
+    /** Retries as a client does, since other protocols can take the memory of a response that is being written. */
     private static int fetchedBytes(Target target, String topic) throws IOException {
         while (true) {
             try (KafkaPeer peer = new KafkaPeer(target.kafkaAddress())) {
