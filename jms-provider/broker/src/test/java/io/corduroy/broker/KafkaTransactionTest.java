@@ -31,6 +31,8 @@ import io.corduroy.protocol.transaction.TransactionView;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The protocol between producers, coordinators and participants. */
 class KafkaTransactionTest {
@@ -99,6 +101,19 @@ class KafkaTransactionTest {
         assertThat(producer.reconnect().end(true)).isEqualTo(NONE);
         assertThat(producer.end(false)).isEqualTo(INVALID_TXN_STATE);
         assertThat(committed()).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {3_600_000, -3_600_000})
+    void settingTheWallClockDoesNotMoveATimeout(long stepMs) {
+        producer.begin("slow");
+        logs.coordinator.clockSetByMs = stepMs;
+        logs.coordinator.nowMs += stepMs;
+
+        logs.advance(TransactionalClient.TIMEOUT_MS - 1_000);
+        assertThat(state()).isEqualTo(TransactionState.ONGOING);
+        logs.advance(1_000);
+        assertThat(state()).isEqualTo(TransactionState.COMPLETE_ABORT);
     }
 
     @Test

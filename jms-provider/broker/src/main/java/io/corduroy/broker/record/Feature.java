@@ -52,7 +52,8 @@ public enum Feature {
     CONSUMER_PROTOCOL(5, "group.protocol=consumer"),
     STORED_LOGINS(5, "storing users in the cluster"),
     BRANCHES_BY_USER(5, "keeping the gateway's open XA branches apart by user"),
-    QUOTED_SELECTOR_NAMES(5, "a stored selector with quoted names or a prefix such as hyphenated_props:");
+    QUOTED_SELECTOR_NAMES(5, "a stored selector with quoted names or a prefix such as hyphenated_props:"),
+    CLOCK_COMPARISON(6, "comparing the clocks of the nodes");
 
     private final int since;
     private final String description;

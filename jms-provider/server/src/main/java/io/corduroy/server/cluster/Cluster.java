@@ -25,6 +25,7 @@ import io.corduroy.server.config.Durability;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.health.ClockSkew;
 import io.corduroy.server.health.PeerProblems;
 import io.corduroy.server.health.Problem;
 import io.corduroy.server.link.LinkContext.ClusterDoor;
@@ -88,6 +89,8 @@ public final class Cluster implements AutoCloseable {
     private final RemoteBackupLogs distantLogs;
     private final Surroundings.Watch watch;
     private final PeerProblems peerProblems = new PeerProblems();
+    private final ClockSkew skew = new ClockSkew();
+    private final Surroundings around;
 
     private volatile ClusterImage image = ClusterImage.EMPTY;
 
@@ -148,6 +151,7 @@ public final class Cluster implements AutoCloseable {
             Optional<PartitionHost> host)
             throws IOException {
         this.node = node;
+        this.around = around;
         incarnation = around.nowMs();
         zone = config.get(Settings.NODE_ZONE);
         this.neighbours = neighbours;
@@ -277,6 +281,8 @@ public final class Cluster implements AutoCloseable {
                 neighbours.fence().onNotice(runners.get(0).loop());
             } else if (subject == PeerProblems.SUBJECT) {
                 peerProblems.onNote(from, text, runners.get(0).loop().nowNs());
+            } else if (subject == ClockSkew.SUBJECT) {
+                skew.onNote(from, text, around.nowMs(), runners.get(0).loop().nowNs());
             } else if (subject == RemoteBackupLogs.REQUEST) {
                 distantLogs.onRequest(from, text);
             } else if (subject == RemoteBackupLogs.RESPONSE) {
@@ -458,13 +464,24 @@ public final class Cluster implements AutoCloseable {
         List<Problem> problems = new ArrayList<>(ReplicaProblems.of(node, configured, image, health()));
         long nowNs = runners.get(0).loop().nowNs();
         image.nodes().keySet().forEach(other -> problems.addAll(peerProblems.of(other, nowNs)));
+        skew.problem(node, nowNs).ifPresent(problems::add);
         return problems;
     }
 
-    /** Tells the other nodes the problems that only this one can observe. */
+    /** Tells the other nodes the time, and the problems that only this one can observe. */
     public void share(List<Problem> own) {
+        long nowNs = runners.get(0).loop().nowNs();
         if (Feature.PEER_PROBLEMS.isAt(level())) {
-            peers.noteAll(PeerProblems.SUBJECT, PeerProblems.encode(own));
+            List<Problem> all = new ArrayList<>(own);
+            skew.problem(node, nowNs).ifPresent(all::add);
+            peers.noteAll(PeerProblems.SUBJECT, PeerProblems.encode(all));
+        }
+        if (Feature.CLOCK_COMPARISON.isAt(level())) {
+            for (int peer : image.nodes().keySet()) {
+                if (peer != node) {
+                    peers.note(peer, ClockSkew.SUBJECT, skew.noteFor(peer, around.nowMs(), nowNs));
+                }
+            }
         }
     }
 

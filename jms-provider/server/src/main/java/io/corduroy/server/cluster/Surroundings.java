@@ -31,7 +31,7 @@ public interface Surroundings {
         return Release.present("development");
     }
 
-    /** Milliseconds since 1970; only recorded, never compared with another node's clock. */
+    /** The wall clock, in milliseconds since 1970. It can jump, so no interval is measured with it. */
     long nowMs();
 
     /** A random positive ID. */

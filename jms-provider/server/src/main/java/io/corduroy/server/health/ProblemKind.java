@@ -25,7 +25,10 @@ public enum ProblemKind {
     CERTIFICATE_EXPIRING(false, ProblemKind.RENEW),
     FENCE_PENDING(
             false,
-            "Let this node reach the former source. If that is fenced by hand or gone for good, delete source-to-fence in the data directory.");
+            "Let this node reach the former source. If that is fenced by hand or gone for good, delete source-to-fence in the data directory."),
+    CLOCK_SKEW(
+            false,
+            "Synchronize the clocks; no restart is needed. Until then, messages expire or fall due at the wrong time.");
 
     private static final String RENEW =
             "Replace its files; no restart is needed. If you have, look for \"cannot reload\" in the node's log.";

@@ -20,6 +20,7 @@ import io.corduroy.server.cluster.Surroundings;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.disk.DiskWatch;
+import io.corduroy.server.health.Problem;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.GrowingPartitions;
 import io.corduroy.server.link.LinkContext;
@@ -35,7 +36,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -192,6 +195,13 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
     /** The health of the cluster as this process sees it; empty while it starts. */
     Optional<ClusterHealth> health() {
         return Optional.ofNullable(node).map(Cluster::health);
+    }
+
+    /** Does what the server's health thread does, and returns the problems that this node lists. */
+    List<Problem> pollHealth() {
+        Cluster joined = Objects.requireNonNull(node);
+        whenAwake(() -> joined.share(List.of()));
+        return joined.problems(Set.of());
     }
 
     List<WatchedPartition> partitions() {

@@ -68,6 +68,11 @@ public final class SimulatedNetwork {
         }
     }
 
+    /** Resets every link, which both of its sides notice at once. */
+    public void resetLinks() {
+        List.copyOf(links).forEach(SimulatedLink::reset);
+    }
+
     /** Starts to connect; the end is notified of success or failure. */
     public SimulatedLink.Side connect(String address, LinkEnd end) {
         SimulatedLink link = new SimulatedLink(world, conditions, codec, asObjects, ++connected, address, end);
