@@ -113,6 +113,39 @@ class SenderIdTest {
         assertThat(partition.depth(queue)).isEqualTo(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void oneUsersIdDoesNotDropAnotherUsersMessage(boolean persistent) {
+        for (String user : List.of("", "ada", "bob", "ada", "bob", "")) {
+            sendAs(partition, user, persistent);
+        }
+
+        assertThat(partition.depth(queue)).isEqualTo(3);
+    }
+
+    @Test
+    void aResendIsRecognizedAcrossTheUpgradeToLevel6() {
+        TestPartition old = TestPartition.atLevel(ClusterLevel.L5);
+        sendAs(old, "ada", true);
+        old.level = ClusterLevel.L6;
+        old.crash();
+
+        assertThat(old.depth(sendAs(old, "ada", true))).isEqualTo(1);
+    }
+
+    /** Sends on a new connection, and returns the queue. */
+    private static int sendAs(TestPartition to, String user, boolean persistent) {
+        TestClient sender = new TestClient(to);
+        sender.user = user;
+        sender.attach();
+        int orders = sender.open(TestClient.ORDERS);
+        long from = sender.producer(1);
+        sender.tell(sender.message(
+                from, sender.nextSequence(from), orders, 0, persistent, 4, MessageEncoder.encode(message(ID, true))));
+        to.settle();
+        return orders;
+    }
+
     @Test
     void anIdThatIsEmptyOrNotMarkedDropsNothing() {
         send(queue, message(ID, false), message(ID, false), message("", true), message("", true));

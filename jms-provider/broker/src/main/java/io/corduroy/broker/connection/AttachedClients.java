@@ -285,6 +285,9 @@ public final class AttachedClients {
         client.hasStaleSequences |=
                 !WireFeature.RESTORES.isIn(client.link.protocolVersion()) && state.isFromAnotherLog(command.client());
         Client promised = durable == null ? appendAttachment(client) : null;
+        if (promised != null) {
+            promised.promiseUser(client.info.user());
+        }
         if (Feature.AUTHORIZATION.isAt(journal.level())
                 && !client.info.user().equals(durable == null ? "" : durable.user())) {
             journal.appendLingering(journal.write.clientOwner(client.instance, client.info.user()));

@@ -53,7 +53,8 @@ public enum Feature {
     STORED_LOGINS(5, "storing users in the cluster"),
     BRANCHES_BY_USER(5, "keeping the gateway's open XA branches apart by user"),
     QUOTED_SELECTOR_NAMES(5, "a stored selector with quoted names or a prefix such as hyphenated_props:"),
-    CLOCK_COMPARISON(6, "comparing the clocks of the nodes");
+    CLOCK_COMPARISON(6, "comparing the clocks of the nodes"),
+    RESENDS_BY_USER(6, "keeping the resend IDs of users apart");
 
     private final int since;
     private final String description;

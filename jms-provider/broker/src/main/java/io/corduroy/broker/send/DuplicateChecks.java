@@ -46,11 +46,13 @@ final class DuplicateChecks {
     }
 
     /** Whether the destination has had this ID, which is from {@link #duplicateIdOf} or else {@link #resendIdOf}. */
-    boolean isKnown(SendKind kind, Destination destination, String id, boolean isDuplicateId) {
+    boolean isKnown(SendKind kind, Destination destination, String user, String id, boolean isDuplicateId) {
         if (kind == SendKind.RELAYED) {
             return false; // the commit drops a relayed duplicate, without failing the rest of its batch
         }
-        return isDuplicateId ? state.isDuplicate(destination, DuplicateId.of(id)) : state.isResent(destination, id);
+        return isDuplicateId
+                ? state.isDuplicate(destination, DuplicateId.of(id))
+                : state.isResent(destination, user, id);
     }
 
     private boolean isOrdered(Send send, @Nullable Destination destination) {

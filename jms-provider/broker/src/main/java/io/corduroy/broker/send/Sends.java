@@ -258,7 +258,7 @@ public final class Sends {
         String duplicateId = DuplicateChecks.duplicateIdOf(send, kind, destination);
         boolean hasDuplicateId = duplicateId != null;
         String id = hasDuplicateId ? duplicateId : DuplicateChecks.resendIdOf(send, foreign);
-        if (id != null && duplicates.isKnown(kind, destination, id, hasDuplicateId)) {
+        if (id != null && duplicates.isKnown(kind, destination, client.info.user(), id, hasDuplicateId)) {
             onDuplicate(client, progress, send, destination, id);
             return;
         }

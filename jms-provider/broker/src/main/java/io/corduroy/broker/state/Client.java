@@ -11,6 +11,9 @@ public final class Client {
     private final boolean resumable;
     private final String clientId;
     String user = "";
+    /** Stands in on the leader until the record of the user is applied, which transient messages do not wait for. */
+    private String promisedUser = "";
+
     final NumberMap<Producer> producersBySession = new NumberMap<>();
     final NumberMap<Producer> promisedBySession = new NumberMap<>();
     final NumberMap<Outcome> outcomesBySession = new NumberMap<>();
@@ -123,5 +126,13 @@ public final class Client {
     /** The user who owns it; empty if none is recorded. */
     public String user() {
         return user;
+    }
+
+    public void promiseUser(String name) {
+        promisedUser = name;
+    }
+
+    String sendingUser() {
+        return user.isEmpty() ? promisedUser : user;
     }
 }

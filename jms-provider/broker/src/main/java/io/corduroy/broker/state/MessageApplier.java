@@ -127,19 +127,19 @@ final class MessageApplier {
         return name == null ? null : DuplicateId.of(name);
     }
 
-    private boolean isResent(Destination destination, int lane) {
+    private boolean isResent(Destination destination, int lane, Client sender) {
         ForeignHeader header = message.foreignHeader().orElse(null);
         return header != null
                 && header.detectsResends()
                 && destination.settings().duplicateIds() > 0
                 && !message.origin().isElsewhere()
-                && !duplicates.resends.accept(destination, lane, header.messageId());
+                && !duplicates.resends.accept(destination, lane, sender.sendingUser(), header.messageId());
     }
 
     /** Enqueues or schedules the current message, unless it is a duplicate. */
     private void arrive(Destination destination, int lane, long position, int index, Client sender, long logId) {
         DuplicateId id = duplicateId();
-        if (id == null ? isResent(destination, lane) : !duplicates.accept(destination, lane, id)) {
+        if (id == null ? isResent(destination, lane, sender) : !duplicates.accept(destination, lane, id)) {
             return;
         }
         int recordBytes = message.recordBytes();

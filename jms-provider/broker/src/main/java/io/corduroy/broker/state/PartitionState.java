@@ -303,6 +303,9 @@ public final class PartitionState {
         }
         level = Math.max(level, newLevel);
         lanes.view.atLevel(level);
+        if (Feature.RESENDS_BY_USER.isAt(level)) {
+            duplicates.resends.keepByUser();
+        }
         if (Feature.WILDCARDS.isAt(level)) {
             lanes.routes.enable();
         }
@@ -537,7 +540,12 @@ public final class PartitionState {
 
     /** Whether a destination has recently received a message with this ID of the sender's own. */
     public boolean isResent(Destination destination, String messageId) {
-        return destination.settings().duplicateIds() > 0 && duplicates.resends.isKnown(destination, messageId);
+        return isResent(destination, "", messageId);
+    }
+
+    /** The same for a sender that has logged in. */
+    public boolean isResent(Destination destination, String user, String messageId) {
+        return destination.settings().duplicateIds() > 0 && duplicates.resends.isKnown(destination, user, messageId);
     }
 
     /** How many duplicate IDs all destinations remember. */
