@@ -26,6 +26,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -335,6 +337,25 @@ public record ClusterImage(
     /** This image with leaders that its log does not record yet. */
     public ClusterImage withLeaders(Collection<Leads> leaders) {
         return with(List.copyOf(leaders), position);
+    }
+
+    /**
+     * This image as a node sees the cluster itself, while no controller records who is online and who leads.
+     *
+     * @param serving the leader of a partition, if it has one
+     */
+    public ClusterImage asObserved(IntPredicate isOnline, Function<Partition, Optional<Leads>> serving) {
+        TreeMap<Integer, Node> seen = new TreeMap<>(nodes);
+        seen.replaceAll((number, node) -> Builder.with(node, isOnline.test(number), node.draining, node.leaving));
+        TreeMap<Integer, Partition> led = new TreeMap<>(partitions);
+        led.replaceAll(
+                (number, each) -> serving.apply(each).map(each::ledBy).orElseGet(() -> each.without(each.leader)));
+        return new ClusterImage(position, id, seen, left, led, rebalancing, releases, settings, zones);
+    }
+
+    /** This image with the removal of a node, whose own log ends before that record. */
+    public ClusterImage withRemoved(int node) {
+        return with(List.of(new NodeLeft(node)), position);
     }
 
     /** The records that rebuild this image from an empty one, for a checkpoint. */

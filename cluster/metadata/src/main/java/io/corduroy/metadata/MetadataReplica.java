@@ -136,11 +136,19 @@ public final class MetadataReplica {
     }
 
     /**
-     * The image of the whole log at startup, including uncommitted records. Use it only to find other nodes, since the
-     * configured ones may have left.
+     * The image of the whole log at startup, including uncommitted records. It serves to find other nodes and to
+     * inform an operator, never to decide anything.
      */
     public ClusterImage foundImage() {
         return foundImage;
+    }
+
+    /** The time of the newest batch that was found at startup and is not applied yet; 0 if there is none. */
+    public long foundTimeMs() {
+        return found.values().stream()
+                .mapToLong(RecordBatch::baseTimestampMs)
+                .max()
+                .orElse(0);
     }
 
     /** The image of the applied records. */

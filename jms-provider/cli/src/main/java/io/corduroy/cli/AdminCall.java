@@ -88,6 +88,9 @@ final class AdminCall implements Callable<Integer> {
                     : rows.stream().limit(Long.parseLong(limit.strip())).toList();
         }
         print(rows);
+        if (verb.needsNoQuorum() && StaleWarning.print(connection, spec)) {
+            ClusterCheck.failWithoutQuorum(spec);
+        }
         ClusterCheck.run(spec, rows, connection);
         return ExitCode.OK;
     }

@@ -58,10 +58,11 @@ final class ClusterCheck {
         }
     }
 
-    /** Replicas that are offline or out of sync always fail the check. */
+    /** A missing quorum and replicas that are offline or out of sync always fail the check. */
     private static List<String> ignorable() {
         return Stream.of(ProblemKind.values())
                 .filter(kind -> kind != ProblemKind.PARTITION_OFFLINE && kind != ProblemKind.OUT_OF_SYNC)
+                .filter(kind -> kind != ProblemKind.NO_QUORUM && kind != ProblemKind.NODE_REMOVED)
                 .map(ProblemKind::key)
                 .toList();
     }
@@ -69,6 +70,14 @@ final class ClusterCheck {
     private static List<String> ignored(CommandSpec command) {
         String keys = command.commandLine().getParseResult().matchedOptionValue(IGNORE, "");
         return keys.isEmpty() ? List.of() : List.of(keys.split(",", -1));
+    }
+
+    /** Fails the check, if the command asks for it, as if no node had responded. */
+    static void failWithoutQuorum(CommandSpec command) {
+        if (isSet(command, OPTION)) {
+            throw new CommandFailure(
+                    ExitCode.UNREACHABLE, "no node in the URL has a quorum; see \"corduroy cluster problems\"");
+        }
     }
 
     /** If the command asks for the check, throws a {@link CommandFailure} unless its rows show a healthy cluster. */

@@ -2,6 +2,8 @@ package io.corduroy.cli;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.client.spi.InspectingFactory;
+import io.corduroy.server.health.Isolation;
 import jakarta.jms.JMSException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -33,6 +36,15 @@ final class ConnectionOptions {
     private final Map<String, String> environment = System.getenv();
 
     private boolean literalNames;
+    private boolean readOnly;
+
+    private static final class ReadingFactory extends CorduroyConnectionFactory implements InspectingFactory {
+        private static final long serialVersionUID = 1L;
+
+        ReadingFactory(String url) {
+            super(url);
+        }
+    }
 
     ConnectionOptions() {}
 
@@ -82,18 +94,20 @@ final class ConnectionOptions {
         }
     }
 
-    /** Like {@link #run}, for read-only commands: an embedded broker must not create its data directory. */
+    /** Like {@link #run}, for read-only commands: a node without a quorum may respond, and an embedded broker must not create its data directory. */
     int read(Work work) {
         Matcher embedded = EMBEDDED_DIRECTORY.matcher(url());
         if (embedded.matches() && Files.notExists(Path.of(embedded.group(1), "node"))) {
             throw new CommandFailure(ExitCode.NOT_FOUND, embedded.group(1) + " is not a Corduroy data directory");
         }
+        readOnly = true;
         return run(work);
     }
 
     private AdminConnection connect() {
         try {
-            CorduroyConnectionFactory factory = new CorduroyConnectionFactory(url());
+            CorduroyConnectionFactory factory =
+                    readOnly ? new ReadingFactory(url()) : new CorduroyConnectionFactory(url());
             if (literalNames) {
                 factory.setOption("routing", "false");
             }
@@ -127,6 +141,9 @@ final class ConnectionOptions {
     private static int exitCode(JMSException e) {
         if (String.valueOf(e.getMessage()).endsWith(BACKUP_EXISTS)) {
             return ExitCode.CONFLICT;
+        }
+        if (Stream.of(Isolation.NO_QUORUM, Isolation.REMOVED).anyMatch(String.valueOf(e.getMessage())::startsWith)) {
+            return ExitCode.UNREACHABLE;
         }
         return switch (String.valueOf(e.getErrorCode())) {
             case "DESTINATION_UNKNOWN", "SUBSCRIPTION_UNKNOWN" -> ExitCode.NOT_FOUND;

@@ -72,7 +72,7 @@ final class StreamRead extends Action.OnServer {
         if (count < 1) {
             throw new ParameterException(spec.commandLine(), "--count must be at least 1");
         }
-        return server.run(connection -> {
+        return server.read(connection -> {
             // A consumer would create a topic of a mistyped name.
             connection.administer(AdminVerb.STREAM_OFFSETS, Map.of(AdminArgument.NAME.key(), name));
             return read(connection);

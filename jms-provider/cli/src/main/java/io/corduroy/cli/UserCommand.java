@@ -269,6 +269,7 @@ final class UserCommand extends CommandGroup {
             }
             store.server().read(connection -> {
                 output.print(AdminVerb.USER_LIST.columns(), connection.administer(AdminVerb.USER_LIST, Map.of()), spec);
+                StaleWarning.print(connection, spec);
                 return ExitCode.OK;
             });
         }

@@ -40,6 +40,13 @@ record Commands(AdminService service) {
         return result.await(TIMEOUT);
     }
 
+    /** The same for a read that needs no quorum. */
+    void authorizeLocalRead(Caller caller, String operation, Function<Permissions, Optional<String>> rule) {
+        PendingResult<Permissions> result = new PendingResult<>();
+        service.authorizeLocalRead(caller, operation, rule, result);
+        result.await(TIMEOUT);
+    }
+
     Map<String, Object> run(Caller caller, AdminVerb verb, Map<String, ?> body, Map<String, String> parameters) {
         Fields query = new Fields(parameters, queryFields(verb));
         Paging paging = Paging.of(query, verb.columns());

@@ -28,7 +28,7 @@ record NodeListings(HttpService.Context context, Commands commands) {
     /** A row per node. One that does not respond leaves the others' rows intact. */
     Map<String, Object> resources(Caller caller, Map<String, ?> body) {
         new Fields(body, List.of());
-        commands.authorize(caller, "node.resources", user -> user.denial(Right.MONITOR));
+        commands.authorizeLocalRead(caller, "node.resources", user -> user.denial(Right.MONITOR));
         NodeQueries queries = context.node().administration().nodeQueries();
         Map<Integer, Boolean> online = queries.nodes()
                 .orTimeout(TIMEOUT_S, TimeUnit.SECONDS)

@@ -180,7 +180,13 @@ final class OpenApi {
     }
 
     private static Map<String, Object> rows(List<Fields.Field> columns) {
-        return objectOf("total", Map.of("type", "integer"), "rows", arrayOf(schema(columns, List.of())));
+        return objectOf(
+                "total",
+                Map.of("type", "integer"),
+                "rows",
+                arrayOf(schema(columns, List.of())),
+                "stale",
+                objectOf("age-ms", Map.of("type", "integer"), "message", STRING));
     }
 
     private static Map<String, Object> schema(List<Fields.Field> fields, List<String> required) {

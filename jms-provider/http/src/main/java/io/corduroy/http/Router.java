@@ -10,9 +10,11 @@ import io.corduroy.server.admin.AdminAuthorizer;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import io.corduroy.server.config.HttpSettings;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.health.Isolation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -147,8 +149,26 @@ final class Router implements AutoCloseable {
         }
         RequestGuard.checkSameOrigin(request);
         return call(request)
-                .thenApply(result ->
-                        result instanceof Response raw ? raw : Json.response(200, result, limits.bufferBytes()));
+                .thenApply(result -> result instanceof Response raw
+                        ? raw
+                        : Json.response(200, withAge(result), limits.bufferBytes()));
+    }
+
+    /** A node that is cut off says in each result how old its knowledge is. */
+    private Object withAge(Object result) {
+        Optional<Isolation> isolation = context.node().administration().isolation();
+        if (isolation.isEmpty() || !(result instanceof Map<?, ?> members)) {
+            return result;
+        }
+        Map<Object, Object> marked = new LinkedHashMap<>(members);
+        marked.put(
+                "stale",
+                Json.object(
+                        "age-ms",
+                        isolation.get().ageMs(),
+                        "message",
+                        isolation.get().detail()));
+        return marked;
     }
 
     private <T> CompletableFuture<T> asCaller(Request request, Executor threads, Function<Caller, T> work) {

@@ -752,6 +752,11 @@ public enum AdminVerb {
         return spec.effect != VerbSpec.Effect.CHANGES;
     }
 
+    /** Whether it only reads what a node knows by itself, so that a node without a quorum responds to it. */
+    public boolean needsNoQuorum() {
+        return isReadOnly() && (isOfCluster() || isOfAccessRules() || isOfUsers() || this == NODE_LOG_LEVELS);
+    }
+
     /** Whether it lists all objects of a kind, so that its result may be long. */
     public boolean isList() {
         return spec.effect == VerbSpec.Effect.LISTS;

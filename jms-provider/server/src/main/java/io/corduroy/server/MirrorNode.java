@@ -125,11 +125,13 @@ public final class MirrorNode implements AutoCloseable {
     public Optional<Takeover> run(Source source, Runnable whenRunning) throws IOException, InterruptedException {
         ServerPreflight.requireUsable(config);
         Authenticator authenticator = Authenticators.of(config);
+        StoredUsersGuard guard = new StoredUsersGuard(config, authenticator, store::policy);
         ServerPreflight.obstacle(config)
                 .ifPresent(why -> LOG.warn("the mirror could not become a server now: {}", why));
         if (!source.user().isEmpty() && !Authenticators.isEnabled(config)) {
             LOG.warn(
-                    "the mirror logs in to its source, but has no login settings: as a server, it would treat every client as anonymous");
+                    "the mirror logs in to its source, but has no login settings: as a server, it would treat every client as anonymous,"
+                            + " or refuse to start if the source stores users");
         }
         StoredCut before = store.stored();
         if (!before.exists() || !storage.list().contains(StoredSource.CURRENT)) {
@@ -156,7 +158,8 @@ public final class MirrorNode implements AutoCloseable {
             whenRunning.run();
             outcome = stopping
                     ? MirrorRunner.Outcome.STOPPED
-                    : running.run(afterEvent, () -> ServerPreflight.obstacle(config));
+                    : running.run(
+                            afterEvent, () -> ServerPreflight.obstacle(config).or(guard::objection));
         }
         if (outcome == MirrorRunner.Outcome.STOPPED) {
             return Optional.empty();

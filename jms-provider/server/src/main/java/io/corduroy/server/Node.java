@@ -17,10 +17,12 @@ import io.corduroy.server.admin.StartupImport;
 import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.PeerPort;
 import io.corduroy.server.cluster.Topology;
+import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.LoginSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.health.Isolation;
 import io.corduroy.server.heap.Heap;
 import io.corduroy.server.heap.Share;
 import io.corduroy.server.link.FrontDoor;
@@ -60,6 +62,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -110,8 +113,7 @@ public final class Node implements AutoCloseable {
     private boolean listening;
     private boolean closed;
 
-    private Node(
-            Closeables resources, NodeLoops loops, NodePartitions host, NodeMode mode, Authenticator authenticator) {
+    private Node(Closeables resources, NodeLoops loops, NodePartitions host, NodeMode mode, Authenticator configured) {
         this.resources = resources;
         this.host = host;
         this.mode = mode;
@@ -121,10 +123,16 @@ public final class Node implements AutoCloseable {
         this.clientBuffers = HeapShares.clientBuffers(heap, pool);
         this.listeners = new NodeListeners(
                 config, host.node(), mode.topology(), host.runners()::size, HeapShares.clientBuffers(heap, pool));
-        this.authenticator = authenticator;
+        NodeAccess access = host.neighbours().access();
+        StoredUsersGuard guard = new StoredUsersGuard(
+                config, configured, () -> access.lastKnown().orElseGet(access::policy));
+        guard.objection().ifPresent(why -> {
+            throw new ConfigException(why);
+        });
+        this.authenticator = guard.authenticator(this::learnPolicy);
         this.watchdog =
                 resources.own("the watchdog", LoopWatchdog.start(loops.all(), config.get(Settings.NODE_STALL_TIMEOUT)));
-        this.health = new NodeHealth(host, mode, watchdog, listeners);
+        this.health = new NodeHealth(host, mode, watchdog, listeners, guard);
         this.loops = loops;
         this.partitions = host.runners();
         this.codec = ProtocolCodec.ofServer(NodeLogs.maxFrameBytes(config), HeapShares.maxRanges(heap));
@@ -145,7 +153,7 @@ public final class Node implements AutoCloseable {
         this.acceptor = new FrontDoor(context, config.get(Settings.LISTEN_MAX_CONNECTIONS), heap);
         this.userLinks = new UserLinks(host.node(), acceptor, authenticator);
         this.internalClients = mode.connect(acceptor, partitions.get(0).loop());
-        NodeAccess access = host.neighbours().access();
+
         access.exempt(config.get(LoginSettings.SUPERUSERS));
         acceptor.limitWith(access);
         acceptor.serveMirrors(new MirrorGateway(
@@ -263,6 +271,15 @@ public final class Node implements AutoCloseable {
             resources.close();
             throw e;
         }
+    }
+
+    /** A node learns the policy from its replicas. One that has none in sync asks a leader, if there is one. */
+    private CompletionStage<?> learnPolicy() {
+        boolean mustAsk = !logins.isKnown()
+                && mode.health()
+                        .filter(cluster -> cluster.servesWithout(host.node()))
+                        .isPresent();
+        return mustAsk ? logins.refresh() : CompletableFuture.completedFuture(true);
     }
 
     /** Nodes, leaders and replicas as this node knows them. */
@@ -412,6 +429,7 @@ public final class Node implements AutoCloseable {
         Stalls stalls = host.neighbours().stalls();
         stalls.watchCollections(); // not at the start, which would then load more classes
         int maxDestinations = config.get(Settings.METRICS_MAX_DESTINATIONS);
+        long staleMs = administration.isolation().map(Isolation::ageMs).orElse(0L);
         return partitionSnapshots()
                 .thenApply(own -> new NodeSnapshot(
                         acceptor.connections(),
@@ -422,7 +440,7 @@ public final class Node implements AutoCloseable {
                         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNs),
                         own,
                         clusterHealth()
-                                .map(ClusterHealth::availability)
+                                .map(cluster -> cluster.availability().withStaleMs(staleMs))
                                 .orElseGet(() -> Availability.ofStandalone(own)),
                         kafkaAddress().isEmpty() ? List.of() : groupLags.sample(maxDestinations),
                         certificates,
@@ -431,12 +449,15 @@ public final class Node implements AutoCloseable {
                         new NodeSnapshot.Extras(stalls.snapshot(System.nanoTime()))));
     }
 
-    /** A partition without a local replica has no snapshot. */
+    /** A partition without a local replica has no snapshot. Nor has one that lacks the quorum to apply its log. */
     private CompletableFuture<List<PartitionSnapshot>> partitionSnapshots() {
         int maxDestinations = config.get(Settings.METRICS_MAX_DESTINATIONS);
+        boolean isolated = administration.isolation().isPresent();
         List<CompletableFuture<Optional<PartitionSnapshot>>> looking = partitions.stream()
-                .map(partition ->
-                        partition.snapshot(maxDestinations).handle((taken, failure) -> Optional.ofNullable(taken)))
+                .map(partition -> partition
+                        .snapshot(maxDestinations)
+                        .handle((taken, failure) -> Optional.ofNullable(taken)
+                                .filter(each -> !isolated || each.failed() || !partition.isOfCheckpoint(each))))
                 .toList();
         return CompletableFuture.allOf(looking.toArray(CompletableFuture<?>[]::new))
                 .thenApply(all ->

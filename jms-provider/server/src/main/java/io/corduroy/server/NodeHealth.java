@@ -43,6 +43,7 @@ final class NodeHealth implements AutoCloseable {
     private final NodeMode mode;
     private final LoopWatchdog watchdog;
     private final NodeListeners listeners;
+    private final StoredUsersGuard guard;
     private final ProblemLog log = new ProblemLog(LOG::warn, LOG::info); // guarded by this
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicBoolean measuring = new AtomicBoolean();
@@ -50,11 +51,17 @@ final class NodeHealth implements AutoCloseable {
     private volatile FileCondition files = FileCondition.UNKNOWN;
     private volatile Supplier<Map<String, Validity>> certificates = Map::of;
 
-    NodeHealth(NodePartitions host, NodeMode mode, LoopWatchdog watchdog, NodeListeners listeners) {
+    NodeHealth(
+            NodePartitions host,
+            NodeMode mode,
+            LoopWatchdog watchdog,
+            NodeListeners listeners,
+            StoredUsersGuard guard) {
         this.host = host;
         this.mode = mode;
         this.watchdog = watchdog;
         this.listeners = listeners;
+        this.guard = guard;
     }
 
     void start() {
@@ -79,6 +86,7 @@ final class NodeHealth implements AutoCloseable {
                 .filter(problem -> problem.kind().failsReadiness())
                 .map(Problem::detail)
                 .findFirst()
+                .or(guard::objection)
                 .or(mode::notReady);
     }
 

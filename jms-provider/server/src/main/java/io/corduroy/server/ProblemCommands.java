@@ -3,6 +3,7 @@ package io.corduroy.server;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.server.health.Isolation;
 import io.corduroy.server.health.Problem;
 import io.corduroy.server.link.LinkContext.ClusterDoor;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -30,6 +32,11 @@ record ProblemCommands(ClusterDoor others, Supplier<List<Problem>> problems) imp
     @Override
     public int level() {
         return others.level();
+    }
+
+    @Override
+    public Optional<Isolation> isolation() {
+        return others.isolation();
     }
 
     private List<Map<String, String>> withProblems(List<Map<String, String>> nodes) {

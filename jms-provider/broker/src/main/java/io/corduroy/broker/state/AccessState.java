@@ -3,14 +3,17 @@ package io.corduroy.broker.state;
 import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.record.BranchFields;
 import io.corduroy.broker.record.MalformedRecordException;
+import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.kafka.UserShares;
+import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.SubscriptionSpec;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /** This partition's copy of the access policy, and which users own its clients, subscriptions and XA branches. */
 public final class AccessState {
@@ -26,6 +29,17 @@ public final class AccessState {
         return user.isEmpty() ? UserShares.ANONYMOUS : DuplicateId.of(user).high();
     }
 
+    /** The last policy in a batch that need not be applied or committed; empty if it has none. */
+    public static Optional<AccessPolicy> policyIn(RecordBatch batch) {
+        for (int i = batch.recordCount() - 1; i >= 0; i--) {
+            ByteBuffer record = batch.record(i);
+            if (record.hasRemaining() && record.get() == RecordType.ACCESS_POLICY) {
+                return Optional.of(readPolicy(record));
+            }
+        }
+        return Optional.empty();
+    }
+
     /** The newest applied policy. */
     public AccessPolicy policy() {
         return policy;
@@ -38,8 +52,12 @@ public final class AccessState {
     // Records and checkpoint items have the same bodies.
 
     void applyPolicy(ByteBuffer in) {
+        policy = readPolicy(in);
+    }
+
+    private static AccessPolicy readPolicy(ByteBuffer in) {
         try {
-            policy = AccessPolicy.parse(Varints.get(in), Varints.getString(in));
+            return AccessPolicy.parse(Varints.get(in), Varints.getString(in));
         } catch (IllegalArgumentException e) {
             throw new MalformedRecordException(String.valueOf(e.getMessage()));
         }

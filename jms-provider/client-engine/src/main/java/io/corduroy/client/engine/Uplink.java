@@ -2,6 +2,7 @@ package io.corduroy.client.engine;
 
 import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.Inspection;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.codec.FrameCheck;
@@ -142,7 +143,8 @@ final class Uplink {
                 config.password(),
                 config.heartbeatMs(),
                 config.resumable(),
-                config.product());
+                // An inspection settles for a node without a quorum only at its start, after trying every address.
+                rounds == 0 || everReady ? Inspection.unmark(config.product()) : config.product());
     }
 
     void onWelcome() {

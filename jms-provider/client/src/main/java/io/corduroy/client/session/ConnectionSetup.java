@@ -11,10 +11,12 @@ import io.corduroy.client.link.LinkConnector;
 import io.corduroy.client.message.ObjectAllowList;
 import io.corduroy.client.oauth.TokenCache;
 import io.corduroy.client.spi.ConnectionRequest;
+import io.corduroy.client.spi.InspectingFactory;
 import io.corduroy.client.spi.MessagingDomain;
 import io.corduroy.client.spi.TemporaryFactory;
 import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.Inspection;
 import jakarta.jms.JMSException;
 import java.util.UUID;
 import java.util.function.Function;
@@ -82,7 +84,9 @@ public record ConnectionSetup(
                 password,
                 options.heartbeatMs(),
                 connector.isRemote(),
-                CorduroyMetaData.product(),
+                request.factory() instanceof InspectingFactory
+                        ? Inspection.mark(CorduroyMetaData.product())
+                        : CorduroyMetaData.product(),
                 options.connectAttempts(),
                 connector.isRemote() ? options.reconnectTimeoutMs() : 0,
                 FIRST_BACKOFF_MS,

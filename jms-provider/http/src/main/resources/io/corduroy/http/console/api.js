@@ -16,6 +16,7 @@ async function request(path, options, asBlob) {
     });
   }
   const result = await response.json().catch(() => ({message: `${response.status} ${response.statusText}`}));
+  if (response.ok && options) dispatchEvent(new CustomEvent('staleness', {detail: result.stale}));
   if (response.ok) return result;
   if (response.status === 401 && !path.startsWith('session/')) dispatchEvent(new Event('session-ended'));
   throw Object.assign(new Error(result.message), {status: response.status});

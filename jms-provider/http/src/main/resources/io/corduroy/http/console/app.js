@@ -19,6 +19,7 @@ const find = selector => document.querySelector(selector);
 const heading = title => h('h1', {tabindex: -1}, title);
 let parts = [];
 let signedIn = false;
+const staleNotice = h('p', {class: 'error'});
 
 /** Expensive requests are repeated less often, so that an open console puts little load on the broker. */
 async function poll(part, first) {
@@ -49,7 +50,7 @@ async function showPage() {
     item.ariaCurrent = item.hash === `#${page.section ?? name}` ? 'page' : null;
   });
   const buttons = h('div', {class: 'bar'}, page.buttons);
-  show(page.title, h('div', {class: 'bar'}, heading(page.title), buttons), ...parts.map(part => part.element));
+  show(page.title, h('div', {class: 'bar'}, heading(page.title), buttons), staleNotice, ...parts.map(part => part.element));
   parts.forEach(part => poll(part, true));
 }
 
@@ -89,6 +90,11 @@ async function signOut() {
 }
 
 addEventListener('hashchange', showPage);
+addEventListener('staleness', ({detail}) => {
+  staleNotice.textContent = detail ? `${detail.message.replace(/^./, first => first.toUpperCase())}.` : '';
+});
+// On some pages every request fails without a quorum, and the age in the notice must still advance.
+setInterval(() => signedIn && staleNotice.textContent && call('cluster/moves').catch(() => {}), MIN_POLL_MS);
 addEventListener('data-changed', () => parts.forEach(part => part.refresh?.()));
 addEventListener('session-ended', () => signedIn && showSignIn('Your session has ended.'));
 find('#skip').addEventListener('click', () => find('h1').focus());

@@ -15,6 +15,10 @@ public final class NodeAccess {
     private final Map<String, Usage> usages = new HashMap<>();
     private volatile List<String> superusers = List.of();
     private volatile AccessPolicy policy = AccessPolicy.NONE;
+    /** The newest policy in the logs as they were opened. It may never be committed, so it counts only until a leader responds. */
+    private volatile Optional<AccessPolicy> found = Optional.empty();
+
+    private volatile boolean confirmed;
 
     /** Shared by the connections of a user. */
     static final class Usage {
@@ -53,6 +57,24 @@ public final class NodeAccess {
                 policy = applied.version() > policy.version() ? applied : policy;
             }
         }
+    }
+
+    /** Notes a policy that a replica has on its disk. */
+    public synchronized void onFound(AccessPolicy stored) {
+        found = found.filter(earlier -> earlier.version() >= stored.version()).or(() -> Optional.of(stored));
+    }
+
+    /** Notes the policy that a leader has supplied. */
+    public void onConfirmed(AccessPolicy current) {
+        offer(current);
+        confirmed = true;
+    }
+
+    /** The best that this node has without a leader; empty if it has no replica and no leader has responded since its start. */
+    public Optional<AccessPolicy> lastKnown() {
+        return confirmed
+                ? Optional.of(policy)
+                : found.map(stored -> stored.version() > policy.version() ? stored : policy);
     }
 
     /** Counts a connection until its quota is released; empty if the user has reached the limit. */

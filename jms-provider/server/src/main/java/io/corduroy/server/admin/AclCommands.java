@@ -14,15 +14,17 @@ import java.util.Map;
 /** Runs the {@code acl} verbs for an authorized caller. */
 record AclCommands(PolicySource policies, InternalClients clients, AdminWorker worker) {
     void run(AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        policies.current(worker.completion(
-                policy -> {
-                    switch (request.verb()) {
-                        case ACL_LIST -> completion.onDone(policy.rows());
-                        case ACL_STATUS -> completion.onDone(policy.status());
-                        default -> change(policies.subjectOf(caller), policy, request, completion);
-                    }
-                },
-                completion::onFailed));
+        policies.find(
+                request.verb().needsNoQuorum(),
+                worker.completion(
+                        policy -> {
+                            switch (request.verb()) {
+                                case ACL_LIST -> completion.onDone(policy.rows());
+                                case ACL_STATUS -> completion.onDone(policy.status());
+                                default -> change(policies.subjectOf(caller), policy, request, completion);
+                            }
+                        },
+                        completion::onFailed));
     }
 
     private void change(

@@ -15,7 +15,9 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.Inspection;
 import io.corduroy.protocol.VerbSpec;
+import io.corduroy.server.health.Isolation;
 import io.corduroy.server.heap.Heap;
 import io.corduroy.server.heap.Share;
 import io.corduroy.server.link.AdminEndpoint;
@@ -84,11 +86,43 @@ public final class AdminService implements AdminEndpoint {
 
     @Override
     public void execute(ClientLogin client, AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        execute(callerOf(client), request, completion);
+        if (Inspection.isMarked(client.product())) {
+            executeForOperator(callerOf(client), request, completion);
+        } else {
+            execute(callerOf(client), request, completion);
+        }
     }
 
     /** Authorizes a request and carries it out. The completion runs on an event loop or a shared thread, and must not block. */
     public void execute(
+            AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        if (caller.source() == AdminAuthorizer.Source.HTTP || caller.source() == AdminAuthorizer.Source.JMX) {
+            executeForOperator(caller, request, completion);
+        } else {
+            admit(caller, request, completion);
+        }
+    }
+
+    /** Present while this node is cut off from its cluster. */
+    public Optional<Isolation> isolation() {
+        return cluster.isolation();
+    }
+
+    /** An application waits for a quorum to return. An operator is told at once that there is none. */
+    private void executeForOperator(
+            AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        if (request.verb().needsNoQuorum()) {
+            admit(caller, request, completion);
+        } else if (request.verb().isReadOnly()) {
+            new IsolationWatch<>(clients, Optional::empty, completion).run(watched -> admit(caller, request, watched));
+        } else {
+            isolation()
+                    .map(IsolationWatch::refusal)
+                    .ifPresentOrElse(completion::onFailed, () -> admit(caller, request, completion));
+        }
+    }
+
+    private void admit(
             AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
         admission.run(caller.user(), request, completion, admitted -> authorizeAndRun(caller, request, admitted));
     }
@@ -103,9 +137,10 @@ public final class AdminService implements AdminEndpoint {
                 || (request.verb().isOfCluster() && policies.isOfflineWithoutUsers())) {
             runAudited(caller, Permissions.ALL, request, completion);
         } else {
-            authorize(
+            check(
                     caller,
                     request.verb().key(),
+                    request.verb().needsNoQuorum(),
                     user -> VerbRules.denial(user, request),
                     completion.after(user -> runAudited(caller, user, request, completion)));
         }
@@ -123,12 +158,35 @@ public final class AdminService implements AdminEndpoint {
             String operation,
             Function<Permissions, Optional<String>> rule,
             Completion<Permissions> completion) {
+        if (caller.source() == AdminAuthorizer.Source.HTTP) {
+            new IsolationWatch<>(clients, Optional::empty, completion)
+                    .run(watched -> check(caller, operation, false, rule, watched));
+        } else {
+            check(caller, operation, false, rule, completion);
+        }
+    }
+
+    /** As {@link #authorize}, for a read of a node's own state. Without a quorum, the last known policy applies. */
+    public void authorizeLocalRead(
+            AdminAuthorizer.Caller caller,
+            String operation,
+            Function<Permissions, Optional<String>> rule,
+            Completion<Permissions> completion) {
+        check(caller, operation, true, rule, completion);
+    }
+
+    private void check(
+            AdminAuthorizer.Caller caller,
+            String operation,
+            boolean needsNoQuorum,
+            Function<Permissions, Optional<String>> rule,
+            Completion<Permissions> completion) {
         Subject subject = policies.subjectOf(caller);
         if (subject.superuser()) {
             completion.onDone(Permissions.ALL);
             return;
         }
-        policies.current(completion.after(policy -> {
+        policies.find(needsNoQuorum, completion.after(policy -> {
             Permissions user = policy.permissionsOf(subject);
             Optional<String> denial = rule.apply(user);
             if (denial.isEmpty()) {
@@ -203,11 +261,14 @@ public final class AdminService implements AdminEndpoint {
             Permissions user,
             AdminRequest request,
             Completion<List<Map<String, String>>> completion) {
+        // A node that has restarted without a quorum may not know the cluster level.
+        boolean available = clients.isAvailable()
+                || (request.verb().needsNoQuorum() && isolation().isPresent());
         if (request.verb().isOfUsers()) {
             new UserCommands(policies, logins, directory, worker).run(caller, request, completion);
-        } else if (request.verb().isOfAccessRules() && clients.isAvailable()) {
+        } else if (request.verb().isOfAccessRules() && available) {
             new AclCommands(policies, clients, worker).run(caller, request, completion);
-        } else if (request.verb().isOfCluster() || !clients.isAvailable()) {
+        } else if (request.verb().isOfCluster() || !available) {
             AdminEndpoint.askCluster(cluster, request, completion);
         } else if (request.verb() == AdminVerb.NODE_LOG_LEVELS || request.verb() == AdminVerb.NODE_SET_LOG_LEVEL) {
             logLevels.run(request, completion);

@@ -9,6 +9,7 @@ import io.corduroy.server.login.StoredLogins;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +39,16 @@ public final class ClusterLogins implements StoredLogins {
 
     @Override
     public AccessPolicy policy() {
-        return policies.node().policy();
+        return lastKnown().orElseGet(policies.node()::policy);
+    }
+
+    @Override
+    public boolean isLastKnown() {
+        return lastKnown().isPresent();
+    }
+
+    private Optional<AccessPolicy> lastKnown() {
+        return policies.clients().isolation().flatMap(why -> policies.node().lastKnown());
     }
 
     /** Below level 5 there is nothing to learn. Level 0 is itself unknown. */
@@ -94,7 +104,6 @@ public final class ClusterLogins implements StoredLogins {
         };
         policies.current(Completion.of(
                 policy -> {
-                    policies.node().offer(policy);
                     known = true;
                     end.run();
                 },

@@ -28,7 +28,7 @@ final class InternalClient extends EngineHost {
     private boolean open;
     private boolean ended;
 
-    InternalClient(int node, long id, Loop loop, Dialer dialer) {
+    InternalClient(int node, String product, long id, Loop loop, Dialer dialer) {
         super(
                 new EngineConfig(
                         ClientInstanceId.internal(id),
@@ -38,7 +38,7 @@ final class InternalClient extends EngineHost {
                         "",
                         0,
                         false,
-                        "node " + node,
+                        product,
                         1,
                         InternalClients.LEADER_WAIT_MS,
                         50,

@@ -12,8 +12,10 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.Inspection;
 import io.corduroy.protocol.operation.OperationCall;
 import io.corduroy.server.cluster.Cluster;
+import io.corduroy.server.health.Isolation;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.QueryHandlers;
 import io.corduroy.server.listener.LocalLink;
@@ -31,6 +33,7 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Runs the node's own clients: one per transfer, and shared ones for everything else. Any thread. */
 public final class InternalClients implements Forwarder {
@@ -47,6 +50,7 @@ public final class InternalClients implements Forwarder {
     private final Optional<Tunnels> tunnels;
     private final IntSupplier level;
     private BooleanSupplier caughtUp = () -> true;
+    private Supplier<Optional<Isolation>> isolation = Optional::empty;
     private IntPredicate hasOlderLeader = partition -> false;
     private final Map<Purpose, Shared> shared = new EnumMap<>(Purpose.class);
 
@@ -92,6 +96,7 @@ public final class InternalClients implements Forwarder {
     public InternalClients(int node, Loop loop, FrontDoor acceptor, LongSupplier ids, Cluster cluster) {
         this(node, loop, acceptor, ids, Optional.of(tunnels(loop, acceptor, cluster)), cluster::level);
         caughtUp = cluster::hasCaughtUp;
+        isolation = cluster::isolation;
         hasOlderLeader = partition -> cluster.hasLeaderBelowLevel(partition, ClusterLevel.L2);
     }
 
@@ -122,6 +127,11 @@ public final class InternalClients implements Forwarder {
     /** False while a starting node may have an outdated cluster level and outdated leaders. */
     boolean hasCaughtUp() {
         return caughtUp.getAsBoolean();
+    }
+
+    /** Present while this node is cut off from its cluster. */
+    Optional<Isolation> isolation() {
+        return isolation.get();
     }
 
     /** Runs a task after a delay, or fails the completion if the node is closed. */
@@ -262,12 +272,13 @@ public final class InternalClients implements Forwarder {
     }
 
     private InternalClient newClient() {
-        return newClient(node);
+        return newClient(node, "node " + node);
     }
 
-    private InternalClient newClient(int firstNode) {
+    private InternalClient newClient(int firstNode, String product) {
         return new InternalClient(
                 firstNode,
+                product,
                 ids.getAsLong(),
                 loop,
                 (to, client) -> to == node
@@ -289,7 +300,7 @@ public final class InternalClients implements Forwarder {
     void askNode(
             int target, String name, Map<String, String> arguments, Completion<List<Map<String, String>>> completion) {
         onLoop(completion, () -> {
-            InternalClient client = newClient(target);
+            InternalClient client = newClient(target, Inspection.mark("node " + target));
             Completion<List<Map<String, String>>> closing = after(client::end, completion);
             client.whenOpen(closing.after(open -> client.engine.admin(0, name, arguments, closing)));
         });

@@ -44,7 +44,19 @@ public record PolicySource(
     }
 
     void current(Completion<AccessPolicy> completion) {
-        askLocal(0, completion);
+        askLocal(0, completion.after(policy -> {
+            node.onConfirmed(policy);
+            completion.onDone(policy);
+        }));
+    }
+
+    /** The policy for a request: the current one, or the last known one if the request needs no quorum and there is none. */
+    void find(boolean needsNoQuorum, Completion<AccessPolicy> completion) {
+        if (needsNoQuorum) {
+            new IsolationWatch<>(clients, node::lastKnown, completion).run(this::current);
+        } else {
+            current(completion);
+        }
     }
 
     private void askLocal(int index, Completion<AccessPolicy> completion) {

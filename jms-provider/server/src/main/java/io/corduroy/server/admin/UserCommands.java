@@ -24,20 +24,22 @@ import java.util.TreeSet;
 record UserCommands(
         PolicySource policies, ClusterLogins logins, Optional<UserDirectory> directory, AdminWorker worker) {
     void run(AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        policies.current(worker.completion(
-                policy -> {
-                    Users ofFile = directory.map(UserDirectory::ofFile).orElse(Users.none());
-                    try {
-                        if (request.verb() == AdminVerb.USER_LIST) {
-                            completion.onDone(list(ofFile, policy));
-                        } else {
-                            change(caller, request, ofFile, policy, completion);
-                        }
-                    } catch (IllegalArgumentException e) {
-                        completion.onFailed(Failure.invalid(String.valueOf(e.getMessage())));
-                    }
-                },
-                completion::onFailed));
+        policies.find(
+                request.verb().needsNoQuorum(),
+                worker.completion(
+                        policy -> {
+                            Users ofFile = directory.map(UserDirectory::ofFile).orElse(Users.none());
+                            try {
+                                if (request.verb() == AdminVerb.USER_LIST) {
+                                    completion.onDone(list(ofFile, policy));
+                                } else {
+                                    change(caller, request, ofFile, policy, completion);
+                                }
+                            } catch (IllegalArgumentException e) {
+                                completion.onFailed(Failure.invalid(String.valueOf(e.getMessage())));
+                            }
+                        },
+                        completion::onFailed));
     }
 
     private List<Map<String, String>> list(Users ofFile, AccessPolicy policy) {

@@ -26,6 +26,7 @@ import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.health.ClockSkew;
+import io.corduroy.server.health.Isolation;
 import io.corduroy.server.health.PeerProblems;
 import io.corduroy.server.health.Problem;
 import io.corduroy.server.link.LinkContext.ClusterDoor;
@@ -84,6 +85,9 @@ public final class Cluster implements AutoCloseable {
     private final MetadataPartition zero;
     private final FormerMembership formerMembership;
     private final ClusterAdmin desk;
+    /** The metadata on the disk at the start, committed or not. */
+    private final ClusterImage found;
+
     private final MissedLeaders missedLeaders = new MissedLeaders();
     private final ClusterGrowth growth;
     private final RemoteBackupLogs distantLogs;
@@ -175,7 +179,8 @@ public final class Cluster implements AutoCloseable {
         neighbours.fence().shareWith(() -> peers.noteAll(FENCED, ByteBuffer.allocate(0)));
         ScrubBudget budget = new ScrubBudget(
                 config.get(Settings.CLUSTER_SCRUB_RATE), config.get(Settings.CLUSTER_SCRUB_INTERVAL), loop.nowNs());
-        monitor = new ReplicaMonitor(node, peers, budget, loop, () -> image, this::metadataLeader);
+        QuorumContact contact = new QuorumContact(node, around.nowMs(), loop.nowNs());
+        monitor = new ReplicaMonitor(node, peers, budget, contact, loop, () -> image, this::metadataLeader);
         zero = new MetadataPartition(
                 node,
                 zone,
@@ -190,7 +195,7 @@ public final class Cluster implements AutoCloseable {
                 around,
                 this::report,
                 this::onImage);
-        ClusterImage found = zero.found();
+        found = zero.found();
         formerMembership = new FormerMembership(node, incarnation, found);
         growth = new ClusterGrowth(runners, neighbours, disks, host, zero::propose);
         desk = new ClusterAdmin(
@@ -269,6 +274,7 @@ public final class Cluster implements AutoCloseable {
 
         @Override
         public void onNote(int from, int subject, ByteBuffer text) {
+            monitor.contact.onHeard(from, nowNs());
             if (subject == MetadataPartition.REPORT) {
                 zero.onReport(from, Report.decode(text));
             } else if (subject == MetadataPartition.PROPOSAL) {
@@ -280,9 +286,9 @@ public final class Cluster implements AutoCloseable {
             } else if (subject == FENCED) {
                 neighbours.fence().onNotice(runners.get(0).loop());
             } else if (subject == PeerProblems.SUBJECT) {
-                peerProblems.onNote(from, text, runners.get(0).loop().nowNs());
+                peerProblems.onNote(from, text, nowNs());
             } else if (subject == ClockSkew.SUBJECT) {
-                skew.onNote(from, text, around.nowMs(), runners.get(0).loop().nowNs());
+                skew.onNote(from, text, around.nowMs(), nowNs());
             } else if (subject == RemoteBackupLogs.REQUEST) {
                 distantLogs.onRequest(from, text);
             } else if (subject == RemoteBackupLogs.RESPONSE) {
@@ -301,6 +307,7 @@ public final class Cluster implements AutoCloseable {
         @Override
         public void onDecommissioned() {
             zero.onDecommissioned();
+            desk.onImage(image.withRemoved(node));
         }
 
         @Override
@@ -445,13 +452,32 @@ public final class Cluster implements AutoCloseable {
         return zero.leader();
     }
 
+    private long nowNs() {
+        return runners.get(0).loop().nowNs();
+    }
+
+    /** Present if the cluster has formed, and this node is cut off from it. Does not block. */
+    public Optional<Isolation> isolation() {
+        return monitor.contact
+                .isolation(zero.voters(), nowNs())
+                .filter(why -> why.isRemoved() || (zero.leader() < 0 && (image.id() != 0 || found.id() != 0)));
+    }
+
+    /** The metadata for operators. Without a quorum the log records no failure, and a restarted node applies none of it. */
+    private ClusterImage observed() {
+        return isolation().isEmpty()
+                ? image
+                : monitor.observe(hasCaughtUp() || image.position() >= found.position() ? image : found);
+    }
+
     /** Offline and under-replicated partitions and the lag of each replica. Does not block, and needs no quorum. */
     public ClusterHealth health() {
+        ClusterImage known = observed();
         return ClusterHealth.of(
                 IntStream.rangeClosed(MetadataPartition.NUMBER, runners.size())
-                        .mapToObj(monitor::health)
+                        .mapToObj(number -> monitor.health(number, known))
                         .toList(),
-                image.zones(),
+                known.zones(),
                 zero.voters());
     }
 
@@ -461,8 +487,14 @@ public final class Cluster implements AutoCloseable {
      * @param configured the nodes in {@code cluster.nodes}
      */
     public List<Problem> problems(Set<Integer> configured) {
-        List<Problem> problems = new ArrayList<>(ReplicaProblems.of(node, configured, image, health()));
-        long nowNs = runners.get(0).loop().nowNs();
+        List<Problem> problems = new ArrayList<>();
+        Optional<Isolation> isolation = isolation();
+        isolation.ifPresent(why -> problems.add(new Problem(node, why.kind(), why.detail())));
+        if (isolation.filter(Isolation::isRemoved).isPresent()) {
+            return problems;
+        }
+        problems.addAll(ReplicaProblems.of(node, configured, observed(), health()));
+        long nowNs = nowNs();
         image.nodes().keySet().forEach(other -> problems.addAll(peerProblems.of(other, nowNs)));
         skew.problem(node, nowNs).ifPresent(problems::add);
         return problems;
@@ -492,7 +524,7 @@ public final class Cluster implements AutoCloseable {
 
     /** The handler of cluster administration commands. */
     public ClusterDoor desk() {
-        return desk;
+        return new IsolatedCommands(node, desk, this::isolation, this::observed);
     }
 
     /** The cluster level as far as this node knows it; 0 before the cluster has formed. */
@@ -559,6 +591,10 @@ public final class Cluster implements AutoCloseable {
     /** Why this node rejects clients; empty if it is in contact with the metadata leader. With zones, there can be a
      * leader long before the cluster has formed. */
     public Optional<String> elsewhere() {
+        Optional<Isolation> removal = isolation().filter(Isolation::isRemoved);
+        if (removal.isPresent()) {
+            return removal.map(Isolation::refusal);
+        }
         if (!zone.isEmpty() && image.id() == 0) {
             return Optional.of(
                     "this node has not joined a cluster yet; the first start of a cluster needs all of cluster.nodes");

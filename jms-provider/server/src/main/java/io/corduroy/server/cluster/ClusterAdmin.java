@@ -67,7 +67,11 @@ final class ClusterAdmin implements ClusterDoor {
     @Override
     public CompletableFuture<List<Map<String, String>>> administer(AdminRequest request)
             throws InvalidArgumentException {
-        ClusterImage known = image.get();
+        return administer(request, image.get());
+    }
+
+    CompletableFuture<List<Map<String, String>>> administer(AdminRequest request, ClusterImage known)
+            throws InvalidArgumentException {
         return switch (request.verb()) {
             case CLUSTER_STATUS -> CompletableFuture.completedFuture(ClusterTables.nodes(known, health.get()));
             case CLUSTER_PARTITIONS -> CompletableFuture.completedFuture(ClusterTables.partitions(known, health.get()));

@@ -137,6 +137,17 @@ public record ClusterHealth(List<PartitionHealth> partitions, Map<Integer, List<
                 && each.replicaOn(node).filter(own -> !own.isInSync()).isPresent());
     }
 
+    /** Whether some log partitions have a leader, and none of them has a replica in sync on a node. */
+    public boolean servesWithout(int node) {
+        List<PartitionHealth> serving = partitions.stream()
+                .filter(each -> each.partition() != MetadataPartition.NUMBER && !each.isOffline())
+                .toList();
+        return !serving.isEmpty()
+                && serving.stream()
+                        .flatMap(each -> each.replicaOn(node).stream())
+                        .noneMatch(ReplicaHealth::isInSync);
+    }
+
     List<String> criticalZonesOf(int partition) {
         return criticalZones.getOrDefault(partition, List.of());
     }

@@ -69,6 +69,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
     private final DiskThreads disks;
     private final DiskWatch diskWatch;
     private final Peers peers;
+    private final QuorumContact contact;
     private final ReplicaRepair repair;
     private final Surroundings around;
     private final Loop loop;
@@ -119,6 +120,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
         this.disks = disks;
         this.diskWatch = diskWatch;
         this.peers = monitor.peers;
+        this.contact = monitor.contact;
         this.around = around;
         this.loop = loop;
         this.report = report;
@@ -143,6 +145,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
     private void attach(MetadataReplica opened) {
         replica = opened;
         opened.setZone(zone);
+        contact.onStored(opened.foundTimeMs());
         if (repair.isRebuilding()) {
             opened.forbidFounding();
         }
@@ -206,6 +209,9 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
             mine.onTick(nowMs(), loop.nowNs());
             voters = mine.replica().membership().voters();
             int now = mine.leader(loop.nowNs());
+            if (now >= 0) {
+                contact.onLeaderKnown(loop.nowNs());
+            }
             if (leader == node && now != node) {
                 diskWatch.onLeadershipEnded(NUMBER);
             }
@@ -236,6 +242,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
 
     /** The cluster has removed this process, so no leader contacts it any more. Any thread. */
     void onDecommissioned() {
+        contact.onRemoved();
         disk.onLoop(() -> {
             if (!decommissioned) {
                 decommissioned = true;

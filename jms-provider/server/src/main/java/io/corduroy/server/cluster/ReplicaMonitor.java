@@ -20,6 +20,7 @@ final class ReplicaMonitor {
     final int node;
     final Peers peers;
     final ScrubBudget budget;
+    final QuorumContact contact;
     private final Loop loop;
     private final Supplier<ClusterImage> image;
     private final IntSupplier metadataLeader;
@@ -30,12 +31,14 @@ final class ReplicaMonitor {
             int node,
             Peers peers,
             ScrubBudget budget,
+            QuorumContact contact,
             Loop loop,
             Supplier<ClusterImage> image,
             IntSupplier metadataLeader) {
         this.node = node;
         this.peers = peers;
         this.budget = budget;
+        this.contact = contact;
         this.loop = loop;
         this.image = image;
         this.metadataLeader = metadataLeader;
@@ -60,7 +63,16 @@ final class ReplicaMonitor {
     }
 
     PartitionHealth health(int partition) {
-        return tracker.health(partition, image.get(), metadataLeader.getAsInt(), loop.nowNs());
+        return health(partition, image.get());
+    }
+
+    PartitionHealth health(int partition, ClusterImage known) {
+        return tracker.health(partition, known, metadataLeader.getAsInt(), loop.nowNs());
+    }
+
+    /** Corrects an image by the nodes and leaders that this node hears. */
+    ClusterImage observe(ClusterImage last) {
+        return last.asObserved(other -> contact.hears(other, loop.nowNs()), this::servingLeader);
     }
 
     Optional<Leads> servingLeader(ClusterImage.Partition partition) {

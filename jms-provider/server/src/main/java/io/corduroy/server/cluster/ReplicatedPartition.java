@@ -3,6 +3,7 @@ package io.corduroy.server.cluster;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.Replication;
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.state.AccessState;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
 import io.corduroy.log.ReceivedCopy;
@@ -173,8 +174,13 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
                             found[0] = LogHistory.decode(entry);
                             isKept[0] = true;
                         },
-                        batch -> found[0].add(batch),
+                        batch -> {
+                            found[0].add(batch);
+                            monitor.contact.onStored(batch.baseTimestampMs());
+                            AccessState.policyIn(batch).ifPresent(runner::onPolicyFound);
+                        },
                         around.nowMs());
+        runner.onPolicyFound(opened.engine().state().access().policy());
         if (openedLog.endPosition() > 0 && found[0].membership().disks().isEmpty()) {
             throw new IOException("the log of partition " + number
                     + " contains no replica membership: it was written by a standalone node, or is damaged;"

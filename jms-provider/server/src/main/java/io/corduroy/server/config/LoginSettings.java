@@ -44,5 +44,11 @@ public final class LoginSettings {
             "",
             "Users who have every right and no limits on this node, regardless of the access rules.");
 
+    public static final Setting<Boolean> IGNORE_STORED_USERS = Setting.of(
+            "login.ignore-stored-users",
+            ValueType.flag(),
+            false,
+            "Serve data that has stored users although no authentication is configured. Every client is then anonymous.");
+
     private LoginSettings() {}
 }

@@ -454,6 +454,7 @@ public final class Settings {
             LoginSettings.JAAS_ENTRY,
             LoginSettings.JAAS_GROUP_CLASSES,
             LoginSettings.SUPERUSERS,
+            LoginSettings.IGNORE_STORED_USERS,
             LOGIN_ANONYMOUS,
             LOGIN_POPULATE_USER_ID,
             OAuthSettings.ISSUER,

@@ -28,7 +28,11 @@ public enum ProblemKind {
             "Let this node reach the former source. If that is fenced by hand or gone for good, delete source-to-fence in the data directory."),
     CLOCK_SKEW(
             false,
-            "Synchronize the clocks; no restart is needed. Until then, messages expire or fall due at the wrong time.");
+            "Synchronize the clocks; no restart is needed. Until then, messages expire or fall due at the wrong time."),
+    NO_QUORUM(
+            true,
+            "Start or reconnect the nodes that \"corduroy cluster status\" shows as gone. If their disks are lost, see \"corduroy cluster recover --help\"."),
+    NODE_REMOVED(false, "Shut this node down, and use the others.");
 
     private static final String RENEW =
             "Replace its files; no restart is needed. If you have, look for \"cannot reload\" in the node's log.";
@@ -68,7 +72,12 @@ public enum ProblemKind {
 
     /** Whether every restart, election or reassignment brings it about for a moment. */
     boolean isRoutine() {
-        return this == NODE_UNREACHABLE || this == PARTITION_OFFLINE || this == OUT_OF_SYNC || this == FEW_REPLICAS;
+        return this == NODE_UNREACHABLE
+                || this == PARTITION_OFFLINE
+                || this == OUT_OF_SYNC
+                || this == FEW_REPLICAS
+                || this == NO_QUORUM
+                || this == NODE_REMOVED;
     }
 
     /** Whether it may be why a node has fallen silent or has exited. */

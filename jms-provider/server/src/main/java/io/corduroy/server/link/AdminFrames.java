@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Translates between a link's administrative frames and the {@link AdminEndpoint}. */
 record AdminFrames(
@@ -26,6 +27,14 @@ record AdminFrames(
         ClientLogin client,
         Link<Frame> link,
         Consumer<ServerFrame> responses) {
+    /** Whether a frame is a read-only request to the administration service. */
+    static boolean onlyReads(ClientFrame frame) {
+        return frame instanceof ClientFrame.Admin command
+                && command.partition() == 0
+                && Stream.of(AdminVerb.values())
+                        .anyMatch(verb -> verb.isReadOnly() && verb.key().equals(command.verb()));
+    }
+
     /** Handles a request, unless it is permitted and addressed to a partition; returns whether it was handled. */
     boolean handle(ClientFrame.Admin command) {
         if (command.partition() != 0 && client.instance().isInternal()) {

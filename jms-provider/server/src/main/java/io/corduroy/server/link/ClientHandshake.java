@@ -4,6 +4,7 @@ import io.corduroy.broker.access.AuditLog;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.protocol.AccessTokens;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.Inspection;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.codec.FrameCheck;
@@ -73,7 +74,9 @@ final class ClientHandshake {
             return;
         }
         Optional<String> elsewhere = context.elsewhere().get().or(this::fence);
-        if (elsewhere.isPresent()) {
+        if (elsewhere.isPresent() && mayInspect()) {
+            owner.restrictToInspection();
+        } else if (elsewhere.isPresent()) {
             owner.refuseNow(ErrorCode.NOT_LEADER, elsewhere.get());
             return;
         }
@@ -91,6 +94,12 @@ final class ClientHandshake {
                     return Authentication.REJECTED;
                 })
                 .thenAccept(result -> owner.onLoop(() -> onAuthenticated(version.getAsInt(), result)));
+    }
+
+    private boolean mayInspect() {
+        return owner.gateway().isEmpty()
+                && Inspection.isMarked(hello.product())
+                && context.cluster().isolation().isPresent();
     }
 
     private Optional<String> fence() {
@@ -218,6 +227,7 @@ final class ClientHandshake {
         owner.lease().start(lifetimeMs);
         owner.open(client, granted.get(), welcome(client));
         if (canResume(client.protocolVersion())
+                && !owner.isInspecting() // a proof would outlast a password that was changed meanwhile
                 && FrameCheck.problemOf(hello.withProof(""), FrameCheck.MAX_HELLO_BYTES - PROOF_BYTES)
                         .isEmpty()) {
             owner.standing().issueProofs();

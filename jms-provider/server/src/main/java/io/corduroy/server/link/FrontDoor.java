@@ -114,6 +114,17 @@ public final class FrontDoor {
                 image.hashModulus());
     }
 
+    /** An image that directs every request to the node that the client is connected to. */
+    static MetadataImage ledBy(int node, MetadataImage image) {
+        return new MetadataImage(
+                image.version(),
+                image.partitions().stream()
+                        .map(each ->
+                                new MetadataImage.PartitionInfo(each.partition(), node, "", each.epoch(), each.logId()))
+                        .toList(),
+                image.hashModulus());
+    }
+
     /** The handler of a link over the network: payloads live in its buffers. */
     public LinkHandler<Frame> acceptTcp(Link<Frame> link) {
         return new ServerLink(context, registry, counters, ServerLink.Kind.TCP, admin, clockMs);

@@ -6,6 +6,7 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.server.health.Isolation;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.partition.PartitionDoor;
 import io.corduroy.transport.FrameCodec;
@@ -63,6 +64,11 @@ public record LinkContext(
         /** The cluster level, which every node supports. */
         default int level() {
             return ClusterLevel.NEWEST;
+        }
+
+        /** Present while this node is cut off from its cluster. */
+        default Optional<Isolation> isolation() {
+            return Optional.empty();
         }
     }
 

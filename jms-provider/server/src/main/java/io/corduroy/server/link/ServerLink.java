@@ -89,6 +89,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private State state = State.AWAITING_HELLO;
     private OptionalLong trustedCluster = OptionalLong.empty();
     private long clockSentNs;
+    private boolean inspecting;
 
     ServerLink(
             LinkContext context,
@@ -240,6 +241,15 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         new ClientHandshake(this, context, registry, hello).start();
     }
 
+    /** The node has no quorum, so the login may be out of date: the link serves only reads, and only while that lasts. */
+    void restrictToInspection() {
+        inspecting = true;
+    }
+
+    boolean isInspecting() {
+        return inspecting;
+    }
+
     /** Whether the handshake may continue; false once the link has closed. */
     boolean isAdmitting() {
         return state == State.ADMITTING;
@@ -319,6 +329,18 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             refuseNow(ErrorCode.PROTOCOL, name(frame) + " requires protocol version " + frame.sinceVersion());
             return false;
         }
+        if (inspecting
+                && !isInternal()
+                && !(AdminFrames.onlyReads(frame)
+                        && context.cluster().isolation().isPresent())) {
+            context.cluster()
+                    .isolation()
+                    .ifPresentOrElse(
+                            why -> refuseNow(ErrorCode.RESOURCE_EXHAUSTED, why.refusal()),
+                            () -> refuseNow(
+                                    ErrorCode.NOT_LEADER, "this node has a quorum again; the client must log in anew"));
+            return false;
+        }
         return true;
     }
 
@@ -391,6 +413,10 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     /** Engines that run in a node address nodes by their numbers. */
     MetadataImage addressed(MetadataImage image) {
+        if (inspecting
+                && !isInternal()) { // the client must ask here and be told why not, instead of waiting for a leader
+            return FrontDoor.ledBy(context.node(), image);
+        }
         return isInternal() || gateway.isPresent() ? FrontDoor.byNodeNumber(image) : image;
     }
 

@@ -35,6 +35,11 @@ public final class FileAuthenticator implements Authenticator {
             Identity.ANONYMOUS,
             0,
             "this node has not learned the cluster's users yet, because no log partition has a leader; try again later");
+    private static final Authentication NOT_AMONG_LAST_KNOWN = new Authentication(
+            Verdict.BUSY,
+            Identity.ANONYMOUS,
+            0,
+            "wrong user name or password, as far as this node knows; it has no quorum, and may have missed a change");
 
     private final UserDirectory directory;
     private final boolean anonymous;
@@ -170,7 +175,8 @@ public final class FileAuthenticator implements Authenticator {
                             ? CompletableFuture.completedFuture(first)
                             : directory.cluster().refresh().thenCompose(done -> {
                                 if (needsUnknownUsers(login)) {
-                                    return CompletableFuture.completedFuture(USERS_UNKNOWN);
+                                    return CompletableFuture.completedFuture(
+                                            directory.cluster().isLastKnown() ? NOT_AMONG_LAST_KNOWN : USERS_UNKNOWN);
                                 }
                                 return basisOf(login).equals(before)
                                         ? CompletableFuture.completedFuture(first)
@@ -212,7 +218,7 @@ public final class FileAuthenticator implements Authenticator {
 
     private CompletionStage<Authentication> check(Attempt attempt) {
         Login login = attempt.login();
-        if (needsUnknownUsers(login)) {
+        if (needsUnknownUsers(login) && !directory.cluster().isLastKnown()) {
             return CompletableFuture.completedFuture(Authentication.REJECTED);
         }
         long version = directory.versionOfNewGrants(); // before the account, so that a later revocation covers it

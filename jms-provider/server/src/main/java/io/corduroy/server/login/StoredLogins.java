@@ -18,6 +18,11 @@ public interface StoredLogins {
         return true;
     }
 
+    /** Whether the node has no quorum, and {@link #policy} is the last one that it has stored. It then serves only reads. */
+    default boolean isLastKnown() {
+        return false;
+    }
+
     /** Asks a leader for the policy. Completes soon, also without a response. */
     default CompletionStage<?> refresh() {
         return CompletableFuture.completedFuture(true);

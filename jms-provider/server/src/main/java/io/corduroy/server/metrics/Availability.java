@@ -9,10 +9,16 @@ import java.util.List;
  * @param underReplicated partitions with a leader and a replica that is not in sync
  * @param replicas empty for a standalone node
  * @param zoneRisk partitions that would not survive the loss of a zone
+ * @param staleMs the age of what the node knows if it has no quorum; otherwise 0
  */
-public record Availability(int offline, int underReplicated, List<Replica> replicas, int zoneRisk) {
+public record Availability(int offline, int underReplicated, List<Replica> replicas, int zoneRisk, long staleMs) {
     public Availability {
         replicas = List.copyOf(replicas);
+    }
+
+    /** The availability on a node with a quorum. */
+    public Availability(int offline, int underReplicated, List<Replica> replicas, int zoneRisk) {
+        this(offline, underReplicated, replicas, zoneRisk, 0);
     }
 
     /** The availability without zones. */
@@ -31,5 +37,9 @@ public record Availability(int offline, int underReplicated, List<Replica> repli
     public static Availability ofStandalone(List<PartitionSnapshot> partitions) {
         return new Availability(
                 (int) partitions.stream().filter(PartitionSnapshot::failed).count(), 0, List.of());
+    }
+
+    public Availability withStaleMs(long ageMs) {
+        return new Availability(offline, underReplicated, replicas, zoneRisk, ageMs);
     }
 }

@@ -39,6 +39,10 @@ final class MetricDefinitions {
                     "zone.risk.partitions",
                     "Partitions that would have no quorum after the loss of one zone; 0 if no node has a zone.",
                     node -> node.availability().zoneRisk()),
+            gauge(
+                    "stale.ms",
+                    "Age of what the node knows while it has no quorum; otherwise 0.",
+                    node -> node.availability().staleMs()),
             gauge("uptime.ms", "Time since the node started.", NodeSnapshot::uptimeMs));
 
     static final List<Metric<PartitionSnapshot>> OF_PARTITION = List.of(

@@ -2,6 +2,7 @@ package io.corduroy.server.mirror;
 
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.Replication;
+import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.state.LogAtRest;
 import io.corduroy.log.BatchAssembler;
 import io.corduroy.log.FlushTask;
@@ -47,6 +48,10 @@ final class MirrorLog implements Replication {
         engine.follow(opened, history -> {}, batch -> last = batch, nowMs);
         log.evictUnapplied(); // a cut can be gigabytes ahead
         commitPosition = log.endPosition();
+    }
+
+    AccessPolicy policy() {
+        return engine.state().access().policy();
     }
 
     long endPosition() {

@@ -1,5 +1,6 @@
 package io.corduroy.server.mirror;
 
+import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.LogAtRest;
 import io.corduroy.broker.state.PromotedCut;
@@ -65,6 +66,11 @@ public final class MirrorStore implements AutoCloseable {
 
     public StoredCut stored() {
         return stored;
+    }
+
+    /** The access policy that the open logs have applied. Partition 1 has every change first. */
+    public AccessPolicy policy() {
+        return logs.isEmpty() ? AccessPolicy.NONE : log(1).policy();
     }
 
     // Following

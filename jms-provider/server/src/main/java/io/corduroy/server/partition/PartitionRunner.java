@@ -57,6 +57,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     final MirroredPartition mirrored;
 
     private volatile long servingSinceMs = Long.MIN_VALUE;
+    private volatile long followsFromPosition = -1;
     private @Nullable BrokerConfig fitted;
     private Consumer<Throwable> whenFailed = cause -> {};
     private Runnable whenAbdicated = () -> {};
@@ -112,8 +113,19 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     /** Starts as a follower. On the loop. */
     public void follow(PartitionEngine following, PartitionLog openedLog, ReplicaSide role) {
         neighbours.enter(this);
+        followsFromPosition = openedLog.appliedPosition();
         open(following, openedLog, role);
         turns.askForEndOfTurn();
+    }
+
+    /** Passes on a policy that a replica has on its disk, committed or not. Any thread. */
+    public void onPolicyFound(AccessPolicy stored) {
+        neighbours.access().onFound(stored);
+    }
+
+    /** Whether a snapshot shows only the checkpoint of a longer log, which a follower applies once it has a leader. Any thread. */
+    public boolean isOfCheckpoint(PartitionSnapshot taken) {
+        return taken.commitPosition() == followsFromPosition && taken.endPosition() > followsFromPosition;
     }
 
     private void open(PartitionEngine engine, PartitionLog log, ReplicaRole role) {

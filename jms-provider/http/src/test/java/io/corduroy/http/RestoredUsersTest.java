@@ -1,0 +1,82 @@
+package io.corduroy.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.corduroy.server.config.ConfigException;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Data with stored users is not served without authentication. */
+@Tag("slow")
+@Timeout(300)
+class RestoredUsersTest {
+    private static final String SMALL = "log.segment-size=8MiB";
+
+    private final Path directory;
+    private final String users;
+
+    RestoredUsersTest(@TempDir Path directory) throws IOException {
+        this.directory = directory;
+        users = TestNode.users(directory, "admin");
+    }
+
+    @Test
+    void aBackupOpensOnlyWithAuthenticationOrOnExplicitRequest() throws IOException {
+        String source = "node.data=" + directory.resolve("source");
+        try (TestNode node = new TestNode(source, SMALL, users)) {
+            addUser(node);
+            node.ok("node/backup", "label", "monday");
+        }
+        String backup = source + "/backups/monday";
+
+        assertDoesNotStart(backup, SMALL);
+        assertDoesNotStart(source, SMALL);
+        try (TestNode open = new TestNode(backup, SMALL, "login.ignore-stored-users=true")) {
+            open.ok("queue/list");
+        }
+        try (TestNode secured = new TestNode(backup, SMALL, users)) {
+            assertThat(secured.post("queue/list").status()).isEqualTo(401);
+            secured.user = "shop";
+            secured.ok("queue/list");
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void aNodeWithoutAuthenticationRefusesClientsOnceItsClusterStoresUsers() throws IOException {
+        String peers = TestNode.clusterNodes();
+        String[] unsecured = {"node.id=3", peers, SMALL, "node.data=" + directory.resolve("3")};
+        try (TestNode first = new TestNode("node.id=1", peers, SMALL, users, "node.data=" + directory.resolve("1"));
+                TestNode second =
+                        new TestNode("node.id=2", peers, SMALL, users, "node.data=" + directory.resolve("2"));
+                TestNode third = new TestNode(unsecured)) {
+            first.awaitReadiness(200);
+            second.awaitReadiness(200);
+            third.awaitReadiness(200);
+            addUser(first);
+
+            TestNode.await(
+                    () -> "a refusal", () -> third.post("queue/list").text().contains("login.users"));
+            assertThatThrownBy(() -> third.jms("?user=shop&password=wrong").close())
+                    .hasMessageContaining("login.users");
+            assertThat(third.get("/health/ready").text()).contains("login.users");
+        }
+        assertDoesNotStart(unsecured);
+    }
+
+    private static void addUser(TestNode node) {
+        node.user = "admin";
+        node.ok("user/add", "name", "shop", "password", TestNode.PASSWORD);
+    }
+
+    private static void assertDoesNotStart(String... settings) {
+        assertThatThrownBy(() -> new TestNode(settings).close())
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("login.users", "login.ignore-stored-users");
+    }
+}
