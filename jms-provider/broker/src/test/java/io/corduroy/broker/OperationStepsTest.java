@@ -219,6 +219,30 @@ class OperationStepsTest {
     }
 
     @Test
+    void aPurgeThatTheNextLeaderCommitsTakesOnlyTheEarlierDelayedMessages() {
+        partition = TestPartition.atLevel(ClusterLevel.L6);
+        connect();
+        application.tell(application
+                .draft(application.producer(1), queue, "a")
+                .deliveryDelayMs(600_000)
+                .frame());
+        partition.settle();
+        prepared("message.purge", Map.of());
+        restart();
+        application.tell(application
+                .draft(application.producer(1), queue, "b")
+                .deliveryDelayMs(600_000)
+                .frame());
+        partition.settle();
+
+        tell(OperationCall.COMMIT, STEP);
+
+        partition.advance(600_000);
+        application.consume(1, queue, 4);
+        assertThat(application.takeTexts()).containsExactly("b");
+    }
+
+    @Test
     void aRepeatedPurgeTakesOnlyTheMessagesThatItWasPreparedFor() {
         application.send(application.producer(1), queue, "a", "b", "c");
         prepared("message.purge", Map.of("limit", "2"));

@@ -10,6 +10,7 @@ import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.KafkaTransactionName;
 import io.corduroy.server.config.ValueType;
 import jakarta.jms.JMSException;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -92,7 +93,32 @@ final class AdminCall implements Callable<Integer> {
             ClusterCheck.failWithoutQuorum(spec);
         }
         ClusterCheck.run(spec, rows, connection);
+        reportDelayed(connection, new AdminRequest(verb, arguments));
         return ExitCode.OK;
+    }
+
+    /** A purge or move of a whole queue says so if it has left delayed messages. */
+    private void reportDelayed(AdminConnection connection, AdminRequest request) {
+        if ((verb != AdminVerb.MESSAGE_PURGE && verb != AdminVerb.MESSAGE_MOVE)
+                || request.arguments().size() > verb.required().size()) {
+            return;
+        }
+        PrintWriter err = spec.commandLine().getErr();
+        try {
+            String count = connection
+                    .administer(
+                            AdminVerb.QUEUE_STAT,
+                            Map.of(
+                                    AdminArgument.NAME.key(),
+                                    request.destination().name()))
+                    .get(0)
+                    .getOrDefault(AdminColumn.DELAYED.key(), "0");
+            if (!count.equals("0")) {
+                err.println(count + " delayed messages remain; repeat the command with --delayed");
+            }
+        } catch (JMSException e) { // the change is done, so the command must not fail
+            err.println("cannot tell whether delayed messages remain: " + e.getMessage());
+        }
     }
 
     private void print(List<Map<String, String>> rows) {

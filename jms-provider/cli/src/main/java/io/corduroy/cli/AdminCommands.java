@@ -51,6 +51,7 @@ final class AdminCommands {
             corduroy queue delete orders --force
             corduroy message move DLQ orders --limit 100
             corduroy message purge orders --selector "country = 'NZ'"
+            corduroy message deliver reminders --selector "campaign = 7"
             corduroy transaction commit 131077:0a1b:2c  # if its transaction manager is lost
             corduroy transaction rollback 131077:0a1b:2c
             corduroy transaction rollback kafka:billing-1

@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Map;
 import java.util.Objects;
@@ -48,13 +49,19 @@ final class MessageExport extends Action.OnServer {
     @Option(names = "--selector", paramLabel = "SELECTOR", description = "Only messages that match this JMS selector.")
     private Optional<String> selector = Optional.empty();
 
-    @Option(names = "--available-only", description = "Leave out delayed and in-flight messages instead of failing.")
+    @Option(names = "--available-only", description = "Leave out delayed and in-flight messages.")
     private boolean availableOnly;
+
+    @Option(names = "--delayed", description = "Only the delayed messages.")
+    private boolean delayedOnly;
 
     @Override
     public Integer call() {
         if (!queue.isQueue()) {
             throw new CommandFailure(ExitCode.USAGE, "only a queue can be exported");
+        }
+        if (delayedOnly && availableOnly) {
+            throw new CommandFailure(ExitCode.USAGE, "--delayed and --available-only exclude each other");
         }
         if (!FileArgument.isStandard(file) && Files.exists(file)) {
             throw new CommandFailure(ExitCode.CONFLICT, file + " already exists");
@@ -101,41 +108,62 @@ final class MessageExport extends Action.OnServer {
     /** Writes the end line only if the export is complete, so that an import refuses the output of a failed one. */
     private long write(AdminConnection connection, OutputStream out) throws JMSException, IOException {
         Depth before = depth(connection);
-        requireComplete(before.unavailable());
+        boolean withDelayed = delayedOnly || (!availableOnly && before.delayed() > 0);
+        requireComplete(before.inFlight());
         Progress progress = new Progress(spec.commandLine().getErr(), "exported", "messages");
         ExportWriter writer = new ExportWriter(out);
         connection.start();
         try (Session session = connection.createSession()) {
-            Enumeration<?> messages = session.createBrowser(queue.queueIn(session), selector.orElse(""))
-                    .getEnumeration();
-            while (messages.hasMoreElements()) {
-                try (PortableMessage message = MessageCapture.ofCorduroy((Message) messages.nextElement())) {
-                    writer.write(message);
-                }
-                progress.add(1);
+            // Opened first, so that a message which becomes due meanwhile is not exported twice.
+            Enumeration<?> available = delayedOnly
+                    ? Collections.emptyEnumeration()
+                    : session.createBrowser(queue.queueIn(session), selector.orElse(""))
+                            .getEnumeration();
+            if (withDelayed) {
+                copy(
+                        connection.browseDelayed(session, queue.queueIn(session), selector.orElse("")),
+                        true,
+                        writer,
+                        progress);
             }
+            copy(available, false, writer, progress);
         }
         Depth after = depth(connection);
         long missed = selector.isPresent() ? 0 : Math.min(before.messages(), after.messages()) - progress.done();
-        long leftOut = Math.max(missed, Math.max(before.unavailable(), after.unavailable()));
+        long leftOut = Math.max(missed, Math.max(unavailable(before), unavailable(after)));
         requireComplete(leftOut);
         writer.finish();
-        if (leftOut > 0) {
+        if (leftOut > 0 && availableOnly) {
             spec.commandLine().getErr().println("left out " + leftOut + " delayed or in-flight messages");
         }
         return progress.done();
     }
 
-    private void requireComplete(long leftOut) {
-        if (leftOut > 0 && !availableOnly) {
-            throw new CommandFailure(
-                    ExitCode.CONFLICT,
-                    queue + " has " + leftOut
-                            + " delayed or in-flight messages, which cannot be exported; stop its consumers and wait, use \"corduroy backup\", or add --available-only");
+    private static void copy(Enumeration<?> messages, boolean delayed, ExportWriter writer, Progress progress)
+            throws JMSException, IOException {
+        while (messages.hasMoreElements()) {
+            Message next = (Message) messages.nextElement();
+            try (PortableMessage message = delayed ? MessageCapture.ofDelayed(next) : MessageCapture.ofCorduroy(next)) {
+                writer.write(message);
+            }
+            progress.add(1);
         }
     }
 
-    private record Depth(long messages, long unavailable) {}
+    private long unavailable(Depth depth) {
+        return depth.inFlight() + (availableOnly ? depth.delayed() : 0);
+    }
+
+    private void requireComplete(long leftOut) {
+        if (leftOut > 0 && !availableOnly && !delayedOnly) {
+            throw new CommandFailure(
+                    ExitCode.CONFLICT,
+                    queue + " has " + leftOut
+                            + " messages that are in flight or have just become due, which cannot be exported; stop its consumers and try again, use \"corduroy backup\", or add --available-only");
+        }
+    }
+
+    private record Depth(long messages, long delayed, long inFlight) {}
 
     private Depth depth(AdminConnection connection) throws JMSException {
         Map<String, String> row = connection
@@ -143,6 +171,7 @@ final class MessageExport extends Action.OnServer {
                 .get(0);
         return new Depth(
                 Long.parseLong(row.get("messages")),
-                Long.parseLong(row.get("delayed")) + Long.parseLong(row.get("in-flight")));
+                Long.parseLong(row.get("delayed")),
+                Long.parseLong(row.get("in-flight")));
     }
 }

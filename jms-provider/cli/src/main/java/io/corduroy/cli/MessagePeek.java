@@ -6,8 +6,10 @@ import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Enumeration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,8 +58,14 @@ final class MessagePeek extends Action.OnServer {
                     "Include in-flight messages and consumed ones that are retained (retention-time, retention-size).")
     private boolean retained;
 
+    @Option(names = "--delayed", description = "Only a queue's delayed messages, with their due times.")
+    private boolean delayed;
+
     @Override
     public Integer call() {
+        if (delayed && (retained || !destination.isQueue())) {
+            throw new ParameterException(spec.commandLine(), "--delayed needs a queue, and excludes --retained");
+        }
         if (!destination.isQueue() && !retained) {
             throw new ParameterException(spec.commandLine(), "a topic can be browsed only with --retained");
         }
@@ -74,15 +82,28 @@ final class MessagePeek extends Action.OnServer {
         try (Session session = connection.createSession(Session.AUTO_ACKNOWLEDGE)) {
             Enumeration<?> messages = look(connection, session);
             while (rows.size() < count && messages.hasMoreElements()) {
-                rows.add(MessageRow.of((Message) messages.nextElement(), output.isJson()));
+                Message message = (Message) messages.nextElement();
+                Map<String, String> row = new LinkedHashMap<>();
+                if (delayed) {
+                    row.put(
+                            "due",
+                            Instant.ofEpochMilli(message.getJMSDeliveryTime()).toString());
+                }
+                row.putAll(MessageRow.of(message, output.isJson()));
+                rows.add(row);
             }
         }
-        output.print(MessageRow.COLUMNS, rows, spec);
+        List<String> columns = new ArrayList<>(delayed ? List.of("due") : List.of());
+        columns.addAll(MessageRow.COLUMNS);
+        output.print(columns, rows, spec);
         return ExitCode.OK;
     }
 
     /** Opens a browser, which closes with the session. */
     private Enumeration<?> look(AdminConnection connection, Session session) throws JMSException {
+        if (delayed) {
+            return connection.browseDelayed(session, destination.queueIn(session), selector.orElse(""));
+        }
         return retained
                 ? connection.browseRetained(session, destination.in(session), selector.orElse(""))
                 : session.createBrowser(destination.queueIn(session), selector.orElse(""))

@@ -5,6 +5,7 @@ import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.util.Enumeration;
 import java.util.List;
@@ -36,4 +37,18 @@ public interface AdminConnection extends Connection {
      * @throws JMSException if the selector is invalid, or the destination does not exist and cannot be auto-created
      */
     Enumeration<Message> browseRetained(Session session, Destination destination, String selector) throws JMSException;
+
+    /**
+     * Browses a queue's delayed messages without consuming them. Each queue partition returns those in a redelivery delay first, and
+     * then the others by due time. {@link Message#getJMSDeliveryTime} is the due time.
+     *
+     * @param session an open session of this connection; closing it ends the enumeration
+     * @param queue a Corduroy queue
+     * @param selector a message selector, or empty for all messages
+     * @return the messages that were sent before the call and are still delayed when the enumeration reaches them
+     * @throws JMSException if the selector is invalid, or the server is older than 0.6.0
+     */
+    default Enumeration<Message> browseDelayed(Session session, Queue queue, String selector) throws JMSException {
+        throw new JMSException(getClass().getName() + " cannot browse delayed messages");
+    }
 }

@@ -71,6 +71,9 @@ final class BrowseCursor implements AutoCloseable {
             next = Optional.empty();
             bytes += delivery.sizeBytes();
             Optional<Map<String, Object>> row = bodyStart(delivery).map(chunk -> MessageView.of(delivery, chunk));
+            if (query.options().browsesDelayed()) {
+                row.ifPresent(fields -> MessageView.markDelayed(fields, delivery));
+            }
             row.ifPresent(rows::add);
             jsonBytes += row.map(Json::sizeOf).orElse(0L);
             client.<Nothing>submit((engine, done) -> engine.taken(delivery.consumerId(), 1), Completion.ignored());
@@ -103,7 +106,7 @@ final class BrowseCursor implements AutoCloseable {
                 queue && !query.retained()
                         ? ClientFrame.OpenConsumer.Mode.BROWSE
                         : ClientFrame.OpenConsumer.Mode.BROWSE_RETAINED,
-                query.options().map().isEmpty() ? PREFETCH : STREAM_PREFETCH,
+                query.options().start().isEmpty() ? PREFETCH : STREAM_PREFETCH,
                 PREFETCH_BYTES,
                 query.options().map());
         PendingResult.<Nothing>call(client, (engine, done) -> {
@@ -137,7 +140,7 @@ final class BrowseCursor implements AutoCloseable {
         if (newestFirst.isPresent()) {
             return newestFirst.get().poll(timeoutMs);
         }
-        if (query.options().map().isEmpty()) {
+        if (query.options().start().isEmpty()) {
             return client.poll(timeoutMs);
         }
         Optional<BlockingClient.Event> prefetched = client.poll(0);

@@ -24,6 +24,8 @@ final class MessageBrowsing implements AutoCloseable {
             new Fields.Field("kind", "string", "queue (default) or topic."),
             new Fields.Field("selector", "string", "Only messages that match this JMS selector."),
             new Fields.Field("retained", "boolean", "Include in-flight and retained messages. Always so for a topic."),
+            new Fields.Field(
+                    "delayed", "boolean", "Only a queue's delayed messages, by due time within each queue partition."),
             new Fields.Field("newest-first", "boolean", "Start with the newest message, whatever its priority."),
             new Fields.Field("from", "string", "Read a stream from " + StreamStart.ALLOWED + "."),
             new Fields.Field("stream-partition", "integer", "Read only this partition of a stream, counted from 0."),
@@ -55,7 +57,7 @@ final class MessageBrowsing implements AutoCloseable {
                 destination,
                 fields.text("selector").orElse(""),
                 fields.chooses("retained", "false", "true"),
-                fields.chooses("newest-first", "false", "true") ? newestFirst(fields) : streamOptions(fields));
+                optionsOf(fields));
         long count = fields.number("count", 1, 100, 25);
         BrowseCursor cursor = fields.text("cursor")
                 .map(token -> take(new CursorKey(token, caller.user(), query))
@@ -82,6 +84,19 @@ final class MessageBrowsing implements AutoCloseable {
         BlockingClient client = context.clients().get();
         client.limitBuffer(maxBytes, this::trim);
         return new BrowseCursor(client, query, maxBytes);
+    }
+
+    private static ConsumerOptions optionsOf(Fields fields) {
+        ConsumerOptions options =
+                fields.chooses("newest-first", "false", "true") ? newestFirst(fields) : streamOptions(fields);
+        if (!fields.chooses("delayed", "false", "true")) {
+            return options;
+        }
+        if (!options.map().isEmpty()) {
+            throw ApiException.invalid(
+                    "\"delayed\" lists a queue's messages by due time; omit \"newest-first\" and \"from\"");
+        }
+        return options.withBrowsesDelayed();
     }
 
     private static ConsumerOptions newestFirst(Fields fields) {

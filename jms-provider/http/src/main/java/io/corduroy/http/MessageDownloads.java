@@ -39,7 +39,10 @@ final class MessageDownloads {
             new Fields.Field("kind", "string", "queue (default) or topic."),
             new Fields.Field("id", "string", "From the message's row in a browse response."),
             new Fields.Field("address", "string", "From the same row."));
-    private static final Pattern ADDRESS = Pattern.compile("(\\d{1,3}):(\\d{1,2}:\\d{1,18})");
+    /** Ends the address of a delayed message. */
+    static final String DELAYED = ":delayed";
+
+    private static final Pattern ADDRESS = Pattern.compile("(\\d{1,3}):(\\d{1,2}:\\d{1,18})(" + DELAYED + ")?");
     private static final Set<BodyType> TYPES = Set.of(BodyType.TEXT, BodyType.BYTES, BodyType.OBJECT);
     private static final int PART_BYTES = 64 << 10;
     private static final long FIND_MS = 30_000;
@@ -79,7 +82,11 @@ final class MessageDownloads {
             throw new ApiException(ErrorCode.RESOURCE_EXHAUSTED, "too many downloads are running; try again later");
         }
         try {
-            Delivery delivery = find(client, new BrowseCursor.Query(destination, "", true, options), id);
+            boolean delayed = address.group(3) != null;
+            Delivery delivery = find(
+                    client,
+                    new BrowseCursor.Query(destination, "", !delayed, delayed ? options.withBrowsesDelayed() : options),
+                    id);
             return Response.streamed("application/octet-stream", new Download(client, bodyOf(client, delivery)))
                     .with("Content-Disposition", "attachment");
         } catch (RuntimeException e) {

@@ -32,6 +32,7 @@ final class MessageView {
             new Fields.Field("address", "string", "Where the message is, for message/download. Opaque."),
             new Fields.Field("timestamp", "string", "JMSTimestamp in ISO 8601."),
             new Fields.Field("expires", "string", "JMSExpiration in ISO 8601."),
+            new Fields.Field("due", "string", "When a delayed message is due, in ISO 8601."),
             new Fields.Field("priority", "integer", "JMSPriority."),
             new Fields.Field("persistent", "boolean", "JMSDeliveryMode."),
             new Fields.Field("deliveries", "integer", "JMSXDeliveryCount of the next delivery."),
@@ -125,6 +126,11 @@ final class MessageView {
             row.put("error", String.valueOf(e.getMessage()));
         }
         return row;
+    }
+
+    static void markDelayed(Map<String, Object> row, Delivery delivery) {
+        row.put("due", time(delivery.deliveryTimeMs()));
+        row.put("address", MessageDownloads.addressOf(delivery) + MessageDownloads.DELAYED);
     }
 
     private static void addBody(Map<String, Object> row, EncodedMessage message, ByteBuffer stored, boolean partial)

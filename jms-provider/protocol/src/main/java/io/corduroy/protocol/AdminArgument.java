@@ -91,7 +91,9 @@ public enum AdminArgument {
     LOGGER("logger", Type.RESTRICTION, "Only this package or class, such as io.corduroy.replication."),
     FOR("for", Type.DURATION, "How long the level lasts, up to 1d. Default: 15m. A restart also ends it."),
     ONLY_NODE("node", Type.COUNT, "Only this node. Default: all that are online."),
-    QUEUE("queue", Type.DESTINATION, "Name of the queue.");
+    QUEUE("queue", Type.DESTINATION, "Name of the queue."),
+    DELAYED_ONLY("delayed", Type.FLAG, "Only messages that wait for a delivery or redelivery delay."),
+    AVAILABLE_ONLY("available-only", Type.FLAG, "Leave delayed messages. A purge with a limit leaves them too.");
 
     private enum Type {
         POINT,

@@ -189,7 +189,7 @@ public enum AdminVerb {
             "Remove messages from a queue.",
             changes(ONE_QUEUE, MANAGE, STEPS, CHARGED)
                     .requires(NAME)
-                    .accepts(SELECTOR, LIMIT)
+                    .accepts(SELECTOR, LIMIT, AdminArgument.DELAYED_ONLY, AdminArgument.AVAILABLE_ONLY)
                     .returns(Columns.AFFECTED_COUNT)),
     /** Moves messages that are not in flight, oldest first, to another queue. One row. */
     MESSAGE_MOVE(
@@ -197,7 +197,7 @@ public enum AdminVerb {
             "Move messages from one queue to another.",
             changes(ONE_QUEUE, MANAGE_AND_FILL, STEPS, CHARGED)
                     .requires(FROM, TO)
-                    .accepts(SELECTOR, LIMIT)
+                    .accepts(SELECTOR, LIMIT, AdminArgument.DELAYED_ONLY)
                     .returns(Columns.AFFECTED_COUNT)),
 
     /**
@@ -629,7 +629,15 @@ public enum AdminVerb {
             "List the queues that are bound to topics.",
             lists(ALL_PARTITIONS, VISIBLE_ROWS, MERGED_LIST, CHARGED)
                     .accepts(TOPIC, AdminArgument.QUEUE, LIMIT)
-                    .returns(Columns.BINDINGS));
+                    .returns(Columns.BINDINGS)),
+    /** Ends the delays, earliest first. Not atomic across partitions, and can be repeated. One row. */
+    MESSAGE_DELIVER(
+            "message.deliver",
+            "Deliver a queue's delayed messages now.",
+            changes(ONE_QUEUE, MANAGE, STEPS, CHARGED)
+                    .requires(NAME)
+                    .accepts(SELECTOR, LIMIT)
+                    .returns(Columns.AFFECTED_COUNT));
 
     private final String key;
     private final String description;

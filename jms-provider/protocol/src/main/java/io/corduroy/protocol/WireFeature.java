@@ -48,7 +48,9 @@ public enum WireFeature {
     /** The client gives up the IDs of idle destinations on request. */
     IDLE_DELETION(5),
     /** The client reconnects with the proof of its login, and asks again while its password waits for the check. */
-    LOGIN_PROOFS(5);
+    LOGIN_PROOFS(5),
+    /** A browser can ask for the delayed messages. */
+    DELAYED_BROWSING(6);
 
     private final int since;
 

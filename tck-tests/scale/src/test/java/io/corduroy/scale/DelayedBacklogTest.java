@@ -5,7 +5,10 @@ import static io.corduroy.scale.Stage.say;
 import static io.corduroy.scale.Stage.size;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.client.AdminConnection;
+import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.Connection;
+import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -13,8 +16,12 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.nio.file.Files;
 import java.util.BitSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,11 +46,69 @@ class DelayedBacklogTest {
         run(DELAY_MS / 2);
     }
 
+    @Test
+    @Tag("full")
+    void theyAreListedAndDeletedWhileAnotherQueueIsServed() throws Exception {
+        try (Stage stage = new Stage("delayed", List.of("-Xmx256m", "-XX:+UseSerialGC"))) {
+            stage.server.start();
+            send(stage, 86_400_000, size("delayed.spread-ms", 1));
+            try (AdminConnection admin = (AdminConnection) stage.factory().createConnection()) {
+                Session session = admin.createSession();
+                assertThat(besideSends(stage, "listing", () -> {
+                            int count = 0;
+                            for (Iterator<Message> all = admin.browseDelayed(
+                                                    session, session.createQueue("delayed"), "")
+                                            .asIterator();
+                                    all.hasNext();
+                                    all.next()) {
+                                count++;
+                            }
+                            return count;
+                        }))
+                        .isEqualTo(COUNT);
+                assertThat(besideSends(
+                                stage,
+                                "searching",
+                                () -> purge(admin, Map.of("name", "delayed", "selector", "JMSType = 'none'"))))
+                        .isZero();
+                assertThat(besideSends(stage, "purging", () -> purge(admin, Map.of("name", "delayed"))))
+                        .isEqualTo(COUNT);
+            }
+            stage.passed();
+        }
+    }
+
+    private static int purge(AdminConnection admin, Map<String, String> arguments) throws JMSException {
+        return Integer.parseInt(
+                admin.administer(AdminVerb.MESSAGE_PURGE, arguments).get(0).get("affected"));
+    }
+
+    /** Reports how long sends to another queue take meanwhile. */
+    private static int besideSends(Stage stage, String what, Callable<Integer> work) throws Exception {
+        FutureTask<Integer> task = new FutureTask<>(work);
+        try (JMSContext jms = stage.factory().createContext()) {
+            jms.createProducer().send(jms.createQueue("other"), "first");
+            long beginNs = System.nanoTime();
+            long longestNs = 0;
+            int sends = 0;
+            new Thread(task).start();
+            for (; !task.isDone(); sends++) {
+                long sentNs = System.nanoTime();
+                jms.createProducer().send(jms.createQueue("other"), "next");
+                longestNs = Math.max(longestNs, System.nanoTime() - sentNs);
+            }
+            say(
+                    "%s took %d ms; the slowest of %d sends took %d ms",
+                    what, (System.nanoTime() - beginNs) / 1_000_000, sends, longestNs / 1_000_000);
+        }
+        return task.get();
+    }
+
     private static void run(int spreadMs) throws Exception {
         try (Stage stage = new Stage("delayed", List.of("-Xmx256m", "-XX:+UseSerialGC"))) {
             stage.server.start();
             long beginMs = System.currentTimeMillis();
-            send(stage, spreadMs);
+            send(stage, DELAY_MS, spreadMs);
             if (COUNT >= 1_000_000) {
                 say(
                         "%d sent in %d ms, heap %d MiB",
@@ -59,14 +124,14 @@ class DelayedBacklogTest {
         }
     }
 
-    private static void send(Stage stage, int spreadMs) throws JMSException {
+    private static void send(Stage stage, long delayMs, int spreadMs) throws JMSException {
         Random random = new Random(1);
         try (Connection connection = stage.factory().createConnection()) {
             Session session = connection.createSession(Session.SESSION_TRANSACTED);
             MessageProducer producer = session.createProducer(session.createQueue("delayed"));
             NumberedMessages letters = new NumberedMessages(session, producer, 100);
             for (int number = 0; number < COUNT; number++) {
-                producer.setDeliveryDelay((long) DELAY_MS + random.nextInt(spreadMs));
+                producer.setDeliveryDelay(delayMs + random.nextInt(spreadMs));
                 producer.send(letters.letter(number));
                 if (number % 1_000 == 999) {
                     session.commit();

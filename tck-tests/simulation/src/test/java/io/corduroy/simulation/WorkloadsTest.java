@@ -74,7 +74,11 @@ class WorkloadsTest {
                         Feature.OPERATIONS,
                         CLUSTER,
                         10,
-                        List.of("operations CONFIRMED", "operations UNKNOWN", "operations judged")));
+                        List.of(
+                                "operations CONFIRMED",
+                                "operations UNKNOWN",
+                                "operations judged",
+                                "operations on delayed messages")));
     }
 
     private static List<String> with(List<String> some, String... more) {

@@ -110,10 +110,17 @@ class ExportImportTest extends TransferFixture {
         producer.setDeliveryDelay(3_600_000);
         producer.send(session.createMessage());
 
-        assertThat(run(4, "message", "export", "delayed", file)).contains("1 delayed");
-        assertThat(directory).isEmptyDirectory();
+        assertThat(run(0, "message", "export", "delayed", directory.resolve("all")))
+                .contains("exported 2");
+        assertThat(run(0, "message", "export", "delayed", directory.resolve("some"), "--delayed"))
+                .contains("exported 1");
+        run(0, "message", "import", "delayed-copy", directory.resolve("all"));
+        assertThat(run(0, "message", "peek", "delayed-copy", "--delayed", "--output", "json"))
+                .containsOnlyOnce("\"due\"");
         assertThat(run(0, "message", "export", "delayed", file, "--available-only"))
                 .contains("left out 1", "exported 1");
+        assertThat(run(0, "message", "move", "delayed-copy", "delayed"))
+                .contains("1 delayed messages remain", "--delayed");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.kafka.KafkaTransactions;
 import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.record.DelayedChange;
 import io.corduroy.broker.replay.ReplayService;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.storage.MirrorContacts;
@@ -221,8 +222,9 @@ public final class Administration {
             case SUBSCRIPTION_CREATE -> subscriptions.createSubscription(call);
             case SUBSCRIPTION_DELETE -> subscriptions.deleteSubscription(call);
             case SUBSCRIPTION_STAT -> subscriptions.statSubscription(call);
-            case MESSAGE_PURGE -> chores.add(messages.purge(call, count -> messages.respondAffected(call, count)));
-            case MESSAGE_MOVE -> chores.add(messages.move(call, AdminArgument.FROM, AdminArgument.TO));
+            case MESSAGE_PURGE -> chores.add(messages.purge(call));
+            case MESSAGE_MOVE -> chores.add(messages.move(call));
+            case MESSAGE_DELIVER -> chores.add(messages.changeDelayed(call, DelayedChange.Action.DELIVER));
             case QUEUE_REWIND, QUEUE_FORK ->
                 replays.replay(
                         call.request(),

@@ -110,6 +110,12 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         return this;
     }
 
+    /** Adds messages that were removed in another way to the result. */
+    MessageRemoval after(long count) {
+        removed += count;
+        return this;
+    }
+
     /** Takes nothing. Calls back with the {@link #ends} of a removal that takes the same messages, and with their number. */
     MessageRemoval onlyCount(BiConsumer<long[], Long> whenCounted) {
         counted = whenCounted;

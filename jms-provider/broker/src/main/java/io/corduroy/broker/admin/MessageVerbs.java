@@ -7,11 +7,15 @@ import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.record.DelayedChange;
+import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MoveReason;
+import io.corduroy.broker.state.DelayedScan;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
@@ -31,6 +35,7 @@ final class MessageVerbs {
     private final AdminTables tables;
     private final Placement placement;
     private final Outboxes outboxes;
+    private final DestinationParts parts;
     private final DestinationVerbs destinations;
 
     MessageVerbs(
@@ -41,10 +46,81 @@ final class MessageVerbs {
         this.dispatcher = parts.dispatcher();
         this.port = parts.port();
         this.chores = chores;
+        this.parts = parts;
         this.tables = parts.tables();
         this.placement = parts.placement();
         this.outboxes = parts.outboxes();
         this.destinations = destinations;
+    }
+
+    /** The task of a purge that is no step of an operation. */
+    IncrementalTasks.SteppedTask purge(AdminCall call) throws Refused {
+        if (call.request().flag(AdminArgument.DELAYED_ONLY)) {
+            return changeDelayed(call, DelayedChange.Action.DELETE);
+        }
+        return delayedFirst(call, delayedEnds(call), purge(call, count -> respondAffected(call, count)));
+    }
+
+    /** The task of a move that is no step of an operation. */
+    IncrementalTasks.SteppedTask move(AdminCall call) throws Refused {
+        return call.request().flag(AdminArgument.DELAYED_ONLY)
+                ? changeDelayed(call, DelayedChange.Action.MOVE)
+                : move(call, AdminArgument.FROM, AdminArgument.TO);
+    }
+
+    /** The delayed messages that a request removes beside the available ones; empty if it leaves them. */
+    Optional<DelayedScan.Ends> delayedEnds(AdminCall call) throws Refused {
+        if (call.verb() != AdminVerb.MESSAGE_PURGE
+                || call.request().flag(AdminArgument.AVAILABLE_ONLY)
+                || call.request().count(AdminArgument.LIMIT).isPresent()
+                || !Feature.DELAYED_CHANGES.isAt(journal.level())) {
+            return Optional.empty();
+        }
+        Destination queue = destinations.destination(call, AdminArgument.NAME);
+        return state.replays().obstacleToDeleting(queue).isPresent()
+                ? Optional.empty()
+                : Optional.of(state.delayed().endsOf(queue));
+    }
+
+    /** Delayed messages go first, so that they do not become due while a long backlog is purged. */
+    IncrementalTasks.SteppedTask delayedFirst(AdminCall call, Optional<DelayedScan.Ends> ends, MessageRemoval available)
+            throws Refused {
+        if (ends.isEmpty()) {
+            return available;
+        }
+        DelayedRemoval.Order order = new DelayedRemoval.Order(
+                destinations.destination(call, AdminArgument.NAME),
+                ends.get(),
+                DelayedChange.Action.DELETE,
+                Optional.empty(),
+                count -> chores.add(available.after(count)));
+        return new DelayedRemoval(state, journal, parts, chores, call, order);
+    }
+
+    /** The task of a request that concerns only delayed messages. */
+    DelayedRemoval changeDelayed(AdminCall call, DelayedChange.Action action) throws Refused {
+        Feature.DELAYED_CHANGES.require(journal.level(), text -> new Refused(ErrorCode.UNSUPPORTED_VERSION, text));
+        if (call.request().flag(AdminArgument.AVAILABLE_ONLY)) {
+            throw Refused.invalid("\"delayed\" and \"available-only\" exclude each other");
+        }
+        boolean moves = action == DelayedChange.Action.MOVE;
+        Destination queue = destinations.destination(call, moves ? AdminArgument.FROM : AdminArgument.NAME);
+        Optional<String> obstacle = action == DelayedChange.Action.DELIVER
+                ? Optional.empty()
+                : state.replays().obstacleToDeleting(queue);
+        if (obstacle.isPresent()) {
+            throw new Refused(ErrorCode.IN_USE, queue.name() + " has " + obstacle.get());
+        }
+        Optional<DestinationName> to = moves ? Optional.of(targetOf(call, queue, AdminArgument.TO)) : Optional.empty();
+        MessageRemoval.Outcome outcome =
+                to.isPresent() ? respondWhenForwarded(call, to.get()) : count -> respondAffected(call, count);
+        return new DelayedRemoval(
+                state,
+                journal,
+                parts,
+                chores,
+                call,
+                new DelayedRemoval.Order(queue, state.delayed().endsOf(queue), action, to, outcome));
     }
 
     /** One step of a retry: a count by origin, or the move to one queue. */
@@ -97,8 +173,7 @@ final class MessageVerbs {
         });
     }
 
-    MessageRemoval move(AdminCall call, AdminArgument source, AdminArgument goal) throws Refused {
-        Destination from = destinations.destination(call, source);
+    private DestinationName targetOf(AdminCall call, Destination from, AdminArgument goal) throws Refused {
         DestinationName target =
                 new DestinationName(DestinationName.Kind.QUEUE, call.request().required(goal));
         if (target.isOutbox()) {
@@ -108,6 +183,19 @@ final class MessageVerbs {
         if (from.name().equals(to)) {
             throw Refused.invalid("cannot move messages from " + to + " to itself");
         }
+        return to;
+    }
+
+    private MessageRemoval.Outcome respondWhenForwarded(AdminCall call, DestinationName to) {
+        return count -> outboxes.whenForwarded(
+                to,
+                stuck -> stuck.ifPresentOrElse(
+                        why -> call.fail(ErrorCode.INTERNAL, why), () -> respondAffected(call, count)));
+    }
+
+    MessageRemoval move(AdminCall call, AdminArgument source, AdminArgument goal) throws Refused {
+        Destination from = destinations.destination(call, source);
+        DestinationName to = targetOf(call, from, goal);
         if (dispatcher.of(from.subscriptions().get(0)).isWithholding()) {
             throw new Refused(
                     ErrorCode.IN_USE,
@@ -115,24 +203,17 @@ final class MessageVerbs {
                             + " is waiting for its consumers to reconnect, which may be processing these messages; retry after delivery.grace-period");
         }
 
-        return removal(
-                call,
-                from.subscriptions().get(0),
-                count -> outboxes.whenForwarded(
-                        to,
-                        stuck -> stuck.ifPresentOrElse(
-                                why -> call.fail(ErrorCode.INTERNAL, why), () -> respondAffected(call, count))),
-                new MessageRemoval.Removal() {
-                    @Override
-                    public void remove(Subscription subscription, List<LaneRange> ranges) {
-                        outboxes.move(MoveReason.COMMAND, subscription, ranges, List.of(), to);
-                    }
+        return removal(call, from.subscriptions().get(0), respondWhenForwarded(call, to), new MessageRemoval.Removal() {
+            @Override
+            public void remove(Subscription subscription, List<LaneRange> ranges) {
+                outboxes.move(MoveReason.COMMAND, subscription, ranges, List.of(), to);
+            }
 
-                    @Override
-                    public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
-                        outboxes.move(MoveReason.COMMAND, subscription, List.of(), ranges, to);
-                    }
-                });
+            @Override
+            public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
+                outboxes.move(MoveReason.COMMAND, subscription, List.of(), ranges, to);
+            }
+        });
     }
 
     /** Only the administration service moves to other partitions: it has checked that the target exists. */

@@ -4,6 +4,7 @@ import io.corduroy.broker.attachment.Refused;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.state.DelayedScan;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.AdminArgument;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -40,6 +42,9 @@ record StepVerbs(
     /** The epoch of those sequences: the transient lanes begin anew with each leader. */
     private static final String EPOCH = "step.epoch";
 
+    /** Where the delayed messages of a purge end: the ordinals of both schedules in that epoch, and the log position for a later one. */
+    private static final String DELAYED_ENDS = "step.delayed-ends";
+
     private static final int RELEASED_AT_ONCE = 8_192;
 
     /** Carries out an ordinary request. */
@@ -51,7 +56,7 @@ record StepVerbs(
     /** Removes what {@link #survey} has found from the recorded arguments of a step. */
     static Map<String, String> takeFindings(Map<String, String> arguments) {
         Map<String, String> findings = new HashMap<>(arguments);
-        findings.keySet().retainAll(List.of(ENDS, EPOCH));
+        findings.keySet().retainAll(List.of(ENDS, EPOCH, DELAYED_ENDS));
         arguments.keySet().removeAll(findings.keySet());
         return findings;
     }
@@ -64,14 +69,15 @@ record StepVerbs(
         switch (call.verb()) {
             case MESSAGE_PURGE, MESSAGE_MOVE, MESSAGE_RETRY -> {
                 MessageRemoval removal = removal(call);
-                BiConsumer<long[], Long> found = (ends, count) -> then.accept(
-                        Map.of(
-                                ENDS,
-                                        Arrays.stream(ends)
-                                                .mapToObj(Long::toString)
-                                                .collect(Collectors.joining(",")),
-                                EPOCH, Long.toString(state.epoch())),
-                        List.of(Map.of(AdminColumn.AFFECTED.key(), String.valueOf(count))));
+                Map<String, String> findings = new HashMap<>(Map.of(EPOCH, Long.toString(state.epoch())));
+                messages.delayedEnds(call)
+                        .ifPresent(ends -> findings.put(
+                                DELAYED_ENDS,
+                                textOf(ends.durableOrdinal(), ends.transientOrdinal(), journal.endPosition())));
+                BiConsumer<long[], Long> found = (ends, count) -> {
+                    findings.put(ENDS, textOf(ends));
+                    then.accept(findings, List.of(Map.of(AdminColumn.AFFECTED.key(), String.valueOf(count))));
+                };
                 if (call.request().count(AdminArgument.LIMIT).isPresent()) {
                     chores.add(removal.onlyCount(found));
                 } else {
@@ -151,7 +157,8 @@ record StepVerbs(
                 }
             }
             case MESSAGE_PURGE, MESSAGE_MOVE, MESSAGE_RETRY ->
-                chores.add(removal(call).below(endsIn(findings)));
+                chores.add(messages.delayedFirst(
+                        call, delayedEndsIn(findings), removal(call).below(endsIn(findings))));
             default -> executor.execute(call);
         }
     }
@@ -200,10 +207,26 @@ record StepVerbs(
         return subscription.depth() > RELEASED_AT_ONCE;
     }
 
+    private static String textOf(long... numbers) {
+        return Arrays.stream(numbers).mapToObj(Long::toString).collect(Collectors.joining(","));
+    }
+
+    private static long[] numbersIn(String text) {
+        return Arrays.stream(text.split(",", -1)).mapToLong(Long::parseLong).toArray();
+    }
+
+    private Optional<DelayedScan.Ends> delayedEndsIn(Map<String, String> findings) {
+        List<Long> sequences = Arrays.stream(endsIn(findings)).boxed().toList();
+        boolean sameEpoch = Long.toString(state.epoch()).equals(findings.get(EPOCH));
+        return Optional.ofNullable(findings.get(DELAYED_ENDS))
+                .map(StepVerbs::numbersIn)
+                .map(ends -> sameEpoch
+                        ? new DelayedScan.Ends(sequences, ends[0], ends[1], Long.MAX_VALUE)
+                        : new DelayedScan.Ends(sequences, Long.MAX_VALUE, 0, ends[2]));
+    }
+
     private long[] endsIn(Map<String, String> findings) {
-        long[] ends = Arrays.stream(findings.getOrDefault(ENDS, "").split(",", -1))
-                .mapToLong(Long::parseLong)
-                .toArray();
+        long[] ends = numbersIn(findings.getOrDefault(ENDS, ""));
         if (!Long.toString(state.epoch()).equals(findings.get(EPOCH))) {
             Arrays.fill(ends, LaneRange.FIRST_VOLATILE, ends.length, 0);
         }

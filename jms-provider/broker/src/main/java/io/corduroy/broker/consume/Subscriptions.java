@@ -6,6 +6,7 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.Refused;
 import io.corduroy.broker.delivery.BrowseOrder;
 import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.delivery.DelayedOrder;
 import io.corduroy.broker.delivery.RedeliveryPolicy;
 import io.corduroy.broker.delivery.SessionName;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
@@ -310,7 +311,13 @@ public final class Subscriptions {
                 ? destination.subscriptions().get(0)
                 : null;
         ConsumerOptions options = new ConsumerOptions(command.redelivery());
-        BrowseOrder order = BrowseOrder.of(options, destination, shown);
+        if (options.browsesDelayed() && shown == null) {
+            throw Refused.invalid(
+                    "delayed messages can be browsed only in a queue, and not together with retained ones");
+        }
+        BrowseOrder order = options.browsesDelayed()
+                ? new DelayedOrder(state.delayed(), destination, options.browsedMessage())
+                : BrowseOrder.of(options, destination, shown);
         long byteLimit = options.byteLimit();
         Consumer before = client.consumers.remove(command.consumerId());
         if (before != null) {

@@ -3,6 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.state.DelayedScan;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
@@ -127,6 +128,9 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
 
     /** Shows a message once it is known to match; false if its bytes have to be read first. */
     private boolean show(long sequence) {
+        if (order instanceof DelayedOrder delayed) {
+            return showDelayed(delayed);
+        }
         int number = order.lane();
         Lane lane = destination.laneIfPresent(number);
         if (lane == null) {
@@ -149,11 +153,40 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
             return true;
         }
         Origin origin = dispatcher.port.origin(destination, lane, sequence, message);
+        int deliveryCount = subscription == null ? 1 : subscription.nextDeliveryCount(number, sequence);
+        offer(sequence, origin, deliveryCount, lane.expirationOf(sequence), message.deliveryTimeMs());
+        return true;
+    }
+
+    private boolean showDelayed(DelayedOrder delayed) {
+        DelayedScan.Found found = delayed.candidate();
+        RecordBatch batch = dispatcher.port.cached(found.lane(), found.position());
+        if (batch == null) {
+            reading = true;
+            dispatcher.awaitRead(this, found.lane(), found.position(), false);
+            return false;
+        }
+        message.read(batch.record(found.recordIndex()), batch.baseTimestampMs());
+        int deliveryCount = subscription != null && found.entry().isRedelivery()
+                ? subscription.nextDeliveryCount(found.lane(), found.entry().item())
+                : 1;
+        offer(
+                found.number(),
+                delayed.messages.originOf(destination, found, message),
+                deliveryCount,
+                found.expirationMs(),
+                found.dueMs());
+        return true;
+    }
+
+    /** Sends the message that was just read, if it matches. */
+    private void offer(long sequence, Origin origin, int deliveryCount, long expirationMs, long deliveryTimeMs) {
+        int number = order.lane();
         view.of(message, dispatcher.port.logId()).movedFrom(origin);
         Verdict verdict =
                 consumer.progress.test(consumer.selector(), number, sequence, view, dispatcher.selectorBudget);
         if (verdict == Verdict.MATCH && !consumer.admits(dispatcher.port.partition(), message)) {
-            return true;
+            return;
         }
         if (verdict != Verdict.UNDECIDED) {
             order.pass();
@@ -164,14 +197,18 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
                     consumer,
                     number,
                     sequence,
-                    subscription == null ? 1 : subscription.nextDeliveryCount(number, sequence),
+                    deliveryCount,
                     false,
-                    lane.expirationOf(sequence),
+                    expirationMs,
+                    deliveryTimeMs,
                     dispatcher.bodyBytes(number, message),
                     origin,
                     destination,
                     message));
         }
-        return true;
+    }
+
+    BrowseOrder order() {
+        return order;
     }
 }

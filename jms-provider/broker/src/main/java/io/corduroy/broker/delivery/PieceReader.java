@@ -2,6 +2,7 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.PieceRecord;
+import io.corduroy.broker.state.DelayedScan;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.LargeMessage;
 import io.corduroy.log.RecordBatch;
@@ -141,8 +142,15 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
         if (destination == null) {
             return null;
         }
+        Browser browser = consumer.browser();
+        if (browser != null && browser.order() instanceof DelayedOrder order) {
+            DelayedScan.Found delayed = order.messages.find(destination, lane, sequence);
+            return delayed == null
+                    ? null
+                    : dispatcher.port.largeMessages(lane).at(delayed.position(), delayed.recordIndex());
+        }
         Lane found = destination.laneIfPresent(lane);
-        boolean shown = consumer.browser() != null || consumer.holds(lane, sequence);
+        boolean shown = browser != null || consumer.holds(lane, sequence);
         if (found == null || !shown || found.recordIndexOf(sequence) < 0) {
             return null;
         }

@@ -109,7 +109,7 @@ public final class Outboxes {
                 return true;
             }
         }
-        return source.hasHadGroups();
+        return source.hasHadGroups() || source.scheduledCount() > 0;
     }
 
     /** The outbox of a target, created if necessary. */
@@ -163,18 +163,25 @@ public final class Outboxes {
             List<LaneRange> durable,
             List<LaneRange> volatiles,
             DestinationName wanted) {
+        moveBy(wanted, to -> {
+            if (!durable.isEmpty()) {
+                journal.append(durable, part -> journal.write.moved(reason, from.id(), to, part));
+            }
+            if (!volatiles.isEmpty()) {
+                state.volatileChanges().beginMove(from);
+                journal.whenApplied(() -> {
+                    state.volatileChanges().move(reason, from, volatiles, to);
+                    state.volatileChanges().endMove(from);
+                });
+            }
+        });
+    }
+
+    /** Lets a caller append a move of its own. It is given the queue that takes the messages. */
+    public void moveBy(DestinationName wanted, Consumer<DestinationName> append) {
         DestinationName to = state.operations().blocks(wanted) ? open(wanted) : wanted;
         prepare(to);
-        if (!durable.isEmpty()) {
-            journal.append(durable, part -> journal.write.moved(reason, from.id(), to, part));
-        }
-        if (!volatiles.isEmpty()) {
-            state.volatileChanges().beginMove(from);
-            journal.whenApplied(() -> {
-                state.volatileChanges().move(reason, from, volatiles, to);
-                state.volatileChanges().endMove(from);
-            });
-        }
+        append.accept(to);
         onMoved(to);
     }
 

@@ -54,7 +54,8 @@ public enum Feature {
     BRANCHES_BY_USER(5, "keeping the gateway's open XA branches apart by user"),
     QUOTED_SELECTOR_NAMES(5, "a stored selector with quoted names or a prefix such as hyphenated_props:"),
     CLOCK_COMPARISON(6, "comparing the clocks of the nodes"),
-    RESENDS_BY_USER(6, "keeping the resend IDs of users apart");
+    RESENDS_BY_USER(6, "keeping the resend IDs of users apart"),
+    DELAYED_CHANGES(6, "deleting, moving or delivering delayed messages");
 
     private final int since;
     private final String description;

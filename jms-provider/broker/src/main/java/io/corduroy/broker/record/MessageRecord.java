@@ -15,6 +15,9 @@ public final class MessageRecord {
     /** Maximum header length, excluding the group ID. */
     public static final int MAX_HEAD_BYTES = 2 + 9 * Varints.MAX_BYTES;
 
+    /** From level 6, the move reason of a message that a command has forwarded during its delivery delay. It reads as {@link MoveReason#COMMAND}. */
+    public static final String STILL_DELAYED = "STILL_DELAYED";
+
     private static final int PRIORITY_MASK = 0xF;
     private static final int PERSISTENT = 1 << 4;
     static final int HAS_TRANSACTION = 1 << 5;
@@ -39,6 +42,7 @@ public final class MessageRecord {
     private String groupId = "";
     private int chunks;
     private boolean hasDuplicateId;
+    private boolean stillDelayed;
     private boolean foreignRead;
     private @Nullable ForeignHeader foreign;
     private Origin origin = Origin.HERE;
@@ -163,6 +167,10 @@ public final class MessageRecord {
         chunks = (extras & CHUNKS) != 0 ? Varints.getInt(record) : 0;
         hasDuplicateId = (extras & DUPLICATE_ID) != 0;
         origin = (extras & FORWARDED) != 0 ? readOrigin(record) : Origin.HERE;
+        stillDelayed = origin.isElsewhere() && origin.reason().equals(STILL_DELAYED);
+        if (stillDelayed) {
+            origin = new Origin(origin.destination(), MoveReason.COMMAND.name(), origin.identity());
+        }
         message = record;
         foreignRead = false;
     }
@@ -243,9 +251,9 @@ public final class MessageRecord {
         return timeToLiveMs;
     }
 
-    /** The delivery delay; 0 for a forwarded message, whose delay has already passed. */
+    /** The delivery delay; 0 for a forwarded message, unless it was {@link #STILL_DELAYED}. */
     public long deliveryDelayMs() {
-        return origin.isElsewhere() ? 0 : deliveryDelayMs;
+        return origin.isElsewhere() && !stillDelayed ? 0 : deliveryDelayMs;
     }
 
     /** JMSExpiration: 0 for never. */

@@ -123,5 +123,10 @@ public final class RecordType {
     /** Changes some members of a group that uses Kafka's consumer protocol. */
     public static final int GROUP_MEMBERS = 79;
 
+    // Level 6
+
+    /** Deletes, moves or enqueues some delayed messages of a queue. */
+    public static final int DELAYED_CHANGED = 50;
+
     private RecordType() {}
 }

@@ -41,6 +41,10 @@ public record DelayedMessage(
         return subscription > 0 ? subscription < subscriptionsBelow : subscription > volatileAbove;
     }
 
+    boolean isAfter(long otherDueMs, long otherOrdinal) {
+        return dueMs > otherDueMs || (dueMs == otherDueMs && ordinal > otherOrdinal);
+    }
+
     DelayedMessage at(long newPosition, int newRecordIndex) {
         return new DelayedMessage(
                 dueMs,

@@ -34,6 +34,14 @@ final class Run {
     private @Nullable SchedulePage headPage;
     private @Nullable DelayedMessage head;
 
+    /** The page that a search or a {@link ScheduleCursor} has used last. */
+    private @Nullable SchedulePage searchPage;
+
+    private int searchPageNumber;
+
+    /** Runs that are added later have higher numbers. */
+    long serial;
+
     /**
      * What is known without reading a page.
      *
@@ -143,6 +151,42 @@ final class Run {
         }
     }
 
+    /** The index of the first remaining message from an index on; the size if there is none. */
+    int remainingFrom(int index) {
+        return removed.nextClearBit(Math.max(next, index));
+    }
+
+    /** The message at an index that the cursor has not passed. */
+    DelayedMessage at(int index) {
+        if (searchPage == null || searchPageNumber != pageOf(index)) {
+            searchPage = page(pageOf(index));
+            searchPageNumber = pageOf(index);
+        }
+        return get(searchPage, index);
+    }
+
+    /** The index of the first remaining message after a place in the delivery order; the size if there is none. */
+    int indexAfter(long dueMs, long ordinal) {
+        if (head().isAfter(dueMs, ordinal)) {
+            return next;
+        }
+        int low = next + 1;
+        int high = summary.size;
+        // Successive searches are close together, so the ends of the cached page are tried first.
+        int first = Math.max(low, searchPageNumber * summary.pageSize);
+        int last = Math.min(high, (searchPageNumber + 1) * summary.pageSize) - 1;
+        for (int probes = first <= last ? 0 : 2; low < high; probes++) {
+            int probe =
+                    probes == 0 ? first : probes == 1 ? Math.min(high - 1, Math.max(low, last)) : (low + high) >>> 1;
+            if (at(probe).isAfter(dueMs, ordinal)) {
+                high = probe;
+            } else {
+                low = probe + 1;
+            }
+        }
+        return remainingFrom(low);
+    }
+
     // Pages
 
     int pageOf(int index) {
@@ -176,6 +220,7 @@ final class Run {
 
     void onKept(@Nullable KeptEntry[] newPlaces) {
         places = newPlaces;
+        searchPage = null;
         pages = new SchedulePage[0];
     }
 
@@ -193,6 +238,7 @@ final class Run {
         return 300
                 + 44L * places.length
                 + removed.size() / Byte.SIZE
+                + (searchPage == null ? 0 : searchPage.footprintBytes())
                 + (headPage == null ? 0 : headPage.footprintBytes());
     }
 

@@ -5,10 +5,12 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.Varints;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -36,15 +38,16 @@ public final class Schedule {
     private final int pageSize;
     private final int runSize;
     private final LaneMemory.Reader reader;
-    private final TreeSet<DelayedMessage> buffer = new TreeSet<>(DelayedMessage.DELIVERY_ORDER);
-    private final PriorityQueue<Run> runs = new PriorityQueue<>(Run.BY_HEAD);
+    final TreeSet<DelayedMessage> buffer = new TreeSet<>(DelayedMessage.DELIVERY_ORDER);
+    final PriorityQueue<Run> runs = new PriorityQueue<>(Run.BY_HEAD);
     private final AddressIndex index;
-    /** Built on first use by relocation. */
+    /** Built on first use. */
     private @Nullable TreeMap<Long, DelayedMessage> bufferByAddress;
 
     private long bufferBytes;
     private long unkeptBytes;
     private long nextOrdinal;
+    long addedRuns;
 
     /**
      * An empty schedule.
@@ -87,6 +90,7 @@ public final class Schedule {
     }
 
     private void addRun(Run run) {
+        run.serial = addedRuns++;
         runs.add(run);
         unkeptBytes += run.unkeptBytes();
         index.invalidate(run);
@@ -218,6 +222,38 @@ public final class Schedule {
         }
         add(message.at(position, recordIndex));
         return message;
+    }
+
+    /** Removes a destination's messages that have one due time and one of some addresses. Returns them in delivery order. */
+    public List<DelayedMessage> removeAt(int destination, long dueMs, Collection<Long> addresses) {
+        List<DelayedMessage> found = new ArrayList<>();
+        TreeSet<Long> missing = new TreeSet<>();
+        for (long address : addresses) {
+            DelayedMessage buffered = bufferByAddress().get(address);
+            if (buffered == null) {
+                missing.add(address);
+            } else if (buffered.destination() == destination && buffered.dueMs() == dueMs) {
+                removeBuffered(buffered);
+                found.add(buffered);
+            }
+        }
+        for (Run run : new ArrayList<>(runs)) {
+            Run.Summary summary = run.summary();
+            Set<Long> wanted = missing.subSet(summary.lowestAddress(), summary.highestAddress() + 1);
+            int at = wanted.isEmpty() ? summary.size() : run.indexAfter(dueMs, -1);
+            for (; at < summary.size() && !wanted.isEmpty(); at = run.remainingFrom(at + 1)) {
+                DelayedMessage message = run.at(at);
+                if (message.dueMs() != dueMs) {
+                    break;
+                }
+                if (wanted.remove(message.address()) && message.destination() == destination) {
+                    remove(run, at);
+                    found.add(message);
+                }
+            }
+        }
+        found.sort(DelayedMessage.DELIVERY_ORDER);
+        return found;
     }
 
     /** Visits the positions of the records, run by run. */

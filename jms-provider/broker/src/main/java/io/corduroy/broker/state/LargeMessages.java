@@ -308,6 +308,12 @@ public final class LargeMessages {
                 : reference.message;
     }
 
+    /** The message whose record is at an address; null for an ordinary record. */
+    public @Nullable LargeMessage at(long position, int recordIndex) {
+        Reference reference = find(position, recordIndex);
+        return reference == null ? null : reference.message;
+    }
+
     /** The message of a send, finished or not; null if there is none. */
     public @Nullable LargeMessage of(long producer, long sequence) {
         NumberMap<LargeMessage> ofProducer = all.get(producer);

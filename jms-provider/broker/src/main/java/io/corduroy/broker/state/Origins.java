@@ -13,6 +13,9 @@ import java.util.Optional;
  * moved back to its original destination counts as never moved.
  */
 public final class Origins {
+    /** How the lane of an outbox stores {@link MessageRecord#STILL_DELAYED}. No {@link MoveReason} is stored as this number. */
+    static final int STILL_DELAYED = 127;
+
     private final PartitionState state;
 
     public Origins(PartitionState state) {
@@ -26,15 +29,23 @@ public final class Origins {
      * @return an origin without a reason if the message is in its original destination
      */
     public Origin of(Destination destination, Lane lane, long sequence, MessageRecord message) {
+        boolean unmoved = message.destination() == destination.id()
+                && !message.origin().isElsewhere()
+                && !destination.name().isOutbox();
+        return of(destination, unmoved ? 0 : lane.moveReasonOf(sequence), message);
+    }
+
+    /** @param moveReason as a lane stores it */
+    Origin of(Destination destination, int moveReason, MessageRecord message) {
         Optional<DestinationName> source = sourceOfOutbox(destination);
         if (source.isPresent()) {
             return new Origin(
                     Origin.textOf(source.get()),
-                    reasonOf(lane.moveReasonOf(sequence)),
+                    reasonOf(moveReason),
                     message.origin().identity());
         }
         if (message.origin().isElsewhere()) {
-            return ofForwarded(destination, lane.moveReasonOf(sequence), message.origin());
+            return ofForwarded(destination, moveReason, message.origin());
         }
         if (message.destination() == destination.id()) {
             return message.origin();
@@ -42,9 +53,7 @@ public final class Origins {
         Destination sentTo = state.destination(message.destination());
         return new Origin(
                 sentTo == null ? "" : Origin.textOf(sentTo.name()),
-                TopicPattern.isWildcardTopic(destination.name())
-                        ? Origin.WILDCARD
-                        : reasonOf(lane.moveReasonOf(sequence)),
+                TopicPattern.isWildcardTopic(destination.name()) ? Origin.WILDCARD : reasonOf(moveReason),
                 message.origin().identity());
     }
 
@@ -64,6 +73,9 @@ public final class Origins {
     }
 
     private static String reasonOf(int stored) {
+        if (stored == STILL_DELAYED) {
+            return MessageRecord.STILL_DELAYED;
+        }
         return (stored == 0 ? MoveReason.COMMAND : MoveReason.of(stored - 1)).name();
     }
 
@@ -76,7 +88,6 @@ public final class Origins {
         }
         return laterReason == 0
                 ? recorded
-                : new Origin(
-                        recorded.destination(), MoveReason.of(laterReason - 1).name(), recorded.identity());
+                : new Origin(recorded.destination(), reasonOf(laterReason), recorded.identity());
     }
 }

@@ -55,6 +55,7 @@ public final class PartitionState {
     private final TransactionalIds transactionalIds = new TransactionalIds();
     private final JoinedProducers joinedProducers = new JoinedProducers(this);
     private final OperationState operations = new OperationState();
+    private final DelayedMessages delayed = new DelayedMessages(this);
     private final MirrorState mirrors = new MirrorState();
     private final MovableTopics movableTopics = new MovableTopics(this);
 
@@ -217,6 +218,7 @@ public final class PartitionState {
             case RecordType.DELIVERY_COUNTED -> consumption.applyDeliveryCounted(record);
             case RecordType.RESTED -> consumption.applyRedeliveryDue(record);
             case RecordType.DUE -> release(false, Varints.get(record), Varints.getInt(record));
+            case RecordType.DELAYED_CHANGED -> delayed.applyRecord(record);
             case RecordType.MOVED -> consumption.applyMoved(record);
             case RecordType.REMOVED -> consumption.applyRemoved(record);
             case RecordType.TRANSACTION_BEGUN -> transactions.applyBegun(record);
@@ -323,6 +325,7 @@ public final class PartitionState {
         dispatchHistory.setEpochEnding(false);
         lanes.onEpochStarted(newEpoch);
         destinations.onEpochStarted();
+        delayed.onEpochStarted();
     }
 
     private void applyRestored(long timeMs) {
@@ -362,6 +365,10 @@ public final class PartitionState {
     /** Batches appended to streams, and their producers. */
     public AppendedBatches batches() {
         return batches;
+    }
+
+    public DelayedMessages delayed() {
+        return delayed;
     }
 
     /** Rewinds and forks. */

@@ -84,7 +84,7 @@ final class Schedules {
         }
     }
 
-    private void releaseRecord(DelayedMessage message) {
+    void releaseRecord(DelayedMessage message) {
         lanes.records(message.lane()).remove(message.position(), message.recordIndex());
     }
 }

@@ -286,6 +286,12 @@ public final class Subscription {
         }
     }
 
+    /** The next higher key of a message that has a redelivery delay; null if there is none. */
+    @Nullable
+    Long delayedRedeliveryAfter(long key) {
+        return delayedUntilMs.higherKey(key);
+    }
+
     int delayedRedeliveryCount() {
         return delayedUntilMs.size();
     }

@@ -97,6 +97,9 @@ public final class VolatileChanges {
 
     /** Returns a message without counting the delivery. */
     public void giveBack(Subscription subscription, int lane, long sequence) {
+        if (!subscription.isDurable(lane)) {
+            subscription.setRedeliveryDueMs(lane, sequence, 0);
+        }
         lanes.makeAvailable(subscription, lane, sequence);
     }
 

@@ -45,6 +45,13 @@ public final class MessageCapture {
         return copy;
     }
 
+    /** Copies a delayed message of the Corduroy client, with its due time. */
+    public static PortableMessage ofDelayed(Message message) throws JMSException, IOException {
+        PortableMessage copy = ofCorduroy(message);
+        copy.delayedUntilMs = message.getJMSDeliveryTime();
+        return copy;
+    }
+
     /** Copies everything except the body of a bytes or object message, for which each provider has its own API. */
     static PortableMessage withoutBinaryBody(Message message) throws JMSException {
         PortableMessage copy = new PortableMessage();

@@ -4,6 +4,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.SubscriptionSpec.Kind;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
+import io.corduroy.protocol.frame.ServerFrame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -83,6 +84,7 @@ final class ConsumerState {
     private boolean asking;
 
     private long askedMs;
+    private long shownDueMs;
     private boolean browsed;
     private boolean forgotten;
 
@@ -118,6 +120,19 @@ final class ConsumerState {
     /** Whether a delivery comes from this share. */
     boolean isFromHere(Delivery delivery) {
         return ShareSequence.shareOf(delivery.sequence()) == share();
+    }
+
+    /**
+     * Whether a browser has had a message before. Messages with a delivery delay have odd sequences and come last, by due time. Their
+     * sequences are scattered, so only those of the latest due time are kept.
+     */
+    boolean wasShown(ServerFrame.Deliver frame) {
+        long dueMs = spec.options().browsesDelayed() && frame.sequence() % 2 == 1 ? frame.deliveryTimeMs() : 0;
+        if (dueMs > shownDueMs) {
+            shownDueMs = dueMs;
+            held.clear();
+        }
+        return dueMs < shownDueMs || held.contains(frame.lane(), frame.sequence());
     }
 
     boolean isBrowser() {

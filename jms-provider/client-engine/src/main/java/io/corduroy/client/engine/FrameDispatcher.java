@@ -148,7 +148,7 @@ final class FrameDispatcher implements ServerFrame.Handler {
         }
         consumer.bytes.onDelivered(frame.bufferBytes());
         consumer.window.nowMs = nowMs;
-        if (consumer.isBrowser() && consumer.held.contains(frame.lane(), frame.sequence())) {
+        if (consumer.isBrowser() && consumer.wasShown(frame)) {
             consumer.onShownBefore(); // a reopened browser starts from the beginning
             credits.grant(consumer, false);
             return;

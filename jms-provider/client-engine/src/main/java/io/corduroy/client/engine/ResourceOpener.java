@@ -330,4 +330,9 @@ final class ResourceOpener {
             producer.pump(uplink, requests.isLive(partition));
         }
     }
+
+    /** Whether a partition's leader is known to lack a feature. */
+    boolean lacks(int partition, WireFeature feature) {
+        return requests.isLive(partition) && !feature.isIn(uplink.version(partition));
+    }
 }

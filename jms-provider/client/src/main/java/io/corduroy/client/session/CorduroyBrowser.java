@@ -14,6 +14,7 @@ import io.corduroy.client.link.BrokerWait;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.receive.ConsumerQueue;
 import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.consumer.ConsumerOptions;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
@@ -40,6 +41,7 @@ final class CorduroyBrowser implements QueueBrowser {
     private final Mode mode;
     private final String selector;
     private final List<BrowseEnumeration> looks = new ArrayList<>();
+    private ConsumerOptions shown = ConsumerOptions.NONE;
     private boolean closed;
 
     CorduroyBrowser(
@@ -54,6 +56,12 @@ final class CorduroyBrowser implements QueueBrowser {
         this.destination = destination;
         this.mode = mode;
         this.selector = selector;
+    }
+
+    /** From now on it shows only the delayed messages. */
+    CorduroyBrowser ofDelayed() {
+        shown = ConsumerOptions.NONE.withBrowsesDelayed();
+        return this;
     }
 
     /** Opens and closes an enumeration, so that an invalid selector fails when the browser is created. */
@@ -129,7 +137,8 @@ final class CorduroyBrowser implements QueueBrowser {
                     selector,
                     mode,
                     Math.max(1, options.prefetch()),
-                    options.prefetchBytes());
+                    options.prefetchBytes(),
+                    shown.map());
             core.openConsumer(spec, arrived);
         }
 

@@ -31,6 +31,7 @@ import jakarta.jms.IllegalStateException;
 import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.Queue;
 import jakarta.jms.ServerSessionPool;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
@@ -431,11 +432,20 @@ public class CorduroyConnection extends ConnectionOverloads implements AdminConn
     @Override
     public Enumeration<Message> browseRetained(Session session, Destination destination, String selector)
             throws JMSException {
+        return browser(session, destination, selector, Mode.BROWSE_RETAINED).getEnumeration();
+    }
+
+    @Override
+    public Enumeration<Message> browseDelayed(Session session, Queue queue, String selector) throws JMSException {
+        return browser(session, queue, selector, Mode.BROWSE).ofDelayed().getEnumeration();
+    }
+
+    private CorduroyBrowser browser(Session session, Destination destination, String selector, Mode mode)
+            throws JMSException {
         if (!(session instanceof CorduroySession ours) || !ours.isOf(this)) {
             throw new IllegalStateException("the session belongs to another connection");
         }
-        return ours.browse(CorduroyDestination.ofOurs(destination), selector, Mode.BROWSE_RETAINED)
-                .getEnumeration();
+        return ours.browse(CorduroyDestination.ofOurs(destination), selector, mode);
     }
 
     // Consumers for application servers (11.2)

@@ -33,6 +33,9 @@ public record ConsumerOptions(Map<String, String> map) {
     private static final String NEWEST_FIRST = "browse.newest-first";
     private static final String SHOWS_HELD = "browse.held";
     private static final String ONLY_MESSAGE = "browse.only";
+    /** Precedes the value of {@link #ONLY_MESSAGE}. An older broker refuses that value, whereas it would ignore a new key. */
+    private static final String DELAYED = "delayed:";
+
     private static final String ONLY_PARTITION = "browse.share";
 
     private static final String LANE_AND_SEQUENCE = "[012]?[0-9]:[0-9]{1,18}";
@@ -208,7 +211,9 @@ public record ConsumerOptions(Map<String, String> map) {
 
     /** Since version 3: the only message that a browser gets. An older broker ignores it. */
     public Optional<LaneRange> browsedMessage() throws InvalidArgumentException {
-        Optional<String> text = text(ONLY_MESSAGE);
+        Optional<String> text = text(ONLY_MESSAGE)
+                .filter(value -> !value.equals(DELAYED))
+                .map(value -> browsesDelayed() ? value.substring(DELAYED.length()) : value);
         if (text.isPresent() && !text.get().matches(LANE_AND_SEQUENCE)) {
             throw new InvalidArgumentException(ONLY_MESSAGE + " must be LANE:SEQUENCE");
         }
@@ -217,6 +222,16 @@ public record ConsumerOptions(Map<String, String> map) {
 
     public ConsumerOptions withBrowsedMessage(String laneAndSequence) {
         return with(ONLY_MESSAGE, laneAndSequence);
+    }
+
+    /** Since version 6: a queue's browser gets only the delayed messages. */
+    public boolean browsesDelayed() {
+        return map.getOrDefault(ONLY_MESSAGE, "").startsWith(DELAYED);
+    }
+
+    /** To browse one delayed message, call {@link #withBrowsedMessage} first. */
+    public ConsumerOptions withBrowsesDelayed() {
+        return with(ONLY_MESSAGE, DELAYED + map.getOrDefault(ONLY_MESSAGE, ""));
     }
 
     /** The only queue or stream partition to browse, from 0. The client engine applies it. */

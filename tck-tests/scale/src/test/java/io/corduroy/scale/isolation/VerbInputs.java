@@ -152,6 +152,7 @@ final class VerbInputs implements Catalogue {
                 input(
                         "costly selectors",
                         VerbInputs::costlySelectors,
+                        AdminVerb.MESSAGE_DELIVER,
                         MESSAGE_PURGE,
                         MESSAGE_MOVE,
                         MESSAGE_RETRY,
@@ -349,11 +350,18 @@ final class VerbInputs implements Catalogue {
                 jms.createProducer().send(destination, longValue).send(destination, hugeHeader);
             }
             id = longValue.getJMSMessageID();
+            Destination later = jms.createQueue("later");
+            jms.createProducer()
+                    .setDeliveryDelay(86_400_000)
+                    .send(later, longValue)
+                    .send(later, hugeHeader);
         }
         for (String selector : selectors) {
             assertThat(calls.flood(Target.size(2, 8), MESSAGE_PURGE, "name", "scanned", "selector", selector))
                     .isPositive();
             assertThat(calls.flood(2, MESSAGE_MOVE, "from", "scanned", "to", "moved", "selector", selector))
+                    .isPositive();
+            assertThat(calls.flood(2, AdminVerb.MESSAGE_DELIVER, "name", "later", "selector", selector))
                     .isPositive();
             assertThat(calls.flood(2, MESSAGE_RETRY, "name", "scanned", "selector", selector))
                     .isPositive();
@@ -378,6 +386,11 @@ final class VerbInputs implements Catalogue {
         assertThat(calls.flood(CALLERS, MESSAGE_TRACE, "id", id)).isPositive();
         assertThat(calls.flood(CALLERS, QUEUE_STAT, "name", "scanned")).isPositive();
         assertThat(calls.flood(CALLERS, QUEUE_DIAGNOSE, "name", "scanned")).isPositive();
+        assertThat(calls.must(MESSAGE_MOVE, "from", "later", "to", "moved", "delayed", "true")
+                        .get(0))
+                .containsEntry("affected", "2");
+        assertThat(calls.must(MESSAGE_PURGE, "name", "moved", "delayed", "true").get(0))
+                .containsEntry("affected", "2");
         assertThat(calls.must(MESSAGE_PURGE, "name", "scanned").get(0)).containsEntry("affected", "2");
         for (String selector : selectors) {
             calls.mustBothWays(QUEUE_REWIND, "name", "scanned", "to", "earliest", "selector", selector);

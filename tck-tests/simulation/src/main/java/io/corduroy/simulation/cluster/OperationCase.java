@@ -1,5 +1,6 @@
 package io.corduroy.simulation.cluster;
 
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminVerb;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One operation on its own destination, and the states that its response allows. */
@@ -24,12 +26,17 @@ final class OperationCase {
     private static final int MESSAGES = 8;
     private static final int LIMIT = 5;
     private static final long LOOK_AGAIN_US = 500_000;
+    private static final long DELAY_MS = 30 * 86_400_000L;
     private static final String NOTHING = "{}";
 
     private final OperationWorkload workload;
     private final String name;
     private final DestinationName queue;
     private final Kind kind;
+
+    /** Whether the messages are delayed beyond the end of the run. */
+    private final boolean delayed;
+
     private final Set<String> allowed = new TreeSet<>();
     private @Nullable Publisher publisher;
     private Runnable ended = () -> {};
@@ -52,6 +59,9 @@ final class OperationCase {
         this.name = name + "-";
         this.queue = new DestinationName(DestinationName.Kind.QUEUE, this.name + "a");
         this.kind = workload.chance.pick(List.of(Kind.values()));
+        this.delayed = Set.of(Kind.PURGE, Kind.MOVE, Kind.PAUSE).contains(kind)
+                && name.hashCode() % 2 == 0
+                && workload.stage.world.clusterLevel() >= ClusterLevel.L6;
     }
 
     /** Calls back when the response has come. */
@@ -63,6 +73,10 @@ final class OperationCase {
         String full = "{a=" + MESSAGES + "}";
         Map<String, String> subscription = Map.of("topic", a, "subscription", name, "shared", "true");
         String subscribed = "{subscriptions=" + SHARES + "}";
+        if (delayed) {
+            filled(() -> createQueue(b, () -> changeDelayed(a, b)));
+            return;
+        }
         switch (kind) {
             case DELETE ->
                 filled(() -> operate(AdminVerb.QUEUE_DELETE, Map.of("name", a, "force", "true"), full, NOTHING));
@@ -100,6 +114,38 @@ final class OperationCase {
                 createStream(() ->
                         workload.create(AdminVerb.SUBSCRIPTION_CREATE, subscription, () -> unsubscribe(subscribed)));
         }
+    }
+
+    /** A purge is atomic. A move or delivery may stop partway, but keeps every message. */
+    private void changeDelayed(String a, String b) {
+        workload.stage.totals.count("operations on delayed messages");
+        switch (kind) {
+            case PURGE ->
+                operate(AdminVerb.MESSAGE_PURGE, Map.of("name", a), stateOf(MESSAGES, 0, MESSAGES), stateOf(0, 0, 0));
+            case MOVE ->
+                operateInTurn(
+                        AdminVerb.MESSAGE_MOVE,
+                        Map.of("from", a, "to", b, "delayed", "true"),
+                        done -> stateOf(MESSAGES - done, done, MESSAGES));
+            default ->
+                operateInTurn(
+                        AdminVerb.MESSAGE_DELIVER, Map.of("name", a), done -> stateOf(MESSAGES, 0, MESSAGES - done));
+        }
+    }
+
+    private static String stateOf(int inA, int inB, int waiting) {
+        return "{a=" + inA + ", b=" + inB + ", delayed=" + waiting + "}";
+    }
+
+    private void operateInTurn(AdminVerb verb, Map<String, String> arguments, IntFunction<String> stateAfter) {
+        workload.operate(verb, arguments, outcome -> {
+            for (int done = 0; done <= MESSAGES; done++) {
+                allow(
+                        outcome == Outcome.UNKNOWN || done == (outcome == Outcome.CONFIRMED ? MESSAGES : 0),
+                        stateAfter.apply(done));
+            }
+            ended.run();
+        });
     }
 
     private Publisher publisher() {
@@ -147,6 +193,7 @@ final class OperationCase {
 
     private void send(Consumer<Outcome> then) {
         ScriptedConnection connection = publisher().connection;
+        publisher().delayMs = delayed ? DELAY_MS : 0;
         publisher().sendEmpty(queue, failure -> connection.after(0, () -> then.accept(Publisher.outcomeOf(failure))));
     }
 
@@ -254,6 +301,10 @@ final class OperationCase {
                                     ofStream ? "subscriptions" : labelOf(row),
                                     ofStream ? 1 : Long.parseLong(row.getOrDefault("messages", "")),
                                     Long::sum));
+                            if (delayed) {
+                                rows.forEach(row -> state.merge(
+                                        "delayed", Long.parseLong(row.getOrDefault("delayed", "")), Long::sum));
+                            }
                             look(partitions, state, then);
                         },
                         failure -> then.accept(failure.toString())));

@@ -19,6 +19,10 @@ import java.util.function.Consumer;
 /** The sending session of a scripted connection. */
 public final class Publisher {
     public final ScriptedConnection connection;
+
+    /** The delivery delay of later sends. */
+    public long delayMs;
+
     private final Map<DestinationName, Route> routes = new HashMap<>();
     private final Map<Integer, Long> sequences = new HashMap<>();
 
@@ -133,7 +137,7 @@ public final class Publisher {
                         4,
                         connection.nowMs(),
                         0,
-                        0,
+                        delayMs,
                         groupId,
                         0,
                         MessageEncoder.encode(fields)),

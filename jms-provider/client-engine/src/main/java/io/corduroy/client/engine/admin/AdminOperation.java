@@ -120,7 +120,7 @@ public final class AdminOperation {
                 RoutingSteps.changeBinding(
                         steps, request, step -> new AdminOperation(engine, onServer, step).withTimer(timer));
             case TOPIC_LAYOUT -> readLayouts(request);
-            case MESSAGE_PURGE -> steps.stat(name, queue -> remove(request, name, queue.shares()));
+            case MESSAGE_PURGE, MESSAGE_DELIVER -> steps.stat(name, queue -> remove(request, name, queue.shares()));
             case MESSAGE_MOVE -> moveBetween(request, name.name(), request.required(AdminArgument.TO));
             case QUEUE_REWIND, SUBSCRIPTION_REWIND, QUEUE_FORK -> replay(request, name);
             case STREAM_TRIM -> steps.statHome(name, stream -> trim(request, stream));
@@ -375,7 +375,10 @@ public final class AdminOperation {
 
     private void remove(AdminRequest request, DestinationName queue, List<Share> shares) {
         Runnable unrecorded = () -> removeInTurn(steps.removing(request), request, shares, 0);
-        if (shares.size() < 2) {
+        // A recorded step cannot fix a limited number of delayed messages, because they have no sequences.
+        if (shares.size() < 2
+                || request.verb() == AdminVerb.MESSAGE_DELIVER
+                || request.flag(AdminArgument.DELAYED_ONLY)) {
             unrecorded.run();
             return;
         }

@@ -30,7 +30,7 @@ record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completi
             AdminVerb.SUBSCRIPTION_STAT,
             AdminVerb.SUBSCRIPTION_LIST);
     private static final Set<AdminVerb> REMOVALS =
-            Set.of(AdminVerb.MESSAGE_PURGE, AdminVerb.MESSAGE_MOVE, AdminVerb.MESSAGE_RETRY);
+            Set.of(AdminVerb.MESSAGE_PURGE, AdminVerb.MESSAGE_MOVE, AdminVerb.MESSAGE_RETRY, AdminVerb.MESSAGE_DELIVER);
     private static final String REPEATABLE =
             "the command may be partly done and can be repeated, but a limit then counts from zero";
 

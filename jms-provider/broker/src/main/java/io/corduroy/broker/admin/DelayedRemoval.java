@@ -1,0 +1,164 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.attachment.Refused;
+import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.record.DelayedChange;
+import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.state.DelayedScan;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.SelectorProgress;
+import io.corduroy.broker.state.SelectorProgress.Verdict;
+import io.corduroy.broker.state.SelectorView;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.selector.Selector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Deletes, moves or delivers a queue's delayed messages. It selects one slice, and waits until that is applied. */
+final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.ReadWaiter {
+    private static final int LOOKS_PER_STEP = 256;
+    private static final int MAX_SLICE = 1_024;
+
+    private final PartitionState state;
+    private final Journal journal;
+    private final DestinationParts parts;
+    private final IncrementalTasks chores;
+    private final AdminCall call;
+    private final Order order;
+    private final Subscription subscription;
+    private final @Nullable Selector selector;
+    private final long limit;
+    private final SelectorProgress evaluation = new SelectorProgress();
+    private final List<DelayedChange.Entry> slice = new ArrayList<>();
+    private DelayedScan scan;
+    private DelayedScan sliceStart;
+    private long changed;
+
+    /** What to do, and who gets the number of changed messages. */
+    record Order(
+            Destination queue,
+            DelayedScan.Ends ends,
+            DelayedChange.Action action,
+            Optional<DestinationName> target,
+            MessageRemoval.Outcome outcome) {}
+
+    DelayedRemoval(
+            PartitionState state,
+            Journal journal,
+            DestinationParts parts,
+            IncrementalTasks chores,
+            AdminCall call,
+            Order order)
+            throws Refused {
+        this.state = state;
+        this.journal = journal;
+        this.parts = parts;
+        this.chores = chores;
+        this.call = call;
+        this.order = order;
+        this.subscription = order.queue.subscriptions().get(0);
+        this.selector = call.selector();
+        this.limit = call.limit();
+        this.scan = state.delayed().scan(order.queue, order.ends);
+        this.sliceStart = scan.copy();
+    }
+
+    @Override
+    public boolean step() {
+        if (parts.dispatcher().replayWaits.defer(subscription, this::onReadEnded)) {
+            return false;
+        }
+        long size = Math.min(limit - changed, Math.min(MAX_SLICE, DelayedChange.maxEntries(journal.maxRecordBytes())));
+        for (int looked = 0; slice.size() < size; looked++) {
+            DelayedScan.Found found = scan.peek();
+            if (scan.hasEnded()) {
+                break;
+            }
+            if (found == null || looked == LOOKS_PER_STEP || chores.budget.isSpent()) {
+                return true;
+            }
+            if (!look(found)) {
+                return false;
+            }
+        }
+        if (slice.isEmpty()) {
+            order.outcome.onRemoved(changed);
+        } else if (order.target.isPresent()) {
+            parts.outboxes().moveBy(order.target.get(), to -> append(Optional.of(to)));
+        } else {
+            append(Optional.empty());
+        }
+        return false;
+    }
+
+    /** Adds a message to the slice if it matches; false if its bytes have to be read first. */
+    private boolean look(DelayedScan.Found found) {
+        Verdict verdict = Verdict.MATCH;
+        if (selector != null) {
+            RecordBatch batch = parts.port().cached(found.lane(), found.position());
+            if (batch == null) {
+                parts.dispatcher().awaitRead(this, found.lane(), found.position(), false);
+                return false;
+            }
+            MessageRecord message = new MessageRecord();
+            message.read(batch.record(found.recordIndex()), batch.baseTimestampMs());
+            SelectorView view = new SelectorView()
+                    .of(message, state.logId())
+                    .movedFrom(state.delayed().originOf(order.queue, found, message));
+            verdict = evaluation.test(selector, found.lane(), found.number(), view, chores.budget);
+        }
+        if (verdict != Verdict.UNDECIDED) {
+            scan.pass(found);
+        }
+        if (verdict == Verdict.MATCH) {
+            slice.add(found.entry());
+        }
+        return true;
+    }
+
+    private void append(Optional<DestinationName> target) {
+        long expected = changed + slice.size();
+        DelayedChange durable = changeOf(true, target);
+        DelayedChange transients = changeOf(false, target);
+        slice.clear();
+        if (!durable.entries().isEmpty()) {
+            state.delayed().awaitCount(count -> changed += count);
+            journal.append(durable.encode());
+        }
+        journal.whenApplied(() -> {
+            changed += state.delayed().applyTransient(transients);
+            if (changed < expected) {
+                if (target.isPresent() && state.destination(target.get()) == null) {
+                    call.fail(
+                            ErrorCode.INTERNAL, target.get() + " was deleted after " + changed + " messages had moved");
+                    return;
+                }
+                scan = sliceStart; // a relocated message is still there, with another address
+            }
+            sliceStart = scan.copy();
+            chores.add(this);
+        });
+    }
+
+    private DelayedChange changeOf(boolean durable, Optional<DestinationName> target) {
+        return new DelayedChange(
+                order.queue.id(),
+                order.action,
+                target,
+                slice.stream()
+                        .filter(each -> subscription.isDurable(each.lane()) == durable)
+                        .toList());
+    }
+
+    @Override
+    public void onReadEnded() {
+        chores.add(this);
+    }
+}

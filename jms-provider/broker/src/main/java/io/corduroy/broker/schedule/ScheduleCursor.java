@@ -1,0 +1,73 @@
+package io.corduroy.broker.schedule;
+
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Walks a schedule in delivery order while it changes. It meets each message that stays in the schedule once, also one that is
+ * relocated meanwhile. It holds one message per run, and no page.
+ */
+public final class ScheduleCursor {
+    private final Schedule schedule;
+    private final int destination;
+    private final PriorityQueue<Head> heads =
+            new PriorityQueue<>(Comparator.comparing(Head::message, DelayedMessage.DELIVERY_ORDER));
+    private long knownRuns;
+    private @Nullable DelayedMessage passed;
+
+    private record Head(Run run, int index, DelayedMessage message) {}
+
+    /** Skips the runs that have no message of the destination. The caller skips the other messages. */
+    public ScheduleCursor(Schedule schedule, int destination) {
+        this.schedule = schedule;
+        this.destination = destination;
+    }
+
+    /** An independent cursor at the same place. */
+    public ScheduleCursor copy() {
+        ScheduleCursor copy = new ScheduleCursor(schedule, destination);
+        copy.passed = passed;
+        return copy;
+    }
+
+    /** The next message; null at the end. */
+    public @Nullable DelayedMessage peek() {
+        if (knownRuns < schedule.addedRuns) {
+            for (Run run : schedule.runs) {
+                if (run.serial >= knownRuns && (run.summary().destinations() & (1L << destination)) != 0) {
+                    offer(run, passed == null ? run.headIndex() : run.indexAfter(passed.dueMs(), passed.ordinal()));
+                }
+            }
+            knownRuns = schedule.addedRuns;
+        }
+        while (!heads.isEmpty() && isStale(heads.element())) {
+            Head stale = heads.remove();
+            offer(stale.run, stale.run.remainingFrom(stale.index + 1));
+        }
+        DelayedMessage buffered = passed != null
+                ? schedule.buffer.higher(passed)
+                : schedule.buffer.isEmpty() ? null : schedule.buffer.first();
+        Head head = heads.peek();
+        return head == null || (buffered != null && head.message.isAfter(buffered.dueMs(), buffered.ordinal()))
+                ? buffered
+                : head.message;
+    }
+
+    /** Advances past the next message, which must exist. */
+    public void pass() {
+        passed = Objects.requireNonNull(peek());
+    }
+
+    private boolean isStale(Head head) {
+        return !head.run.contains(head.index)
+                || (passed != null && !head.message.isAfter(passed.dueMs(), passed.ordinal()));
+    }
+
+    private void offer(Run run, int index) {
+        if (index < run.summary().size()) {
+            heads.add(new Head(run, index, index == run.headIndex() ? run.head() : run.at(index)));
+        }
+    }
+}
