@@ -52,6 +52,7 @@ public final class ManagementHttp implements HttpService {
                 router::handle);
         String url = (tls.isPresent() ? "https://" : "http://") + new ListenAddress(address.host(), server.port());
         LOG.info("HTTP listening: url={}", url);
+        router.startSampling();
         return new Running(url, server, router);
     }
 

@@ -52,6 +52,13 @@ final class OpenApi {
                 objectOf(),
                 List.of(),
                 rows(NodeListings.RESOURCE_COLUMNS));
+        add(
+                paths,
+                "node.history",
+                "Show this node's samples of the last six hours, oldest first.",
+                schema(TrafficHistory.FIELDS, List.of()),
+                List.of(),
+                rows(SampleRing.COLUMNS));
 
         add(
                 paths,

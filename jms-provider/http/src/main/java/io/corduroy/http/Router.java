@@ -20,9 +20,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -50,7 +53,10 @@ final class Router implements AutoCloseable {
     /** Scalers keep polling while a partition has no leader, and must not take the threads of the operator. */
     private final ThreadPoolExecutor depthThreads = pool("corduroy-http-depth", API_THREADS);
 
+    private final ScheduledExecutorService sampler =
+            Executors.newSingleThreadScheduledExecutor(daemons("corduroy-http-history"));
     private final QueueDepths depths;
+    private final TrafficHistory history;
     private final HttpLimits limits;
     private final ThreadPoolExecutor listThreads;
     private final ThreadPoolExecutor browseThreads;
@@ -95,7 +101,15 @@ final class Router implements AutoCloseable {
         MessageDownloads downloads = new MessageDownloads(context, downloadThreads, limits.threads());
         operations.put(
                 API + "message/download", (caller, body, query) -> downloads.start(caller, withoutQuery(body, query)));
+        history = new TrafficHistory(commands, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        operations.put(API + "node/history", (caller, body, query) -> history.read(caller, withoutQuery(body, query)));
         assert Routes.all().containsAll(operations.keySet()) : "an operation is missing from the OpenAPI description";
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a sample handles its own failures
+    void startSampling() {
+        sampler.scheduleWithFixedDelay(
+                history::sample, TrafficHistory.INTERVAL_MS, TrafficHistory.INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     static String path(AdminVerb verb) {
@@ -325,19 +339,24 @@ final class Router implements AutoCloseable {
         return body;
     }
 
+    private static ThreadFactory daemons(String name) {
+        return task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+
     private static ThreadPoolExecutor pool(String name, int threads) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                threads, threads, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(MAX_QUEUED), task -> {
-                    Thread thread = new Thread(task, name);
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                threads, threads, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(MAX_QUEUED), daemons(name));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }
 
     @Override
     public void close() {
+        sampler.shutdownNow();
         apiThreads.shutdownNow();
         depthThreads.shutdownNow();
         listThreads.shutdownNow();

@@ -55,6 +55,15 @@ class NodeAccessTest {
     }
 
     @Test
+    void theHistoryNeedsTheRightsOfThePresentValues() {
+        node.user = "prometheus";
+        assertThat(node.post("node/history").status()).isEqualTo(403);
+        assertThat(node.post("node/history", "queue", "q").status()).isEqualTo(403);
+        node.user = "ann";
+        assertThat(node.post("node/history").status()).isEqualTo(200);
+    }
+
+    @Test
     void resourcesNeedTheMonitorRight() {
         node.user = "prometheus";
         assertThat(node.post("node/resources").status()).isEqualTo(403);

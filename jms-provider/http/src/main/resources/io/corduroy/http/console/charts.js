@@ -1,11 +1,13 @@
-// Line charts of the samples that this tab has collected in the last five minutes.
+// Line charts of the node's history, followed by the finer samples of this tab.
 
+import {rowsOf} from './api.js';
 import {fill, h} from './dom.js';
-import {duration, number} from './format.js';
+import {duration, number, rateMeter} from './format.js';
 import {keepSamples, samplesOf} from './history.js';
 
-const [MIN_SPAN_MS, MAX_SPAN_MS] = [20_000, 300_000];
-const GAP_MS = 40_000;
+const [MIN_SPAN_MS, LIVE_SPAN_MS] = [20_000, 300_000];
+const RECORDED_EVERY_MS = 60_000;
+const GAP_MS = 1.9 * RECORDED_EVERY_MS;
 const [LEFT, RIGHT, TOP, BOTTOM] = [40, 496, 8, 118];
 const COMPACT = new Intl.NumberFormat('en', {notation: 'compact'});
 
@@ -49,18 +51,43 @@ function chart(title, samples, series) {
       h('text', {x: LEFT, y: 135}, `${period} ago`), h('text', {x: RIGHT, y: 135, 'text-anchor': 'end'}, 'now')));
 }
 
-/** `name` identifies the history. */
-export function trafficCharts(name) {
-  const element = h('div', {class: 'charts'});
-  let samples = samplesOf(name);
+/** The node's samples, with the rates between them. */
+async function recordedSamples(queue) {
+  const rows = await rowsOf('node/history', {queue});
+  const now = Date.now();
+  const withRates = rateMeter();
+  return rows.flatMap(row => withRates([{...row, messages: Number(row.messages)}], now - row['age-ms']));
+}
+
+/** The charts of a queue, or of the totals. */
+export function trafficCharts(queue) {
+  const name = queue === undefined ? 'overview' : `queue ${queue}`;
+  const figures = h('div', {class: 'charts'});
+  const recentOnly = h('input', {type: 'checkbox', name: 'recent', change: draw});
+  let live = samplesOf(name);
+  let recorded = [];
+  let loadedAt = -Infinity;
+
+  function draw() {
+    if (live.length === 0) return;
+    const samples = [...recorded.filter(each => !recentOnly.checked && each.time < live[0].time), ...live];
+    fill(figures, chart('Messages per second', samples, {in: 'In', out: 'Out'}), chart('Backlog', samples, {messages: 'Messages'}));
+  }
+
+  async function load() {
+    loadedAt = performance.now();
+    recorded = await recordedSamples(queue).catch(() => recorded); // the page's own request reports failures
+    draw();
+  }
+
   return {
-    element,
+    element: h('div', {class: 'stack'}, figures, h('label', {class: 'muted'}, recentOnly, ' Only the last five minutes')),
     add({time, in: sent, out, messages}) {
-      const recent = samples.filter(each => each.time <= time && time - each.time <= MAX_SPAN_MS);
-      samples = [...recent, {time, in: sent, out, messages: Number(messages)}];
-      keepSamples(name, samples);
-      fill(element, chart('Messages per second', samples, {in: 'In', out: 'Out'}),
-        chart('Backlog', samples, {messages: 'Messages'}));
+      const recent = live.filter(each => each.time <= time && time - each.time <= LIVE_SPAN_MS);
+      live = [...recent, {time, in: sent, out, messages: Number(messages)}];
+      keepSamples(name, live);
+      draw();
+      if (performance.now() - loadedAt >= RECORDED_EVERY_MS) load();
     },
   };
 }

@@ -1,7 +1,7 @@
 // Connections, producers, consumers and transactions.
 
 import {action} from './dialogs.js';
-import {badge, h, link} from './dom.js';
+import {badge, link} from './dom.js';
 import {duration, label} from './format.js';
 import {destinationLink} from './routing.js';
 import {actions, amount, table, text} from './table.js';
@@ -12,9 +12,7 @@ const STATUS = {
 };
 const CLIENT = {
   ...text('client-id', 'Client'),
-  cell: ({connection, 'client-id': name}) => name
-    ? link('consumers', {connection}, name)
-    : h('div', {class: 'client', title: connection}, link('consumers', {connection}, connection)),
+  cell: ({connection, 'client-id': name}) => link('consumers', {connection}, name || connection),
 };
 
 const USER = {

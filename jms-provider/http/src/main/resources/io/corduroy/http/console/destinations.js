@@ -125,7 +125,7 @@ function destinationPage(kind, name, {title = name, buttons, parts, onStat}) {
 }
 
 export function queue({name = ''}) {
-  const charts = trafficCharts(`queue ${name}`);
+  const charts = trafficCharts(name);
   const browser = messageBrowser('queue', name);
   let verb = 'Pause';
   const pause = button(verb, () => {

@@ -21,8 +21,7 @@ export const label = key => key.replaceAll('-', ' ').replace(/\b(id|ttl)\b|^./g,
 /** Returns a function that adds the rates per second, `in` and `out`, since its previous call. */
 export function rateMeter() {
   let previous = new Map();
-  return rows => {
-    const time = Date.now();
+  return (rows, time = Date.now()) => {
     const rated = rows.map(row => {
       const before = previous.get(row.name);
       // Counters restart with a new leader; the rate is unknown then.

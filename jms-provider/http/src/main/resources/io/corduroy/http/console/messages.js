@@ -3,13 +3,14 @@
 import {call} from './api.js';
 import {bodyOf, bodyView} from './body.js';
 import {action, ask, closeDialogs, openDialog} from './dialogs.js';
-import {button, h, link, panel} from './dom.js';
+import {button, fill, h, link, panel} from './dom.js';
 import {bytes, counted, label, localTime, number, sum} from './format.js';
-import {actions, amount, grid, offset, pager, text} from './table.js';
+import {selection} from './selection.js';
+import {actions, amount, grid, offset, optional, pager, text} from './table.js';
 
 const KEPT_PAGES = 40;
 const EXCERPT = 64;
-const HEADERS = ['id', 'timestamp', 'expires', 'priority', 'persistent', 'deliveries', 'partition', 'stream-partition',
+const HEADERS = ['id', 'timestamp', 'due', 'expires', 'priority', 'persistent', 'deliveries', 'partition', 'stream-partition',
   'offset', 'correlation-id', 'reply-to', 'type', 'group', 'origin', 'reason'];
 
 export const sendButton = (kind, name) => action('Send', 'message/send',
@@ -23,29 +24,37 @@ function retryReport({rows}, body) {
   return h('div', {}, h('h3', {}, `${body['dry-run'] ? 'Would retry' : 'Retried'} ${retried}.`), targets.element);
 }
 
-/** `scope` returns which messages are meant at the time of the click. */
-function removalButtons(name, what, scope) {
-  const affected = past => ({rows}) => `${past} ${counted(sum(rows, 'affected'), 'message')}.`;
-  const removal = (verb, source, options) => button(verb, () => {
-    const {fixed, suggested} = scope();
+const affected = past => ({rows}) => `${past} ${counted(sum(rows, 'affected'), 'message')}.`;
+
+/** The arguments that select exactly these messages. */
+const byIds = ids => ({selector: `JMSMessageID IN (${ids.map(id => `'${id.replaceAll("'", "''")}'`).join(', ')})`, limit: ids.length});
+
+/** Buttons for the available or the delayed messages. `scope` returns which of them are meant at the time of the click. */
+function removalButtons(name, delayed, scope, subject) {
+  const removal = (verb, operation, source, options) => button(verb, () => {
+    const {what, fixed, suggested} = scope();
+    const omit = fixed || delayed ? ['delayed', 'available-only'] : [];
     closeDialogs();
-    ask(`message/${verb.toLowerCase()}`,
-      {title: `${verb} ${what} from ${name}`, verb, fixed: {...source, ...fixed}, suggested, ...options});
-  });
+    ask(`message/${operation}`,
+      {title: `${label(operation)} ${what} from ${name}`, verb, fixed: {...source, ...fixed}, suggested, omit, ...options});
+  }, {subject});
+  const only = delayed && {delayed};
   return [
-    removal('Move', {from: name}, {done: affected('Moved')}),
-    removal('Retry', {name}, {done: retryReport}),
-    removal('Purge', {name}, {done: affected('Purged'), confirm: 'I understand that purged messages cannot be recovered.'}),
+    removal('Move', 'move', {from: name, ...only}, {done: affected('Moved')}),
+    delayed
+      ? removal('Deliver now', 'deliver', {name}, {done: affected('Delivered')})
+      : removal('Retry', 'retry', {name}, {done: retryReport}),
+    removal('Purge', 'purge', {name, ...only}, {done: affected('Purged'), confirm: 'I understand that purged messages cannot be recovered.'}),
   ];
 }
 
 function inspect(kind, name, message) {
   const facts = pairs => h('dl', {class: 'facts'}, pairs.map(([key, value]) => [h('dt', {}, key), h('dd', {}, value)]));
   const properties = (message.properties ?? []).map(each => [each.name, [each.value, ' ', h('small', {}, each.type)]]);
-  const onlyThis = () => ({fixed: {selector: `JMSMessageID = '${message.id.replaceAll("'", "''")}'`, limit: 1}});
+  const onlyThis = () => ({what: 'this message', fixed: byIds([message.id])});
   openDialog('Message',
     h('div', {class: 'bar'}, button('Close', closeDialogs), link('trace', {id: message.id}, 'Trace'),
-      kind === 'queue' && removalButtons(name, 'this message', onlyThis)),
+      kind === 'queue' && removalButtons(name, 'due' in message, onlyThis)),
     facts(HEADERS.filter(key => key in message).map(key => [key === 'partition' ? 'Log partition' : label(key), String(message[key])])),
     properties.length > 0 && [h('h3', {}, 'Properties'), facts(properties)],
     bodyView({kind, name}, message));
@@ -63,9 +72,15 @@ export function messageBrowser(kind, name, isStream) {
   const selector = h('input', {type: 'search', name: 'filter', 'aria-label': 'Selector', placeholder: "Selector, such as region = 'EU'"});
   const retained = h('input', {type: 'checkbox', name: 'retained', change: restart});
   const newest = h('input', {type: 'checkbox', name: 'newest-first', change: restart});
+  const delayed = h('input', {type: 'checkbox', name: 'show-delayed', change: restart});
+  const buttons = h('span', {class: 'bar'});
+  const selected = selection(() => rows.element, () => removalButtons(name, delayed.checked,
+    () => ({what: counted(selected.ids().length, 'message'), fixed: byIds(selected.ids())}), 'selected'));
   const rows = grid('Messages', [
+    ...kind === 'queue' ? [selected.column] : [],
     ...isStream ? [amount('stream-partition', 'Partition'), offset('offset')] : [],
     {title: 'Sent', cell: row => localTime(row.timestamp)},
+    optional({title: 'Due', cell: row => localTime(row.due)}, 'due'),
     {title: 'Body', cell: excerpt}, isStream ? text('group', 'Key') : text('origin', 'Moved from'),
     amount('priority'), amount('body-bytes', 'Size', bytes),
     actions(row => button('Inspect', () => inspect(kind, name, row), {subject: row.id})),
@@ -79,11 +94,18 @@ export function messageBrowser(kind, name, isStream) {
 
   function restart(event) {
     event?.preventDefault();
+    if (delayed.checked) newest.checked = retained.checked = false;
+    newest.disabled = retained.disabled = delayed.checked;
     from.disabled = newest.checked;
     const start = isStream && {
       'from': newest.checked ? undefined : from.value.trim() || 'earliest', 'stream-partition': partition.value.trim() || undefined,
     };
-    const query = {kind, name, selector: selector.value, retained: retained.checked, 'newest-first': newest.checked, ...start};
+    const query = {
+      kind, name, selector: selector.value, retained: retained.checked, delayed: delayed.checked, 'newest-first': newest.checked, ...start,
+    };
+    selected.clear();
+    fill(buttons, removalButtons(name, delayed.checked,
+      () => ({what: delayed.checked ? 'delayed messages' : 'messages', suggested: {selector: pass.query.selector}})));
     pass = {query, pages: [], shown: 0, wanted: 0};
     return part.refresh();
   }
@@ -99,18 +121,20 @@ export function messageBrowser(kind, name, isStream) {
   }
 
   const filter = h('form', {class: 'bar', submit: restart}, h('h2', {}, 'Messages'),
-    h('label', {}, newest, ' Newest first'), kind === 'queue' && h('label', {}, retained, ' In flight and retained'),
+    h('label', {}, newest, ' Newest first'),
+    kind === 'queue' && [h('label', {}, retained, ' In flight and retained'), h('label', {}, delayed, ' Delayed')],
     isStream && [h('label', {}, 'Partition ', partition), h('label', {}, 'From ', from)], selector, h('button', {}, 'Browse'));
-  const part = panel(h('section', {class: 'card'}, filter, rows.element, pages.element), () => load(pass), page => {
+  const part = panel(h('section', {class: 'card'}, filter, rows.element, selected.bar, pages.element), () => load(pass), page => {
     pass.shown = pass.wanted;
     const range = `Messages ${number(page.offset + 1)}–${number(page.offset + page.rows.length)}`;
     const nothing = page.cursor ? 'No match so far. Choose Next to continue the search.' : 'No messages to show.';
     rows.show(page.rows);
+    selected.show();
     pages.show(page.rows.length > 0 ? range : nothing, pass.pages[pass.shown - 1], page.cursor);
   });
   return {
     element: part.element,
     refresh: restart,
-    buttons: removalButtons(name, 'messages', () => ({suggested: {selector: pass.query.selector}})),
+    buttons,
   };
 }

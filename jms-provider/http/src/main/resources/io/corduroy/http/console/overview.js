@@ -7,7 +7,7 @@ import {badge, fill, h, link, panel, tiles} from './dom.js';
 import {bytes, counted, number, rateMeter, sum} from './format.js';
 
 function totals() {
-  const charts = trafficCharts('overview');
+  const charts = trafficCharts();
   const withRates = rateMeter();
   const figures = h('dl', {class: 'tiles'});
   return panel(h('div', {class: 'stack'}, figures, charts.element), () => rowsOf('node/stat'), rows => {

@@ -5,6 +5,8 @@ import {button, fill, h, panel} from './dom.js';
 import {label, number} from './format.js';
 
 const PAGE_ROWS = 25;
+/** Only such cells break within a word, so that addresses and short names stay whole. */
+const LONG_WORD = /^(?![\d.:]+$).*\S{13}/s;
 
 export const text = (key, title = label(key)) => ({title, sort: key, cell: row => row[key] || '–'});
 export const amount = (key, title = label(key), format = number) =>
@@ -15,7 +17,7 @@ export const unsorted = column => ({...column, sort: undefined});
 /** A column that is hidden while no row has a value for the key. */
 export const optional = (column, key = column.sort) => ({...column, needs: key});
 
-export const actions = cell => ({title: 'Actions', align: 'right', cell});
+export const actions = cell => ({title: 'Actions', align: 'actions', cell});
 
 /** `keys` names the columns that identify a row. */
 export function grid(title, columns, keys, onSort) {
@@ -40,7 +42,10 @@ export function grid(title, columns, keys, onSort) {
       let key = JSON.stringify(keys.map(name => row[name]));
       if (next.has(key)) key += index;
       const line = shown.get(key) ?? h('tr', {}, columns.map(column => h('td', {class: column.align})));
-      columns.forEach((column, i) => fill(line.cells[i], column.cell(row)));
+      columns.forEach((column, i) => {
+        fill(line.cells[i], column.cell(row));
+        line.cells[i].classList.toggle('long', LONG_WORD.test(line.cells[i].textContent));
+      });
       if (body.rows[index] !== line) body.insertBefore(line, body.rows[index] ?? null);
       next.set(key, line);
     });

@@ -34,7 +34,8 @@ final class HttpInputs implements Catalogue {
     private static final String DOWNLOAD = AdminCalls.API + "message/download";
     private static final List<String> READS = List.of(
             "/", "/health/live", "/health/ready", "/health/traffic", "/metrics", AdminCalls.API + "openapi.json");
-    private static final List<String> WITHOUT_ARGUMENTS = Stream.of("session/open", "session/close", "node/resources")
+    private static final List<String> WITHOUT_ARGUMENTS = Stream.of(
+                    "session/open", "session/close", "node/resources", "node/history")
             .map(name -> AdminCalls.API + name)
             .toList();
 
