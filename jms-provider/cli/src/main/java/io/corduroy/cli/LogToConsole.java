@@ -36,6 +36,11 @@ public final class LogToConsole extends ContextAwareBase implements Configurator
         console.setContext(context);
         console.setTarget("System.err");
         console.setEncoder(lines);
+        if (!Boolean.getBoolean("corduroy.audit.all")) {
+            AuditRepeats repeats = new AuditRepeats(lines, System::nanoTime);
+            context.putObject(AuditRepeats.class.getName(), repeats);
+            console.addFilter(repeats);
+        }
         console.start();
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.toLevel(System.getenv("CORDUROY_LOG"), Level.INFO));

@@ -85,6 +85,7 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
                             + "\nsee \"corduroy server start --help\"");
         }
         Node node = start(config);
+        config.dataDirectory().ifPresent(AuditRepeats::keepIn);
         return serve(node, listen(node), out);
     }
 

@@ -10,6 +10,7 @@ import io.corduroy.server.login.Users;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -220,6 +221,24 @@ class TeamRightsTest {
                 "org.apache.kafka.common.security.plain.PlainLoginModule required username=" + user
                         + " password=secret;");
         return config;
+    }
+
+    @Test
+    void connectionsAndProducersAreListedWithTheirClientId() throws Exception {
+        TopicPartition topic = topicOfShop("named");
+        Map<String, Object> config = new HashMap<>(as("shop"));
+        config.put("client.id", "checkout");
+        try (var first = TestNodes.producer(config);
+                var second = TestNodes.producer(config)) {
+            first.send(new ProducerRecord<>(topic.topic(), new byte[1])).get();
+            second.send(new ProducerRecord<>(topic.topic(), new byte[1])).get();
+
+            for (AdminVerb list : List.of(AdminVerb.CONNECTION_LIST, AdminVerb.PRODUCER_LIST)) {
+                assertThat(TestNodes.run(node, list, Map.of()))
+                        .filteredOn(row -> "checkout".equals(row.get("client-id")))
+                        .hasSizeGreaterThan(1);
+            }
+        }
     }
 
     private static void rule(AdminVerb verb, String user, String rights, String pattern) throws Exception {

@@ -88,7 +88,7 @@ final class IdleSubscriptions {
                         new AdminRequest(AdminVerb.SUBSCRIPTION_DELETE, arguments), context.partition(), "", reply -> {
                             deleting = false;
                             if (reply.failure().isEmpty()) {
-                                LOG.warn("idle subscription deleted: {}", detail);
+
                                 AuditLog.record(
                                         AuditLog.Outcome.ALLOWED,
                                         "",

@@ -271,17 +271,12 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
 
     private CompletableFuture<? extends ApiMessage> dispatch(KafkaRequest request) {
         RequestHeader header = request.header();
+        String clientId = Objects.requireNonNullElse(header.clientId(), "");
+        session.nameClient(clientId);
         if (Handshake.covers(header.apiKey().id)) {
             return handshake.handle(request);
         }
-        Call call = new Call(
-                header.apiVersion(),
-                Objects.requireNonNullElse(header.clientId(), ""),
-                session,
-                apis.state(),
-                state,
-                memory,
-                failures);
+        Call call = new Call(header.apiVersion(), clientId, session, apis.state(), state, memory, failures);
         return apis.handler(header.apiKey(), header.apiVersion())
                 .orElseThrow(() -> Errors.UNSUPPORTED_VERSION.exception(
                         "Corduroy does not support " + header.apiKey().name + " version " + header.apiVersion()))

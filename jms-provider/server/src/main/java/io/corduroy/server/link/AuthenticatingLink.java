@@ -12,4 +12,9 @@ public interface AuthenticatingLink {
 
     /** The name of that protocol. */
     String protocol();
+
+    /** What the client calls itself; empty if unknown. Unlike a JMS client ID, it need not be unique. Any thread. */
+    default String clientName() {
+        return "";
+    }
 }

@@ -59,7 +59,7 @@ record NodeConnections(LinkContext context, ClientRegistry registry, QueryHandle
                 AdminColumn.CONNECTION.key(),
                 client.instance().toString(),
                 AdminColumn.CLIENT_ID.key(),
-                client.clientId(),
+                link.clientName().orElse(client.clientId()),
                 AdminColumn.USER.key(),
                 client.vouchedUser(),
                 AdminColumn.PEER.key(),

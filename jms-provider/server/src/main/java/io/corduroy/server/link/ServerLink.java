@@ -282,7 +282,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         open.raiseFrameLimit();
         open.send(welcome);
         clockSentNs = open.loop().nowNs();
-        logConnection(
+        LOG.debug(
                 "client connected: client={} peer={} product={}", describe(), peer(), Printable.line(client.product()));
         pauses().remove(ReadingPauses.ADMISSION);
     }
@@ -378,7 +378,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         }
         state = State.LEAVING;
         pauses().add(ReadingPauses.FAREWELL);
-        logConnection("client disconnected: client={} peer={}", describe(), peer());
+        LOG.debug("client disconnected: client={} peer={}", describe(), peer());
         Objects.requireNonNull(attachments).leave();
     }
 
@@ -422,6 +422,11 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     Optional<GatewayClient> gateway() {
         return gateway;
+    }
+
+    /** The name of a client whose protocol has no JMS client ID. */
+    Optional<String> clientName() {
+        return link instanceof AuthenticatingLink bridge ? Optional.of(bridge.clientName()) : Optional.empty();
     }
 
     /** What the application speaks. */

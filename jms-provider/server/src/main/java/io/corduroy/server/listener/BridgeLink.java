@@ -22,6 +22,8 @@ final class BridgeLink implements Link<Frame>, AuthenticatingLink {
     private final NativeSession session;
     private Optional<CompletionStage<Authentication>> authentication = Optional.empty();
 
+    volatile String clientName = "";
+
     BridgeLink(Link<?> socket, NativeSession session) {
         this.socket = socket;
         this.session = session;
@@ -39,6 +41,11 @@ final class BridgeLink implements Link<Frame>, AuthenticatingLink {
     @Override
     public String protocol() {
         return "kafka";
+    }
+
+    @Override
+    public String clientName() {
+        return clientName;
     }
 
     @Override

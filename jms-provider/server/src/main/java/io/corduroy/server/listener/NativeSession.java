@@ -41,6 +41,7 @@ import java.util.function.Predicate;
 public final class NativeSession {
 
     private static final int READ_REPEATS = 3;
+    private static final int MAX_NAME_LENGTH = 255;
 
     /** Noticing a dead node takes up to 6 s. A read that fails after this time has waited for a leader, and would only wait again. */
     private static final long READ_REPEAT_WINDOW_NS = TimeUnit.MILLISECONDS.toNanos(InternalClients.LEADER_WAIT_MS);
@@ -98,6 +99,13 @@ public final class NativeSession {
             String user, CompletionStage<Authentication> result, String product) {
         link.authenticateWith(result);
         return logIn(user, "", product);
+    }
+
+    /** Sets what lists show as the client ID. The first name that is not empty stays. */
+    public void nameClient(String name) {
+        if (link.clientName.isEmpty()) {
+            link.clientName = name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
+        }
     }
 
     /** Presents a newer access token, after the previous call has completed. A refusal ends the session. */

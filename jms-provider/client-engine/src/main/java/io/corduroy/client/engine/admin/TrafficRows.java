@@ -40,6 +40,8 @@ final class TrafficRows {
 
     private static Map<String, String> withOrigin(Map<String, String> producer, Map<String, String> connection) {
         Map<String, String> row = new LinkedHashMap<>(producer);
+        String clientId = AdminColumn.CLIENT_ID.key();
+        row.put(clientId, connection.getOrDefault(clientId, producer.getOrDefault(clientId, "")));
         for (AdminColumn column : List.of(AdminColumn.PEER, AdminColumn.PROTOCOL)) {
             row.put(column.key(), connection.getOrDefault(column.key(), ""));
         }
