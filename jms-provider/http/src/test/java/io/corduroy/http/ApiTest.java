@@ -52,7 +52,7 @@ class ApiTest {
     void everyVerbIsDescribedAndRouted() {
         Map<?, ?> paths = (Map<?, ?>) node.get("/api/v1/openapi.json").field("paths");
 
-        assertThat(paths).hasSize(AdminVerb.values().length + 7);
+        assertThat(paths).hasSize(AdminVerb.values().length + 8);
         for (AdminVerb verb : AdminVerb.values()) {
             assertThat(String.valueOf(paths.get(Router.path(verb)))).contains(verb.description());
             assertThat(node.post(verb.key().replace('.', '/'), "unknown", 1).text())
