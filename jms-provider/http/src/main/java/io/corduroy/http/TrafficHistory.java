@@ -52,7 +52,7 @@ final class TrafficHistory {
             AdminRequest stat = queue.isPresent()
                     ? AdminVerb.QUEUE_STAT.parse(Map.of("name", queue.get()))
                     : AdminVerb.NODE_STAT.parse(Map.of());
-            commands.authorize(caller, "node.history", user -> VerbRules.denial(user, stat));
+            commands.authorizeLocalRead(caller, "node.history", user -> VerbRules.denial(user, stat));
         } catch (InvalidArgumentException e) {
             throw ApiException.invalid(e.getMessage());
         }

@@ -66,11 +66,13 @@ export function trafficCharts(queue) {
   const recentOnly = h('input', {type: 'checkbox', name: 'recent', change: draw});
   let live = samplesOf(name);
   let recorded = [];
-  let loadedAt = -Infinity;
+  let loadedAt;
+  let isLive = false;
 
   function draw() {
-    if (live.length === 0) return;
-    const samples = [...recorded.filter(each => !recentOnly.checked && each.time < live[0].time), ...live];
+    if (!isLive && recorded.length === 0) return;
+    const latest = isLive ? live : [{time: Date.now()}]; // without a quorum there is only the history
+    const samples = [...recorded.filter(each => !recentOnly.checked && each.time < latest[0].time), ...latest];
     fill(figures, chart('Messages per second', samples, {in: 'In', out: 'Out'}), chart('Backlog', samples, {messages: 'Messages'}));
   }
 
@@ -80,11 +82,13 @@ export function trafficCharts(queue) {
     draw();
   }
 
+  load();
   return {
     element: h('div', {class: 'stack'}, figures, h('label', {class: 'muted'}, recentOnly, ' Only the last five minutes')),
     add({time, in: sent, out, messages}) {
       const recent = live.filter(each => each.time <= time && time - each.time <= LIVE_SPAN_MS);
       live = [...recent, {time, in: sent, out, messages: Number(messages)}];
+      isLive = true;
       keepSamples(name, live);
       draw();
       if (performance.now() - loadedAt >= RECORDED_EVERY_MS) load();
