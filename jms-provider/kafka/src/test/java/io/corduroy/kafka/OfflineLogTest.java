@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
@@ -115,7 +116,7 @@ class OfflineLogTest {
                     .containsExactlyInAnyOrder(
                             created + " NONE 3", widened + " NONE 4", single + " LEADER_NOT_AVAILABLE 0");
             assertThat(client.leaderEpoch(created)).isNotNegative();
-            assertThat(ErrorResponsesTest.describe(node, "apache-kafka-java", ids.get(single))
+            assertThat(ErrorResponsesTest.describe(node, "apache-kafka-java", Objects.requireNonNull(ids.get(single)))
                             .errors())
                     .as("what a pattern consumer reads")
                     .isEqualTo(Map.of(single, Errors.LEADER_NOT_AVAILABLE));
