@@ -44,7 +44,14 @@ class DelayedApiTest {
         Map<String, Object> large = node.ok("message/browse", "name", "q", "delayed", true, "selector", "n = 0")
                 .rows()
                 .get(0);
-        assertThat(node.ok("message/download", "name", "q", "id", large.get("id"), "address", large.get("address"))
+        assertThat(node.ok(
+                                "message/download",
+                                "name",
+                                "q",
+                                "id",
+                                String.valueOf(large.get("id")),
+                                "address",
+                                String.valueOf(large.get("address")))
                         .text())
                 .hasSize(1_200_000);
         for (String other : List.of("retained", "newest-first")) {
