@@ -286,6 +286,10 @@ public final class InternalClients implements Forwarder {
                         : tunnels.orElseThrow().connect(to, ids.getAsLong(), client));
     }
 
+    boolean isOwnNode(int number) {
+        return number == node;
+    }
+
     /** This node's ID, if it is not in a cluster. */
     Optional<Integer> standaloneNode() {
         return tunnels.isEmpty() ? Optional.of(node) : Optional.empty();

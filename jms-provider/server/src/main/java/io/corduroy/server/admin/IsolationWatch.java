@@ -33,7 +33,7 @@ final class IsolationWatch<T> implements Completion<T> {
         return Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, why.refusal());
     }
 
-    /** Starts a read-only request, unless the node is cut off already. */
+    /** Starts a request that is safe to abandon, unless the node is cut off already. */
     void run(Consumer<Completion<T>> request) {
         if (clients.standaloneNode().isEmpty()) {
             look();

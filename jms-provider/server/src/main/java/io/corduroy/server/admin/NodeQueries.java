@@ -10,6 +10,7 @@ import io.corduroy.server.link.QueryHandlers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -67,7 +68,12 @@ public final class NodeQueries {
             return CompletableFuture.failedFuture(new RejectedExecutionException("too many pending queries"));
         }
         CompletableFuture<List<Map<String, String>>> rows = new CompletableFuture<>();
-        clients.askNode(node, name, arguments, completing(rows));
+        if (clients.isOwnNode(node) || clients.isolation().isPresent()) {
+            clients.askNode(node, name, arguments, completing(rows));
+        } else { // the node may be among those whose loss is about to be noticed
+            new IsolationWatch<>(clients, Optional::empty, completing(rows))
+                    .run(watched -> clients.askNode(node, name, arguments, watched));
+        }
         return rows.whenComplete((result, failure) -> pending.release());
     }
 
