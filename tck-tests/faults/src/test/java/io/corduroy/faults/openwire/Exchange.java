@@ -273,6 +273,7 @@ record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSE
         connection.setClientID(name);
         connection.setExceptionListener(reported::add);
         connection.start();
+        FailoverWorker.awaitIdle(connection);
         return connection;
     }
 
@@ -280,6 +281,7 @@ record Exchange(String name, String url, FrameCutter proxy, int frame, List<JMSE
         XAConnection connection = new ActiveMQXAConnectionFactory(proxy.url() + OPTIONS).createXAConnection();
         connection.setExceptionListener(reported::add);
         connection.start();
+        FailoverWorker.awaitIdle(connection);
         return connection;
     }
 }
