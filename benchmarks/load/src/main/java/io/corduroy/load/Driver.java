@@ -27,10 +27,7 @@ public final class Driver {
 
     /** Runs workloads until the conductor requests no more. */
     public static void main(String[] args) throws Exception {
-        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
-            thread.getThreadGroup().uncaughtException(thread, failure);
-            System.exit(1);
-        });
+        exitOnFailure();
         Provider provider = provider(args[0], args[1]);
         Map<String, String> options = options(List.of(args).subList(2, args.length));
         BenchCallbacks conductor = BenchCallbacks.over(
@@ -48,6 +45,14 @@ public final class Driver {
             System.out.println(load.run().asLine());
         }
         System.exit(0); // a provider may have left threads running
+    }
+
+    /** A provider's threads would keep the process alive after an exception on this one. */
+    static void exitOnFailure() {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            thread.getThreadGroup().uncaughtException(thread, failure);
+            System.exit(1);
+        });
     }
 
     private static Map<String, String> options(List<String> words) {
