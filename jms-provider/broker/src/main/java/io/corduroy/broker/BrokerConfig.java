@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * @param autoCreate whether destinations are created when a client opens them
  * @param maxMessageBytes maximum size of a message or chunk in one frame
  * @param maxBodyBytes maximum body size, including large messages
- * @param maxPendingBytes appended and not yet committed bytes beyond which reading from clients pauses
+ * @param maxPendingBytes appended and not yet committed bytes beyond which sends wait
  * @param graceMs how long a resumable client may take to reconnect after a lost link or a restart
  * @param readAheadBytes size of a sequential backlog read
  * @param checkpointBytes minimum log growth between checkpoints, which a restart has to replay

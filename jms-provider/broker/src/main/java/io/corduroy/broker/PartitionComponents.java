@@ -124,7 +124,8 @@ final class PartitionComponents {
         state = new PartitionState(new LogLiveness(log), new LogLiveness(logs.transientLog()), lanes);
         journal = new Journal(log, logs.transientLog(), state, config, replication, effects);
         PartitionContext context = new PartitionContext(partition, config, state, journal, effects);
-        heldBack = new DeferredCommands(log, logs.transientLog(), journal);
+        heldBack = new DeferredCommands(log, logs.transientLog(), journal, config.maxPendingBytes());
+        heldBack.resize(config.memoryBytes());
         slices = new WorkScheduler(shell.messagesPerSlice(), config.memoryBytes(), journal::whenApplied);
         PartitionDeliveryPort port = new PartitionDeliveryPort(context, logs);
         dispatcher = new Dispatcher(port, config.memoryBytes());
@@ -229,6 +230,7 @@ final class PartitionComponents {
         maintenance.resize(fitted.memoryBytes());
         compactor.resize(fitted.memoryBytes());
         streams.resize(fitted.memoryBytes());
+        heldBack.resize(fitted.memoryBytes());
         slices.resize(fitted.memoryBytes());
         administration.resize(fitted.memoryBytes());
         state.laneMemory().setAllowedBytes(fitted.laneMemoryBytes());

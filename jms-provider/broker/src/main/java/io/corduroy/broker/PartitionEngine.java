@@ -85,7 +85,7 @@ public final class PartitionEngine {
         this.shell = shell;
         parts = new PartitionComponents(
                 partition, config, logs, shell, replication, !(replication instanceof Standalone));
-        turns = new TurnRunner(parts, logs.durable(), shell, replication, config.maxPendingBytes());
+        turns = new TurnRunner(parts, logs.durable(), shell, replication);
         state = parts.state;
         journal = parts.journal;
         clients = parts.clients;
@@ -261,9 +261,7 @@ public final class PartitionEngine {
                             + "); see the server's log");
             return;
         }
-        if (deferred.mustWait(client, command)) {
-            deferred.add(client, command);
-        } else {
+        if (!deferred.keep(client, command)) {
             turns.execute(client, command);
         }
     }
@@ -277,6 +275,7 @@ public final class PartitionEngine {
         journal.setNow(wallClockMs);
         AttachedClient client = clients.find(instance);
         if (client != null && failure == null) {
+            deferred.serve(client, true, turns::execute);
             parts.deliveries.receipts.settleAll();
             clients.onDisconnected(client, orderly);
         }

@@ -2,7 +2,6 @@ package io.corduroy.broker;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.command.CommandSizes;
-import io.corduroy.broker.command.WriterPacing;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.log.LogFullException;
 import io.corduroy.log.PartitionLog;
@@ -16,7 +15,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 final class TurnRunner {
     private static final int TURNS_PER_RUN = 64;
 
-    /** How long clients are not read while they outrun the preallocation. */
+    /** How often waiting sends look at the preallocation, whose progress no event reports. */
     private static final int PACING_MS = 2;
 
     private final PartitionComponents parts;
@@ -24,25 +23,17 @@ final class TurnRunner {
     private final PartitionLog log;
     private final PartitionShell shell;
     private final Replication replication;
-    private final long maxPendingBytes;
-    private final WriterPacing pacing = new WriterPacing();
 
     private boolean started;
     private boolean paused;
     private long wakeAskedForMs = Long.MAX_VALUE;
 
-    TurnRunner(
-            PartitionComponents parts,
-            PartitionLog log,
-            PartitionShell shell,
-            Replication replication,
-            long maxPendingBytes) {
+    TurnRunner(PartitionComponents parts, PartitionLog log, PartitionShell shell, Replication replication) {
         this.parts = parts;
         this.journal = parts.journal;
         this.log = log;
         this.shell = shell;
         this.replication = replication;
-        this.maxPendingBytes = maxPendingBytes;
     }
 
     /** Called when the first records of this leader's epoch are applied. */
@@ -55,7 +46,6 @@ final class TurnRunner {
     }
 
     void execute(AttachedClient client, ClientFrame.Command command) {
-        pacing.onCommand(client, command, journal.nowMs());
         try {
             parts.router.route(client, command);
             CommandSizes.retainIfBusy(client, command);
@@ -77,7 +67,11 @@ final class TurnRunner {
         if (!journal.isWaitingForSpace()) {
             parts.slices.run();
         }
-        parts.heldBack.release(this::execute);
+        boolean behind = log.isOutrunningPreallocation() || parts.maintenance.isPagingBehind();
+        parts.heldBack.setBehind(behind);
+        if (parts.heldBack.release(this::execute)) {
+            shell.continueSoon();
+        }
         if (started && !journal.isWaitingForSpace()) {
             parts.router.runOperations(() -> !journal.isWaitingForSpace() && !parts.heldBack.isBusy());
         }
@@ -119,13 +113,8 @@ final class TurnRunner {
         parts.flushes.begin();
         parts.maintenance.consider(
                 parts.heldBack.isBusy()); // a log that needs its next segment gets maintenance at once
-        boolean paced = log.isOutrunningPreallocation();
-        wake(paced ? nowMs + PACING_MS : Long.MAX_VALUE);
-        pacing.onTurnEnd(paced || parts.maintenance.isPagingBehind(), parts.clients.all(), nowMs);
-        pause(journal.isWaitingForSpace()
-                || parts.heldBack.isBusy()
-                || !parts.heldBack.isEmpty()
-                || journal.pendingBytes() > maxPendingBytes);
+        wake(behind ? nowMs + PACING_MS : Long.MAX_VALUE);
+        pause(parts.heldBack.isFull());
     }
 
     private void relocate() {

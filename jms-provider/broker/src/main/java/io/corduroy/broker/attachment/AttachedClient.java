@@ -36,9 +36,6 @@ public final class AttachedClient {
     /** The rest of a command, or of the client's end, that runs in slices. */
     public final WorkQueue work;
 
-    /** Commands that wait until there is room in the log, or for {@link #work}. */
-    public final ArrayDeque<ClientFrame.Command> heldBack = new ArrayDeque<>();
-
     /** The chunk reader of the current or previous link. */
     public @Nullable PieceReader chunkReader;
 
@@ -92,11 +89,6 @@ public final class AttachedClient {
 
     /** The end of the grace period while disconnected. */
     public long graceEndMs;
-
-    /** The bytes of messages that it has sent in the current window, and a fraction of the earlier ones. */
-    public long trafficBytes;
-
-    public long trafficWindowEndMs = Long.MIN_VALUE;
 
     /** The latest request to forget routes since it attached; null if there was none. */
     public @Nullable RouteRequest routeRequest;

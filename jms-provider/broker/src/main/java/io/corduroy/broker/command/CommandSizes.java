@@ -16,8 +16,12 @@ public final class CommandSizes {
     /** Counts a command that is unfinished, or waits for one that is. */
     public static void retainIfBusy(AttachedClient client, ClientFrame.Command command) {
         if (!client.work.isIdle()) {
-            client.work.retain(COMMAND_BYTES + contentBytes(command));
+            client.work.retain(heapBytes(command));
         }
+    }
+
+    static long heapBytes(ClientFrame.Command command) {
+        return COMMAND_BYTES + contentBytes(command);
     }
 
     /** The heap of a command's ranges, texts and messages. */

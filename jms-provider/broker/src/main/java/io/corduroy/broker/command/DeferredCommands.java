@@ -1,37 +1,72 @@
 package io.corduroy.broker.command;
 
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.state.Producer;
 import io.corduroy.log.Admission;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Command;
-import io.corduroy.protocol.frame.ClientFrame.Send;
-import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import io.corduroy.protocol.frame.KeptCommand;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the commands that were in transit when a log ran out of preallocated space and reading from clients paused. A
- * waiting send also holds back its client's later commands. All commands wait when the disk is full and the reserve is
- * used up or claimed, and so do those of a client whose last command runs in slices.
+ * Sends wait here while the log has no room, and clients then take turns. Acknowledgments and credit pass them. Every other command keeps
+ * its place, and also waits for a full disk and for its client's sliced work. See {@code decisions/0130-sends-wait.md}.
  */
 public final class DeferredCommands {
+    /** What a client may send in its turn, or during one wait for background work. */
+    private static final int TURN_BYTES = 256 << 10;
+
     private final PartitionLog log;
     private final PartitionLog transientLog;
     private final Journal journal;
-    /** Clients whose commands wait for space. A client joins once its sliced work is done. */
-    private final ArrayDeque<AttachedClient> waiting = new ArrayDeque<>();
+    private final long maxPendingBytes;
+
+    /** In the order of their turns. */
+    private final Map<AttachedClient, Line> lines = new LinkedHashMap<>();
 
     private final List<Runnable> whenEmpty = new ArrayList<>();
 
-    public DeferredCommands(PartitionLog log, PartitionLog transientLog, Journal journal) {
+    /** What each client has sent since preallocation or paging fell behind; null while they keep up. */
+    private @Nullable Map<AttachedClient, Long> rationed;
+
+    private long heldBytes;
+    private long maxHeldBytes;
+
+    /** The waiting commands of one link. */
+    private static final class Line {
+        final AttachedClient.LinkSide link;
+        final ArrayDeque<Command> commands = new ArrayDeque<>();
+
+        /** How many of them each producer has; those that are no sends count for 0. */
+        final Map<Long, Integer> counts = new HashMap<>();
+
+        final List<Runnable> whenEmpty = new ArrayList<>(0);
+        long bytes;
+
+        Line(AttachedClient client) {
+            link = client.link;
+        }
+    }
+
+    public DeferredCommands(PartitionLog log, PartitionLog transientLog, Journal journal, long maxPendingBytes) {
         this.log = log;
         this.transientLog = transientLog;
         this.journal = journal;
+        this.maxPendingBytes = maxPendingBytes;
+    }
+
+    public void resize(long memoryBytes) {
+        maxHeldBytes = Math.min(maxPendingBytes, memoryBytes / 16);
     }
 
     /** Whether either log is temporarily refusing new work. */
@@ -39,71 +74,159 @@ public final class DeferredCommands {
         return log.admission() == Admission.BUSY || transientLog.admission() == Admission.BUSY;
     }
 
-    public boolean isEmpty() {
-        return waiting.isEmpty();
+    /** Whether no client may be read. Commands other than sends can exceed the limit of pending bytes once more. */
+    public boolean isFull() {
+        return journal.isWaitingForSpace() || heldBytes > maxHeldBytes || journal.pendingBytes() / 2 > maxPendingBytes;
     }
 
-    public boolean mustWait(AttachedClient client, Command command) {
-        return !client.heldBack.isEmpty() || !client.work.isIdle() || needsRoom(command);
+    /** While background work is behind, each client gets only one turn. */
+    public void setBehind(boolean behind) {
+        rationed = !behind ? null : rationed == null ? new HashMap<>() : rationed;
     }
 
-    private boolean needsRoom(Command command) {
-        return journal.isWaitingForSpace()
-                || journal.space.isClaimed()
-                || ((command instanceof Send || command instanceof SendPiece || command instanceof ClientFrame.Append)
-                        && isBusy());
-    }
-
-    public void add(AttachedClient client, Command command) {
-        if (client.heldBack.isEmpty()) {
-            client.work.whenIdle(() -> waiting.add(client));
+    /** Returns false if the command can run now. */
+    public boolean keep(AttachedClient client, Command command) {
+        Line line = lines.isEmpty() ? null : lines.get(client);
+        if (line != null && !line.link.isOpen()) {
+            end(client, line);
+            line = null;
         }
-        client.heldBack.add(KeptCommand.copyOf(command));
+        if ((line == null || passes(client, line, command)) && admits(client, command, false)) {
+            return false;
+        }
+        line = lines.computeIfAbsent(client, Line::new);
+        line.commands.add(KeptCommand.copyOf(command));
+        count(line, command, 1);
+        if (!isWorthReading(client, line)) {
+            client.work.pace(true);
+        }
         CommandSizes.retainIfBusy(client, command);
+        return true;
     }
 
-    /** Executes the commands for which there is space. */
-    public void release(BiConsumer<AttachedClient, Command> executor) {
-        while (!waiting.isEmpty()) {
-            AttachedClient client = waiting.peek();
-            Command next = client.heldBack.peek();
-            if (next == null) { // its link is gone
-                waiting.remove();
-            } else if (!client.work.isIdle()) {
-                waiting.remove();
-                client.work.whenIdle(() -> waiting.add(client));
-            } else if (needsRoom(next)) {
-                return;
-            } else {
-                if (client.heldBack.size() == 1) {
-                    waiting.remove();
-                }
-                client.heldBack.remove();
-                executor.accept(client, next);
+    private static boolean passes(AttachedClient client, Line line, Command command) {
+        if (line.counts.containsKey(0L) || !client.attached) {
+            return false;
+        }
+        Consumer consumer = command instanceof ClientFrame.Acknowledge acknowledge && acknowledge.transaction() == 0
+                ? client.consumers.get(acknowledge.consumerId())
+                : command instanceof ClientFrame.Receipt receipt ? client.consumers.get(receipt.consumerId()) : null;
+        if (consumer == null) {
+            return command instanceof ClientFrame.Credit;
+        }
+        // A crash must not find a message consumed and its session's earlier send lost. A gateway does not show its
+        // clients' sessions.
+        Producer own = client.client().producer(consumer.session());
+        return !consumer.redelivery().keepsCopies() && (own == null || !line.counts.containsKey(own.number()));
+    }
+
+    private boolean admits(AttachedClient client, Command command, boolean urgent) {
+        if (!client.work.isIdle() || journal.isWaitingForSpace() || journal.space.isClaimed()) {
+            return false;
+        } else if (producerOf(command) == 0 && !(command instanceof ClientFrame.Append)) {
+            return true;
+        }
+        return !isBusy()
+                && (urgent
+                        || (journal.pendingBytes() <= maxPendingBytes
+                                && (rationed == null
+                                        || rationed.merge(client, CommandSizes.heapBytes(command), Long::sum)
+                                                <= TURN_BYTES)));
+    }
+
+    private static long producerOf(Command command) {
+        return command instanceof ClientFrame.Send send
+                ? send.producer()
+                : command instanceof ClientFrame.SendPiece chunk ? chunk.producer() : 0;
+    }
+
+    private void count(Line line, Command command, int sign) {
+        long bytes = sign * CommandSizes.heapBytes(command);
+        line.bytes += bytes;
+        heldBytes += bytes;
+        line.counts.merge(producerOf(command), sign, (before, change) -> before + change == 0 ? null : before + change);
+    }
+
+    /** Whether something could pass a client's line, and that holds less memory than is still free. */
+    private boolean isWorthReading(AttachedClient client, Line line) {
+        return !client.consumers.isEmpty() && !line.counts.containsKey(0L) && line.bytes < maxHeldBytes - heldBytes;
+    }
+
+    /** Gives each waiting client a turn, and returns whether one has used it up. */
+    public boolean release(BiConsumer<AttachedClient, Command> executor) {
+        boolean more = false;
+        if (!lines.isEmpty()) {
+            for (AttachedClient client : List.copyOf(lines.keySet())) {
+                more |= serve(client, !whenEmpty.isEmpty(), executor);
             }
         }
-        List<Runnable> tasks = List.copyOf(whenEmpty);
-        whenEmpty.clear();
-        tasks.forEach(Runnable::run);
+        if (!whenEmpty.isEmpty() && isEmpty()) {
+            List<Runnable> tasks = List.copyOf(whenEmpty);
+            whenEmpty.clear();
+            tasks.forEach(Runnable::run);
+        }
+        return more;
     }
 
-    /** Runs a task once no command waits for space and all commands of a client are finished. */
-    public void whenEmpty(AttachedClient client, Runnable task) {
-        whenEmpty(() -> {
-            if (client.work.isIdle()) {
-                task.run();
-            } else {
-                client.work.whenIdle(() -> whenEmpty(client, task));
+    /**
+     * Gives one client a turn, and returns whether it has used it up.
+     *
+     * @param urgent whether its link or the partition is ending, so that only a lack of space ends the turn
+     */
+    public boolean serve(AttachedClient client, boolean urgent, BiConsumer<AttachedClient, Command> executor) {
+        Line line = lines.get(client);
+        if (line == null) {
+            return false;
+        }
+        long before = line.bytes;
+        while (line.link.isOpen() && !line.commands.isEmpty()) {
+            boolean usedUp = !urgent && before - line.bytes >= TURN_BYTES;
+            if (usedUp || !admits(client, line.commands.element(), urgent)) {
+                if (line.bytes < before) {
+                    lines.remove(client);
+                    lines.put(client, line);
+                }
+                // With room in the log, reading on would keep the line from ever ending.
+                client.work.pace(usedUp || !isWorthReading(client, line));
+                return usedUp;
             }
-        });
+            Command next = line.commands.remove();
+            count(line, next, -1);
+            executor.accept(client, next);
+        }
+        end(client, line);
+        return false;
     }
 
-    /** Runs a task once no command waits for space, which may be immediately. */
+    private void end(AttachedClient client, Line line) {
+        lines.remove(client);
+        heldBytes -= line.bytes;
+        client.work.pace(false);
+        line.whenEmpty.forEach(Runnable::run);
+    }
+
+    /** Runs a task once all commands of a client are finished. */
+    public void whenEmpty(AttachedClient client, Runnable task) {
+        Line line = lines.get(client);
+        if (line != null) {
+            line.whenEmpty.add(() -> whenEmpty(client, task));
+        } else if (client.work.isIdle()) {
+            task.run();
+        } else {
+            client.work.whenIdle(() -> whenEmpty(client, task));
+        }
+    }
+
+    /** Runs a task once no command waits for the log, which may be immediately. */
     public void whenEmpty(Runnable task) {
-        if (waiting.isEmpty()) {
+        if (isEmpty()) {
             task.run();
         } else {
             whenEmpty.add(task);
         }
+    }
+
+    private boolean isEmpty() {
+        return lines.keySet().stream().noneMatch(client -> client.work.isIdle());
     }
 }

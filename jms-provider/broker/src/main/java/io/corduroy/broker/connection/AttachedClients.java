@@ -216,7 +216,6 @@ public final class AttachedClients {
         client.connected = false;
         client.attached = false;
         client.link.close();
-        client.heldBack.clear();
         client.graceEndMs = journal.nowMs() + config.graceMs();
     }
 
@@ -245,7 +244,6 @@ public final class AttachedClients {
         client.attached = false;
         client.attaching = false;
         client.deferred.clear();
-        client.heldBack.clear();
     }
 
     public void onAttach(AttachedClient client, Attach command, Runnable whenAttached) {
@@ -475,7 +473,6 @@ public final class AttachedClients {
         client.link.close();
         client.connected = false;
         client.detaching = true;
-        client.heldBack.clear();
         client.work.then(() -> {
             List<Consumer> all = new ArrayList<>(client.consumers.select(any -> true));
             all.addAll(client.stale.select(any -> true));
@@ -519,7 +516,6 @@ public final class AttachedClients {
         sessions().onGone(client.instance);
         markDeparting(client.instance);
         stopAwaiting(client, false);
-        client.work.pace(false); // the shell keeps a pause by instance, which may connect again
         traffic.onDeparted(client);
         inOrder.remove(client);
         byInstance.remove(client.instance, client);

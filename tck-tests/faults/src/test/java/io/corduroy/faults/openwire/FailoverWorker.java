@@ -15,8 +15,8 @@ final class FailoverWorker {
 
     /** Waits until a new connection is ready for its first failure. */
     static void awaitIdle(Connection connection) {
-        Object task = read(
-                ((ActiveMQConnection) connection).getTransport().narrow(FailoverTransport.class), "reconnectTask");
+        Object task =
+                read(((ActiveMQConnection) connection).getTransport().narrow(FailoverTransport.class), "reconnectTask");
         Await.until("the failover worker is idle", () -> {
             synchronized (read(task, "runable")) {
                 return !(boolean) read(task, "queued") && !(boolean) read(task, "iterating");
