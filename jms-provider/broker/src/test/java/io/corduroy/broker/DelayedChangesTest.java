@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,19 +147,28 @@ class DelayedChangesTest {
 
     @Test
     void aPurgeFindsMessagesThatAreRelocatedMeanwhile() {
-        for (int lead = 0; lead < 8; lead++) {
-            partition.checking = false;
-            for (int i = 0; i < 60; i++) {
-                delay("orders", new Sent("m", 1, "g"));
-                delay("filler", new Sent("x".repeat(2_500), 1, "g"));
+        partition.checking = false;
+        for (int i = 0; i < 60; i++) {
+            delay("orders", new Sent("m".repeat(50), 1, "g"));
+            for (int n = 0; n < 12; n++) {
+                delay("filler", new Sent("x".repeat(200), 1, "g"));
             }
-            client.done(client.admin("queue.delete", Map.of("name", "filler", "force", "true")));
-            partition.nowMs += 1_000;
-            partition.engine.onTimer(partition.nowMs);
-            IntStream.range(0, lead).forEach(i -> step());
-
-            assertThat(run("purge", "name=orders")).isEqualTo(60);
         }
+        long beyondDeletion = partition.log.endPosition() + 400;
+        client.tell(client.admin("queue.delete", Map.of("name", "filler", "force", "true")));
+        for (int turns = 0; partition.log.endPosition() < beyondDeletion; turns++) {
+            assertThat(turns).as("turns until a relocation is appended").isLessThan(1_000);
+            if (partition.waitingTasks() > 0) {
+                partition.runOneTask();
+            } else {
+                partition.nowMs += 1_000;
+                partition.engine.checkpoint();
+                partition.engine.onTimer(partition.nowMs);
+            }
+            partition.turn();
+        }
+
+        assertThat(run("purge", "name=orders")).isEqualTo(60);
         assertThat(partition.liveRecords()).isZero();
     }
 
