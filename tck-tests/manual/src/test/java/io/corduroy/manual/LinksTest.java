@@ -74,7 +74,8 @@ class LinksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/architecture.md", "docs/testing.md", "docs/performance.md", "tck-tests/README.md"})
+    @ValueSource(
+            strings = {"docs/architecture.md", "docs/contributing.md", "docs/performance.md", "tck-tests/README.md"})
     void namedClassesExist(String page) throws IOException {
         List<String> sources = Checkout.files(".java").stream()
                 .map(file -> file.getFileName().toString())

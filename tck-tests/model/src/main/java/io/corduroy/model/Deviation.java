@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A rule of the model that a provider does not keep; see docs/model.md. */
+/** A rule of the model that a provider does not keep; see tck-tests/model.md. */
 enum Deviation {
     /** A rollback or recovery passes the session's prefetched messages to its competitors, out of order. */
     ROLLBACK_RELEASES_PREFETCH,

@@ -15,7 +15,7 @@ class TckTest {
 
     private static final String NOT_HERE =
             "The official TCK is skipped: it is not here. -Dtck.classes=FOLDER names its compiled"
-                    + " classes or jars, see docs/testing.md.";
+                    + " classes or jars, see tck-tests/README.md.";
 
     private static final Logger TCK_LOG = Logger.getLogger("com.sun.ts");
 

@@ -22,7 +22,7 @@ class ContainerTckTest {
     @Timeout(value = 6, unit = TimeUnit.HOURS)
     void everyTestPassesOnGlassFish() throws Exception {
         String given = System.getProperty("tck.container.classes", "");
-        assumeTrue(!given.isBlank(), "-Dtck.container.classes=FOLDER names the TCK's classes; see docs/testing.md");
+        assumeTrue(!given.isBlank(), "-Dtck.container.classes=FOLDER names the TCK's classes; see tck-tests/README.md");
         Path target = Path.of(System.getProperty("work.dir"));
         Path home = target.resolve("glassfish7");
         Path work = Files.createTempDirectory(target, "run-");
