@@ -14,7 +14,6 @@ import jakarta.resource.spi.Connector;
 import jakarta.resource.spi.ResourceAdapter;
 import jakarta.resource.spi.ResourceAdapterInternalException;
 import jakarta.resource.spi.TransactionSupport.TransactionSupportLevel;
-import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.resource.spi.work.WorkManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -25,8 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.Timer;
-import java.util.TimerTask;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,7 +52,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
     private final transient List<Shown> shown = new ArrayList<>(); // guarded by itself
 
     /** The server's services, available between start and stop. */
-    private record Server(BootstrapContext context, WorkManager threads, Timer timer) {}
+    private record Server(BootstrapContext context, WorkManager threads) {}
 
     /** Identifies an activation by identity, because servers need not implement {@code equals} on their factories. */
     private record Key(MessageEndpointFactory endpoints, ActivationSpec spec) {
@@ -86,9 +83,9 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
     @Override
     public void start(BootstrapContext context) throws ResourceAdapterInternalException {
         try {
-            server = new Server(context, context.getWorkManager(), context.createTimer());
+            server = new Server(context, context.getWorkManager());
             embedded = access().factory().shareEmbedded();
-        } catch (UnavailableException | IllegalArgumentException | JMSException e) {
+        } catch (IllegalArgumentException | JMSException e) {
             stop();
             throw new ResourceAdapterInternalException("the resource adapter cannot start: " + e.getMessage(), e);
         }
@@ -113,33 +110,11 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
         embedded.ifPresent(EmbeddedNodes.Share::close);
         embedded = Optional.empty();
         synchronized (shown) {
-            if (server != null) {
-                end(server.timer());
-                server = null;
-            }
+            server = null;
             shown.forEach(Shown::close);
             shown.clear();
         }
         LOG.info("resource adapter stopped");
-    }
-
-    /**
-     * Cancels the timer and clears its context class loader. WildFly retains cancelled timers, which would leak the
-     * application.
-     */
-    private static void end(Timer timer) {
-        TimerTask last = new TimerTask() {
-            @Override
-            public void run() {
-                Thread.currentThread().setContextClassLoader(null);
-                timer.cancel();
-            }
-        };
-        try {
-            timer.schedule(last, 0);
-        } catch (IllegalStateException e) {
-            LOG.debug("the server has already cancelled the timer", e);
-        }
     }
 
     /** The server's transaction registry, if it has one and the adapter is started. */
@@ -193,7 +168,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
             throw new NotSupportedException("the activation spec belongs to another resource adapter: " + spec);
         }
         ours.validate(endpoints);
-        EndpointSpec.Endpoint activation = ours.createEndpoint(access(), endpoints, present.threads(), present.timer());
+        EndpointSpec.Endpoint activation = ours.createEndpoint(access(), endpoints, present.threads());
         synchronized (activations) {
             activations.put(new Key(endpoints, spec), activation);
         }

@@ -5,6 +5,7 @@ import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.resource.spi.work.WorkManager;
 import java.util.Timer;
+import org.jspecify.annotations.Nullable;
 
 /** Internal: what the resource adapter needs from its activation specs. */
 public interface EndpointSpec extends ActivationSpec {
@@ -18,7 +19,18 @@ public interface EndpointSpec extends ActivationSpec {
     }
 
     /** Creates the delivery to one message-driven bean, without starting it. */
-    Endpoint createEndpoint(BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads, Timer timer);
+    default Endpoint createEndpoint(BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads) {
+        return createEndpoint(defaults, endpoints, threads, null);
+    }
+
+    /**
+     * The same with a timer.
+     *
+     * @deprecated the timer is not used
+     */
+    @Deprecated
+    Endpoint createEndpoint(
+            BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads, @Nullable Timer timer);
 
     /** The delivery to one message-driven bean. */
     interface Endpoint {

@@ -60,6 +60,17 @@ class BeanDeliveryTest extends DeployedBeans {
     }
 
     @Test
+    void aBeanConnectsAgainAfterTheClockIsSetBack() throws Exception {
+        server.clockSetBackMs = 3_600_000;
+        server.refusals.set(1);
+        deploy(QUEUE, "destination=orders");
+
+        send("orders", "1");
+
+        assertThat(next()).isEqualTo("1");
+    }
+
+    @Test
     void aGroupLeavesAStoppingBeanOnlyAfterTheWholeTransaction() throws Exception {
         CompletableFuture<Void> database = new CompletableFuture<>();
         Thread undeploy = new Thread(deploy(

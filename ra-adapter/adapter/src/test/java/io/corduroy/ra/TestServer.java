@@ -28,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.Timer;
+import java.util.TimerTask;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -59,6 +60,9 @@ final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
     final AtomicInteger refusals = new AtomicInteger();
 
     volatile boolean refusesWithError;
+
+    /** Delays the tasks of its timers, as setting the wall clock back does. */
+    volatile long clockSetBackMs;
 
     volatile @Nullable TransactionSynchronizationRegistry registry;
 
@@ -363,7 +367,12 @@ final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
 
     @Override
     public Timer createTimer() {
-        Timer timer = new Timer(true);
+        Timer timer = new Timer(true) {
+            @Override
+            public void schedule(TimerTask task, long delayMs) {
+                super.schedule(task, delayMs + clockSetBackMs);
+            }
+        };
         timers.add(timer);
         return timer;
     }

@@ -107,9 +107,10 @@ public final class CorduroyActivationSpec extends PeerProperties implements Acti
     }
 
     @Override
+    @SuppressWarnings("deprecation") // the form without a timer calls this one
     public Endpoint createEndpoint(
-            BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads, Timer timer) {
-        return new EndpointActivation(this, defaults, endpoints, threads, timer);
+            BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads, @Nullable Timer timer) {
+        return new EndpointActivation(this, defaults, endpoints, threads);
     }
 
     /** The properties that are set and are also URL options of the same name. */

@@ -12,8 +12,10 @@ import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.resource.spi.work.WorkException;
 import jakarta.resource.spi.work.WorkManager;
 import java.util.Timer;
-import java.util.TimerTask;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,8 +38,13 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
     /** The activating thread's class loader, for JNDI lookups. */
     private final ClassLoader application = Thread.currentThread().getContextClassLoader();
 
-    private final Timer timer;
-    private final TimerTask closingIdle;
+    /** Only hands tasks to the server's threads. The server's own timer would stall when the wall clock is set back. */
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "corduroy-bean-timer");
+        thread.setDaemon(true);
+        return thread;
+    });
+
     private final DeliveryCounters deliveries = new DeliveryCounters();
 
     // Guarded by this
@@ -53,62 +60,45 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
     /** Why the last attempt failed, without numbers, which may differ each time. */
     private String lastCause = "";
 
-    private @Nullable TimerTask nextAttempt;
+    private @Nullable Future<?> nextAttempt;
     private @Nullable Shown shown;
 
     /**
      * Creates the activation of one bean.
      *
      * @param defaults the connection properties that apply unless the bean sets them
-     * @param timer the adapter's timer; one created per bean would leak the application's class loader in WildFly
      */
     public EndpointActivation(
-            CorduroyActivationSpec spec,
-            BrokerAccess defaults,
-            MessageEndpointFactory endpoints,
-            WorkManager threads,
-            Timer timer) {
+            CorduroyActivationSpec spec, BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads) {
         this.spec = spec;
         this.access = spec.access().or(defaults);
         this.bean = new BeanSettings(spec, endpoints);
         this.connector = new EndpointConnector(bean, access);
         this.endpoints = endpoints;
         this.threads = new ServerThreads(threads);
-        this.timer = timer;
-        this.closingIdle = new DelayedTask(this::closeIdle);
     }
 
-    /** A task that drops its action when cancelled, because a timer retains cancelled tasks until they are due. */
-    private static final class DelayedTask extends TimerTask {
-        private final AtomicReference<@Nullable Runnable> what;
-
-        DelayedTask(Runnable what) {
-            this.what = new AtomicReference<>(what);
-        }
-
-        @Override
-        public void run() {
-            Runnable present = what.get();
-            try {
-                if (present != null) {
-                    present.run();
-                }
-            } catch (RuntimeException | Error e) {
-                // The actions log their own failures, so logging has failed. The timer serves all beans and must go on.
-            }
-        }
-
-        @Override
-        public boolean cancel() {
-            what.set(null);
-            return super.cancel();
-        }
+    /**
+     * The same with a timer.
+     *
+     * @deprecated the timer is not used
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the annotation is no dependency of the adapter
+    public EndpointActivation(
+            CorduroyActivationSpec spec,
+            BrokerAccess defaults,
+            MessageEndpointFactory endpoints,
+            WorkManager threads,
+            Timer timer) {
+        this(spec, defaults, endpoints, threads);
     }
 
     // Connecting
 
     /** Starts connecting and returns at once, because the broker may start later than the bean. */
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // the task logs its failures, and ends with the timer
     public void start() {
         bean.warnings.forEach(warning -> LOG.warn("activation property {}: {}", warning, bean));
         synchronized (this) {
@@ -116,7 +106,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         }
         connectSoon();
         int idleMs = spec.getSessionIdleMs();
-        timer.schedule(closingIdle, idleMs, idleMs);
+        timer.scheduleWithFixedDelay(this::closeIdle, idleMs, idleMs, TimeUnit.MILLISECONDS);
     }
 
     private void connectSoon() {
@@ -128,7 +118,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         }
         try {
             threads.run(this::connect);
-        } catch (WorkException | RuntimeException | Error e) { // an exception would stop the shared timer
+        } catch (WorkException | RuntimeException | Error e) {
             onFailed(e);
         }
     }
@@ -233,10 +223,9 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
     private synchronized void connectLater() {
         if (!stopped) {
             if (nextAttempt != null) {
-                nextAttempt.cancel();
+                nextAttempt.cancel(false);
             }
-            nextAttempt = new DelayedTask(this::connectSoon);
-            timer.schedule(nextAttempt, spec.getReconnectIntervalMs());
+            nextAttempt = timer.schedule(this::connectSoon, spec.getReconnectIntervalMs(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -252,7 +241,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         }
         try {
             threads.run(() -> present.pool().closeIdle(spec.getSessionIdleMs()));
-        } catch (WorkException | RuntimeException | Error e) { // an exception would stop the shared timer
+        } catch (WorkException | RuntimeException | Error e) { // an exception would end the repetition
             LOG.debug("could not schedule the closing of idle sessions; retrying later: {}", bean, e);
         }
     }
@@ -266,10 +255,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         synchronized (this) {
             stopped = true;
             last = leave();
-            closingIdle.cancel();
-            if (nextAttempt != null) {
-                nextAttempt.cancel();
-            }
+            timer.shutdownNow();
             if (shown != null) {
                 shown.close();
             }
