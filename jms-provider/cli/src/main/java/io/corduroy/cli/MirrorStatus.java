@@ -20,6 +20,8 @@ import picocli.CommandLine.Option;
                 "Show what a mirror is doing, and the age of its last consistent cut: what a promotion would lose.",
         footer = {"  corduroy mirror status --data /var/lib/corduroy --max-age 10s"})
 final class MirrorStatus extends Action {
+    /** A mirror follows the clock only roughly. A cut that is further in the future has no known age. */
+    private static final long TOLERANCE_MS = 2_000;
 
     @Mixin
     private final MirrorDirectory directory = new MirrorDirectory();
@@ -37,7 +39,9 @@ final class MirrorStatus extends Action {
     @Override
     public Integer call() throws IOException {
         Optional<StoredCut> cut = directory.cut();
-        Optional<Long> ageMs = cut.map(stored -> Math.max(0, System.currentTimeMillis() - stored.timeMs()));
+        Optional<Long> ageMs = cut.map(stored -> System.currentTimeMillis() - stored.timeMs())
+                .filter(age -> age >= -TOLERANCE_MS)
+                .map(age -> Math.max(0, age));
         MirrorControl.Report report = directory.isRunning()
                 ? directory.control().report().orElse(new MirrorControl.Report("starting", "", ""))
                 : new MirrorControl.Report("stopped", "", "");
@@ -61,7 +65,10 @@ final class MirrorStatus extends Action {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     ageMs.map(age -> "the last consistent cut is " + age + " ms old")
-                            .orElse("the mirror has no consistent cut yet"));
+                            .orElse(
+                                    cut.isPresent()
+                                            ? "the clock was set back since the last consistent cut, so its age is unknown"
+                                            : "the mirror has no consistent cut yet"));
         }
         return ExitCode.OK;
     }

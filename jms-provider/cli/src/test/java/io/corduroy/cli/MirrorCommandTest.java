@@ -131,6 +131,23 @@ class MirrorCommandTest extends MirrorFixture {
         assertThat(promoted("orders")).containsExactly("a");
     }
 
+    // Clocks
+
+    @Test
+    void theTimeOfTheCutFollowsTheClockWhenThatIsSet() throws Exception {
+        Node source = serve("source");
+        new Running().awaitCut();
+
+        clockOffsetMs = 3_600_000;
+        Await.until("a cut has the new time", () -> cut().timeMs() > System.currentTimeMillis() + 1_800_000);
+        source.close();
+        assertThat(mirror("status", "--max-age", "10m").err()).contains("its age is unknown");
+
+        clockOffsetMs = 0;
+        Await.until("the last cut is dated back", () -> cut().timeMs() <= System.currentTimeMillis());
+        assertThat(mirror("status", "--max-age", "10m").err()).isEmpty();
+    }
+
     // Other histories
 
     private void assertStops(String evidence) throws Exception {

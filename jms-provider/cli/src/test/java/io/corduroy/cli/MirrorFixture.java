@@ -36,6 +36,9 @@ abstract class MirrorFixture {
 
     final int metricsPort = LocalPorts.reserve();
 
+    /** How far the mirror's wall clock is ahead of the machine's. */
+    volatile long clockOffsetMs;
+
     /** A mirror of the server at {@link #url}, on a thread of its own. */
     final class Running implements AutoCloseable {
         final MirrorNode node;
@@ -45,7 +48,8 @@ abstract class MirrorFixture {
             node = MirrorNode.open(config("mirror", settings)
                     .withAssignment("mirror.interval=50ms")
                     .withAssignment("mirror.metrics-address=127.0.0.1:" + metricsPort));
-            result = new FutureTask<>(() -> node.run(new UrlSource(url, new Credentials()), () -> {}));
+            result = new FutureTask<>(() -> node.run(
+                    new UrlSource(url, new Credentials()), () -> {}, () -> System.currentTimeMillis() + clockOffsetMs));
             new Thread(result, "mirror").start();
             running.push(this);
         }

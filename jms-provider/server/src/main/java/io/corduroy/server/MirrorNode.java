@@ -30,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -123,6 +124,12 @@ public final class MirrorNode implements AutoCloseable {
      * @throws io.corduroy.server.mirror.SourceRefusedException if it refuses the first login or request
      */
     public Optional<Takeover> run(Source source, Runnable whenRunning) throws IOException, InterruptedException {
+        return run(source, whenRunning, System::currentTimeMillis);
+    }
+
+    /** The same with another wall clock, by which the cuts are dated. */
+    public Optional<Takeover> run(Source source, Runnable whenRunning, LongSupplier wallClockMs)
+            throws IOException, InterruptedException {
         ServerPreflight.requireUsable(config);
         Authenticator authenticator = Authenticators.of(config);
         StoredUsersGuard guard = new StoredUsersGuard(config, authenticator, store::policy);
@@ -152,9 +159,10 @@ public final class MirrorNode implements AutoCloseable {
                     store,
                     control,
                     config.get(MirrorSettings.INTERVAL),
-                    config.get(Settings.CLUSTER_COPY_RATE));
+                    config.get(Settings.CLUSTER_COPY_RATE),
+                    wallClockMs);
             runner = running;
-            serveMetrics(running, resources);
+            serveMetrics(running, wallClockMs, resources);
             whenRunning.run();
             outcome = stopping
                     ? MirrorRunner.Outcome.STOPPED
@@ -216,12 +224,14 @@ public final class MirrorNode implements AutoCloseable {
         }
     }
 
-    private void serveMetrics(MirrorRunner running, Closeables resources) throws IOException {
+    private void serveMetrics(MirrorRunner running, LongSupplier wallClockMs, Closeables resources) throws IOException {
         long startMs = running.nowMs();
         Supplier<MirrorMetrics.Snapshot> sample = () -> {
             MirrorProgress now = running.progress();
             return new MirrorMetrics.Snapshot(
-                    running.nowMs() - (now.cutTimeMs() == 0 ? startMs : now.cutTimeMs()),
+                    now.cutTimeMs() == 0
+                            ? running.nowMs() - startMs
+                            : Math.max(0, wallClockMs.getAsLong() - now.cutTimeMs()),
                     now.cutTimeMs() != 0,
                     now.state() != MirrorProgress.State.CONNECTING,
                     now.remainingBytes(),

@@ -38,6 +38,9 @@ public final class Mirror {
 
     private static final long MAINTENANCE_MS = 1_000;
 
+    /** A smaller change between the two clocks may be only a pause between their readings. */
+    private static final long CLOCK_STEP_MS = 1_000;
+
     /** The link to one node of the source. It reconnects by itself, to the next node. */
     public interface Outbox {
         void send(long requestId, MirrorRequest request);
@@ -65,6 +68,12 @@ public final class Mirror {
     private int refusals;
     private long copies;
     private String problem = "";
+
+    /** How far the wall clock is ahead of the times that the calls pass. */
+    private long clockOffsetMs;
+
+    /** When the latest cut was asked for, by the wall clock. */
+    private long askedWallClockMs;
 
     /**
      * Opens the store's logs.
@@ -149,6 +158,22 @@ public final class Mirror {
         advance(nowMs);
     }
 
+    /**
+     * Follows the wall clock when that is set. Earlier cuts are never dated forward, because a machine that was suspended sees the
+     * same jump, and its cuts are then really older.
+     */
+    void onWallClock(long wallClockMs, long nowMs) throws IOException {
+        long stepMs = wallClockMs - nowMs - clockOffsetMs;
+        if (Math.abs(stepMs) < CLOCK_STEP_MS) {
+            return;
+        }
+        clockOffsetMs += stepMs;
+        if (stepMs < 0) {
+            askedWallClockMs += stepMs;
+            store.dateBack(-stepMs);
+        }
+    }
+
     private void disconnect(String why) {
         connected = false;
         source.disconnect(why);
@@ -173,6 +198,7 @@ public final class Mirror {
                 nextCutMs = nowMs;
                 send(step.get(), null, nowMs);
             } else if (nowMs >= nextCutMs) {
+                askedWallClockMs = nowMs + clockOffsetMs;
                 nextCutMs = nowMs + (switchover.isInProgress() ? Math.min(intervalMs, FIRST_PAUSE_MS) : intervalMs);
                 send(
                         new MirrorRequest.TakeCut(
@@ -220,7 +246,7 @@ public final class Mirror {
     }
 
     private void finish(Transfer done, long nowMs) throws IOException, TransferException {
-        store.store(done.cut, done.askedMs, nowMs);
+        store.store(done.cut, askedWallClockMs, nowMs);
         transfer = null;
         release(done.cut);
         if (!problem.isEmpty() || done.cut.hasPinnedLogs()) {

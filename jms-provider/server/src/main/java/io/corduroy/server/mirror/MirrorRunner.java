@@ -10,6 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +45,7 @@ public final class MirrorRunner implements Mirror.Outbox {
     private final MirrorControl control;
     private final Mirror mirror;
     private final long tickMs;
+    private final LongSupplier wallClockMs;
     private final long startMs = System.currentTimeMillis();
     private final long startNs = System.nanoTime();
 
@@ -69,6 +71,20 @@ public final class MirrorRunner implements Mirror.Outbox {
             long intervalMs,
             long copyBytesPerSecond)
             throws IOException {
+        this(source, loop, store, control, intervalMs, copyBytesPerSecond, System::currentTimeMillis);
+    }
+
+    /** The same with another wall clock. */
+    public MirrorRunner(
+            Source source,
+            Loop loop,
+            MirrorStore store,
+            MirrorControl control,
+            long intervalMs,
+            long copyBytesPerSecond,
+            LongSupplier wallClockMs)
+            throws IOException {
+        this.wallClockMs = wallClockMs;
         this.source = source;
         this.loop = loop;
         this.store = store;
@@ -112,6 +128,7 @@ public final class MirrorRunner implements Mirror.Outbox {
             long tickAtMs = 0;
             while (!stopping && !mirror.hasSwitched()) {
                 SourceLink.Event event = events.poll(tickAtMs - nowMs(), TimeUnit.MILLISECONDS);
+                mirror.onWallClock(wallClockMs.getAsLong(), nowMs());
                 if (event != null) {
                     handle(event);
                     afterEvent.run();

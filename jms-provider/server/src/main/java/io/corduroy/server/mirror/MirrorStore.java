@@ -187,6 +187,19 @@ public final class MirrorStore implements AutoCloseable {
         }
     }
 
+    /** Keeps the age of the stored cut when the wall clock is set back. */
+    void dateBack(long byMs) throws IOException {
+        if (!stored.exists()) {
+            return;
+        }
+        try {
+            new StoredCut(stored.mirror(), stored.timeMs() - byMs, stored.cut()).write(directory);
+        } catch (DiskFullException e) {
+            LOG.warn("the clock was set back, and the disk is too full to correct the time of the cut: ms={}", byMs, e);
+        }
+        stored = StoredCut.read(directory).orElseThrow();
+    }
+
     private void installCopies() throws IOException {
         if (stored.cut().hasPinnedLogs()) {
             for (LogEnd end : stored.cut().logs()) {
