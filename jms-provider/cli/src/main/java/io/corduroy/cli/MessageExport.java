@@ -132,6 +132,14 @@ final class MessageExport extends Action.OnServer {
         long missed = selector.isPresent() ? 0 : Math.min(before.messages(), after.messages()) - progress.done();
         long leftOut = Math.max(missed, Math.max(unavailable(before), unavailable(after)));
         requireComplete(leftOut);
+        if (withDelayed && !delayedOnly) {
+            // A message whose delay ends between the two browsers can be in neither or in both. With a selector no
+            // total shows that.
+            requireComplete(
+                    selector.isPresent()
+                            ? after.undelayed() - before.undelayed()
+                            : progress.done() - Math.max(before.messages(), after.messages()));
+        }
         writer.finish();
         if (leftOut > 0 && availableOnly) {
             spec.commandLine().getErr().println("left out " + leftOut + " delayed or in-flight messages");
@@ -159,11 +167,15 @@ final class MessageExport extends Action.OnServer {
             throw new CommandFailure(
                     ExitCode.CONFLICT,
                     queue + " has " + leftOut
-                            + " messages that are in flight or have just become due, which cannot be exported; stop its consumers and try again, use \"corduroy backup\", or add --available-only");
+                            + " messages that are in flight or have just arrived or become due, which cannot be exported; stop its clients and try again, use \"corduroy backup\", or add --available-only");
         }
     }
 
-    private record Depth(long messages, long delayed, long inFlight) {}
+    private record Depth(long messages, long delayed, long inFlight) {
+        long undelayed() {
+            return messages - delayed;
+        }
+    }
 
     private Depth depth(AdminConnection connection) throws JMSException {
         Map<String, String> row = connection

@@ -9,9 +9,11 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,6 +123,64 @@ class ExportImportTest extends TransferFixture {
                 .contains("left out 1", "exported 1");
         assertThat(run(0, "message", "move", "delayed-copy", "delayed"))
                 .contains("1 delayed messages remain", "--delayed");
+    }
+
+    @Test
+    void failsIfSelectedMessagesBecomeDueBeforeTheyAreRead() throws JMSException {
+        fill("due", 3_600_000);
+
+        assertThat(exportWhileDelivering("due", "JMSPriority >= 0")).contains("become due");
+    }
+
+    @Test
+    void failsInsteadOfExportingAMessageTwiceWhenItsRedeliveryDelayEnds() throws JMSException {
+        run(0, "queue", "create", "twice", "--redelivery-delay", "1h");
+        fill("twice", 0);
+        try (Session failing = connection.createSession(Session.SESSION_TRANSACTED)) {
+            MessageConsumer consumer = failing.createConsumer(failing.createQueue("twice"), "n >= 2900");
+            for (int n = 0; n < 100; n++) {
+                assertThat(consumer.receive(60_000)).isNotNull();
+            }
+            failing.rollback();
+        }
+
+        assertThat(exportWhileDelivering("twice", "")).contains("become due");
+    }
+
+    /** Sends more messages than a browser prefetches. */
+    private static void fill(String queue, long delayMs) throws JMSException {
+        try (Session sending = connection.createSession(Session.SESSION_TRANSACTED)) {
+            MessageProducer producer = sending.createProducer(sending.createQueue(queue));
+            producer.setDeliveryDelay(delayMs);
+            for (int n = 0; n < 3_000; n++) {
+                Message message = sending.createTextMessage("x".repeat(200));
+                message.setIntProperty("n", n);
+                producer.send(message);
+            }
+            sending.commit();
+        }
+    }
+
+    /** Ends all delays once the export has written some messages, and expects it to fail. */
+    private static String exportWhileDelivering(String queue, String selector) {
+        ByteArrayOutputStream file = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int offset, int length) {
+                super.write(bytes, offset, length);
+                if (size() >= 1_000 && size() - length < 1_000) {
+                    run(0, "message", "deliver", queue);
+                }
+            }
+        };
+        PrintStream before = System.out;
+        System.setOut(new PrintStream(file, true, StandardCharsets.UTF_8));
+        try {
+            return selector.isEmpty()
+                    ? run(4, "message", "export", queue, "-")
+                    : run(4, "message", "export", queue, "-", "--selector", selector);
+        } finally {
+            System.setOut(before);
+        }
     }
 
     @Test
