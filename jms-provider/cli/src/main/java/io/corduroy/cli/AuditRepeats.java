@@ -11,7 +11,14 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,14 +26,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Diverts repeated routine audit events from standard error to a file. An event that cannot be written there stays on standard error,
- * so each is in exactly one of the two places.
+ * Diverts repeated routine audit events from standard error to a file. An event that cannot be written there in time stays on standard
+ * error, so each is in at least one of the two places before its caller continues.
  */
 final class AuditRepeats extends Filter<ILoggingEvent> {
     private static final String FILE = "audit-repeats.log";
     private static final long MAX_FILE_BYTES = 256 << 20;
     private static final long PERIOD_NS = TimeUnit.HOURS.toNanos(1);
     private static final int MAX_KINDS = 4_096;
+    private static final long PATIENCE_MS = 20;
 
     /** A login by user, protocol and host, or a deletion that a setting has caused. A field cannot contain an unescaped quote. */
     private static final Pattern ROUTINE = Pattern.compile(
@@ -35,10 +43,23 @@ final class AuditRepeats extends Filter<ILoggingEvent> {
     private final Encoder<ILoggingEvent> lines;
     private final LongSupplier clockNs;
     private final Set<String> shown = new HashSet<>();
+    private final long patienceMs;
+    private final Executor writer =
+            new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), task -> {
+                Thread thread = new Thread(task, "corduroy-audit");
+                thread.setDaemon(true);
+                return thread;
+            });
+    private volatile Future<Boolean> overdue = CompletableFuture.completedFuture(true);
     private long periodStartNs;
     private volatile @Nullable Path file;
 
     AuditRepeats(Encoder<ILoggingEvent> lines, LongSupplier clockNs) {
+        this(lines, clockNs, PATIENCE_MS);
+    }
+
+    AuditRepeats(Encoder<ILoggingEvent> lines, LongSupplier clockNs, long patienceMs) {
+        this.patienceMs = patienceMs;
         this.lines = lines;
         this.clockNs = clockNs;
         this.periodStartNs = clockNs.getAsLong();
@@ -68,7 +89,7 @@ final class AuditRepeats extends Filter<ILoggingEvent> {
             return FilterReply.NEUTRAL;
         }
         Matcher routine = ROUTINE.matcher(event.getFormattedMessage());
-        return routine.lookingAt() && isRepeat(routine.group(1)) && append(target, event)
+        return routine.lookingAt() && isRepeat(routine.group(1)) && appendInTime(target, event)
                 ? FilterReply.DENY
                 : FilterReply.NEUTRAL;
     }
@@ -81,13 +102,32 @@ final class AuditRepeats extends Filter<ILoggingEvent> {
         return !shown.add(kind);
     }
 
+    /** The caller may be an event loop, which a hung disk must not hold. Nothing is queued behind an overdue write. */
+    private boolean appendInTime(Path target, ILoggingEvent event) {
+        if (!overdue.isDone()) {
+            return false;
+        }
+        event.prepareForDeferredProcessing();
+        Future<Boolean> write = CompletableFuture.supplyAsync(() -> append(target, event), writer);
+        try {
+            return write.get(patienceMs, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException | ExecutionException | TimeoutException e) {
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            overdue = write;
+            return false;
+        }
+    }
+
     /** Opens the file for each event, so that it can be rotated at any time. */
     private boolean append(Path target, ILoggingEvent event) {
         if (target.toFile().length() >= MAX_FILE_BYTES) {
             return false;
         }
+        byte[] line = lines.encode(event);
         try (OutputStream out = new FileOutputStream(target.toFile(), true)) {
-            out.write(lines.encode(event));
+            out.write(line);
             return true;
         } catch (IOException e) {
             return false; // standard error gets the event

@@ -11,6 +11,7 @@ import io.corduroy.protocol.DestinationSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +25,7 @@ class AuditRepeatsTest {
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.corduroy.audit");
     private final ListAppender<ILoggingEvent> console = new ListAppender<>();
     private final AtomicLong nowNs = new AtomicLong();
-    private final AuditRepeats repeats = new AuditRepeats(new EchoEncoder<>(), nowNs::get);
+    private final AuditRepeats repeats = new AuditRepeats(new EchoEncoder<>(), nowNs::get, 60_000);
 
     @TempDir
     private Path directory;
@@ -87,6 +88,32 @@ class AuditRepeatsTest {
         connect("ann", "10.0.0.1:2");
 
         assertThat(console.list).hasSize(2);
+    }
+
+    @Test
+    void aWriteThatHangsHoldsNoLoginAndLosesNoEvent() {
+        CompletableFuture<Boolean> disk = new CompletableFuture<>();
+        AuditRepeats hanging = new AuditRepeats(
+                new EchoEncoder<>() {
+                    @Override
+                    public byte[] encode(ILoggingEvent event) {
+                        disk.completeOnTimeout(true, 60, TimeUnit.SECONDS).join();
+                        return super.encode(event);
+                    }
+                },
+                nowNs::get);
+        hanging.divertTo(directory.resolve("missing"));
+        console.clearAllFilters();
+        console.addFilter(hanging);
+
+        for (int port = 1; port <= 3; port++) {
+            connect("ann", "10.0.0.1:" + port);
+        }
+
+        assertThat(disk.complete(true))
+                .as("the logins have ended before the write")
+                .isTrue();
+        assertThat(console.list).hasSize(3);
     }
 
     private static void connect(String user, String peer) {
