@@ -62,7 +62,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -129,7 +128,7 @@ public final class Node implements AutoCloseable {
         guard.objection().ifPresent(why -> {
             throw new ConfigException(why);
         });
-        this.authenticator = guard.authenticator(this::learnPolicy);
+        this.authenticator = guard.authenticator(this::storedLogins, this::lacksReplica);
         this.watchdog =
                 resources.own("the watchdog", LoopWatchdog.start(loops.all(), config.get(Settings.NODE_STALL_TIMEOUT)));
         this.health = new NodeHealth(host, mode, watchdog, listeners, guard);
@@ -273,13 +272,14 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /** A node learns the policy from its replicas. One that has none in sync asks a leader, if there is one. */
-    private CompletionStage<?> learnPolicy() {
-        boolean mustAsk = !logins.isKnown()
-                && mode.health()
-                        .filter(cluster -> cluster.servesWithout(host.node()))
-                        .isPresent();
-        return mustAsk ? logins.refresh() : CompletableFuture.completedFuture(true);
+    private ClusterLogins storedLogins() {
+        return logins;
+    }
+
+    private boolean lacksReplica() {
+        return mode.health()
+                .filter(cluster -> cluster.servesWithout(host.node()))
+                .isPresent();
     }
 
     /** Nodes, leaders and replicas as this node knows them. */

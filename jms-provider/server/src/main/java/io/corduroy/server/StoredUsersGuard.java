@@ -6,9 +6,11 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Identity;
+import io.corduroy.server.login.StoredLogins;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +21,11 @@ final class StoredUsersGuard {
     private static final String REFUSAL =
             "the data has stored users, but this server has no authentication: set login.users to a users file,"
                     + " or set login.ignore-stored-users=true to accept every client without a password";
+    private static final String UNKNOWN =
+            "this node has not learned yet whether its cluster stores users; try again later";
+
+    /** Each waits for up to a second. Together they outlast an election. */
+    private static final int ASKS = 8;
 
     private final boolean applies;
     private final Authenticator configured;
@@ -38,17 +45,19 @@ final class StoredUsersGuard {
     /**
      * The authenticator for the node's listeners.
      *
-     * @param informed completes when the node has had the chance to learn the policy
+     * @param lacksReplica whether the node has to ask a leader for the policy, because it has no replica in sync
      */
-    Authenticator authenticator(Supplier<CompletionStage<?>> informed) {
-        return applies ? new Guarded(informed) : configured;
+    Authenticator authenticator(Supplier<StoredLogins> cluster, BooleanSupplier lacksReplica) {
+        return applies ? new Guarded(cluster, lacksReplica) : configured;
     }
 
     private final class Guarded implements Authenticator {
-        private final Supplier<CompletionStage<?>> informed;
+        private final Supplier<StoredLogins> cluster;
+        private final BooleanSupplier lacksReplica;
 
-        Guarded(Supplier<CompletionStage<?>> informed) {
-            this.informed = informed;
+        Guarded(Supplier<StoredLogins> cluster, BooleanSupplier lacksReplica) {
+            this.cluster = cluster;
+            this.lacksReplica = lacksReplica;
         }
 
         @Override
@@ -59,11 +68,26 @@ final class StoredUsersGuard {
         /** The refusal is not final, so that a client that reconnects goes on to another node. */
         @Override
         public CompletionStage<Authentication> identify(Login login) {
-            return informed.get()
-                    .thenCompose(done -> objection().isEmpty()
+            return refusal(ASKS)
+                    .thenCompose(why -> why.isEmpty()
                             ? configured.identify(login)
                             : CompletableFuture.completedFuture(
-                                    new Authentication(Verdict.BUSY, Identity.ANONYMOUS, 0, REFUSAL)));
+                                    new Authentication(Verdict.BUSY, Identity.ANONYMOUS, 0, why.get())));
+        }
+
+        /** Without a replica the node hears of no change, so it asks for each login. Silence never means that there are no users. */
+        private CompletionStage<Optional<String>> refusal(int asksLeft) {
+            if (!lacksReplica.getAsBoolean()) {
+                return CompletableFuture.completedFuture(objection());
+            }
+            if (asksLeft == 0) {
+                return CompletableFuture.completedFuture(Optional.of(UNKNOWN));
+            }
+            return cluster.get()
+                    .refresh()
+                    .thenCompose(done -> cluster.get().isKnown()
+                            ? CompletableFuture.completedFuture(objection())
+                            : refusal(asksLeft - 1));
         }
 
         @Override
