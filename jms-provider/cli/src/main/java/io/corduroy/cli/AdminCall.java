@@ -90,7 +90,7 @@ final class AdminCall implements Callable<Integer> {
         }
         print(rows);
         if (verb.needsNoQuorum() && StaleWarning.print(connection, spec)) {
-            ClusterCheck.failWithoutQuorum(spec);
+            return ExitCode.UNREACHABLE;
         }
         ClusterCheck.run(spec, rows, connection);
         reportDelayed(connection, new AdminRequest(verb, arguments));

@@ -72,14 +72,6 @@ final class ClusterCheck {
         return keys.isEmpty() ? List.of() : List.of(keys.split(",", -1));
     }
 
-    /** Fails the check, if the command asks for it, as if no node had responded. */
-    static void failWithoutQuorum(CommandSpec command) {
-        if (isSet(command, OPTION)) {
-            throw new CommandFailure(
-                    ExitCode.UNREACHABLE, "no node in the URL has a quorum; see \"corduroy cluster problems\"");
-        }
-    }
-
     /** If the command asks for the check, throws a {@link CommandFailure} unless its rows show a healthy cluster. */
     static void run(CommandSpec command, List<Map<String, String>> nodes, AdminConnection connection)
             throws JMSException {

@@ -269,7 +269,9 @@ final class UserCommand extends CommandGroup {
             }
             store.server().read(connection -> {
                 output.print(AdminVerb.USER_LIST.columns(), connection.administer(AdminVerb.USER_LIST, Map.of()), spec);
-                StaleWarning.print(connection, spec);
+                if (StaleWarning.print(connection, spec)) {
+                    throw new CommandFailure(ExitCode.UNREACHABLE, "the list may be out of date");
+                }
                 return ExitCode.OK;
             });
         }

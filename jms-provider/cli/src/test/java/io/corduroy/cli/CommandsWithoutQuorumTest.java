@@ -35,12 +35,12 @@ class CommandsWithoutQuorumTest {
     private static void assertAlone(UserNodes nodes) {
         Await.until(
                 "the quorum is lost", () -> nodes.run("cluster problems").out().contains("no-quorum"));
-        assertThat(nodes.must("cluster partitions")).contains("1:unreachable", "2:unreachable");
+        assertThat(nodes.run("cluster partitions").out()).contains("1:unreachable", "2:unreachable");
         for (String command : List.of(
                 "cluster status", "cluster moves", "cluster settings", "user list", "acl list", "node log-levels")) {
             CommandRun run = asAda(nodes, command);
             assertThat(run.err()).as(command).containsPattern("warning from node 3: .* no quorum.* old");
-            assertThat(run.status()).as(command).isZero();
+            assertThat(run.status()).as(command).isEqualTo(ExitCode.UNREACHABLE);
         }
         for (String command : List.of(
                 "cluster status --check", "queue list", "node stat", "message peek orders", "stream read events")) {
