@@ -60,6 +60,21 @@ final class ConsumerOrder {
         return returned.contains(lane, sequence) || reserved.contains(lane, sequence);
     }
 
+    void forEachReserved(LaneRange within, java.util.function.Consumer<LaneRange> action) {
+        returned.within(within).forEach(action);
+        reserved.within(within).forEach(action);
+    }
+
+    /** The first sequence from a given one on that it reserves or keeps, or that is not late for it. */
+    long endOfForeign(int lane, long from) {
+        long end = endOf(lane) - 1;
+        for (LaneRangeSet own : List.of(returned, reserved, kept)) {
+            long next = own.next(lane, from);
+            end = next < 0 ? end : Math.min(end, next);
+        }
+        return end;
+    }
+
     /** Whether it has a reservation of a message, lapsed or not. */
     boolean mayHaveHad(int lane, long sequence) {
         return reserves(lane, sequence) || lapsed.contains(lane, sequence);

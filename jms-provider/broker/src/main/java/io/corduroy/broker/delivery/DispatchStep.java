@@ -11,6 +11,7 @@ import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.WireFeature;
+import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.selector.Selector;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,8 @@ final class DispatchStep {
         boolean awaitsClients();
 
         boolean isWithholding();
+
+        boolean mayHaveGroups();
 
         void onReadStarted();
 
@@ -76,6 +79,10 @@ final class DispatchStep {
     /** Null until one is told of a message; most subscriptions have none. */
     @Nullable
     Watchers watchers;
+    /** Null until a consumer skips a reserved message, and whenever the runs are outdated. */
+    @Nullable
+    ReservedRuns reservedRuns;
+
     /** Lanes that may have something available. */
     int availableLanes = -1;
 
@@ -157,6 +164,13 @@ final class DispatchStep {
             return Step.NOTHING;
         }
         long sequence = progress.nextAvailable(consumer.scannedTo(lane));
+        if (reservedRuns != null
+                && sequence >= 0
+                && passesRuns(consumer)
+                && !progress.awaitsReplay(sequence)
+                && reservedRuns.pass(consumer, lane, sequence)) {
+            return Step.LOOKED;
+        }
         Step instead = load(consumer, progress, lane, sequence);
         if (instead != null) {
             return instead;
@@ -167,7 +181,7 @@ final class DispatchStep {
             return instead;
         }
         long group = Groups.of(message.groupId());
-        instead = admit(consumer, lane, sequence, group, origin);
+        instead = admit(consumer, progress, lane, sequence, group, origin);
         if (instead != null) {
             return instead;
         }
@@ -185,6 +199,14 @@ final class DispatchStep {
         }
         deliver(consumer, progress, lane, sequence, group, origin);
         return Step.DELIVERED;
+    }
+
+    /** Whether reservations alone decide which late messages a consumer skips. */
+    private boolean passesRuns(Consumer consumer) {
+        return consumer.selector() == null
+                && consumer.mode() != Mode.EXCLUSIVE
+                && !delivery.mayHaveGroups()
+                && !delivery.awaitsClients();
     }
 
     /** Reads the candidate into {@link #message}; null if it is there, otherwise how the step ends. */
@@ -287,7 +309,8 @@ final class DispatchStep {
     }
 
     /** Null if groups, reservations and limits let the consumer take the message, otherwise how the step ends. */
-    private @Nullable Step admit(Consumer consumer, int lane, long sequence, long group, Origin origin) {
+    private @Nullable Step admit(
+            Consumer consumer, LaneProgress progress, int lane, long sequence, long group, Origin origin) {
         if (group != Groups.NONE && (delivery.isWithholding() || mayOvertakeLost(lane))) {
             return Step.NOTHING; // clients of the previous epoch may hold messages of this group
         }
@@ -309,6 +332,10 @@ final class DispatchStep {
                 reserverUndecided = verdict == Verdict.UNDECIDED;
                 return verdict != Verdict.NO_MATCH;
             });
+            if (reserver != null && reserver.selector() == null && passesRuns(consumer)) {
+                reservedRuns = reservedRuns == null ? new ReservedRuns() : reservedRuns;
+                reservedRuns.find(delivery.consumers().all(), progress, lane, sequence);
+            }
         }
         if (reserverUndecided) {
             return Step.LOOKED;

@@ -258,7 +258,8 @@ public final class SubscriptionDelivery
         aheadOf(acknowledging.sessionName()::isFollowedBy, ranges).forEach(this::recall);
     }
 
-    private boolean mayHaveGroups() {
+    @Override
+    public boolean mayHaveGroups() {
         return holdings.areGroupsUsed() || subscription.destination().hasHadGroups();
     }
 
@@ -434,6 +435,7 @@ public final class SubscriptionDelivery
 
     @Override
     public void onFreed() {
+        steps.reservedRuns = null;
         consumers.all().forEach(Consumer::rescanSkipped);
         signal();
     }
@@ -484,6 +486,7 @@ public final class SubscriptionDelivery
     public void onReturned(int lane, long sequence) {
         steps.index.onReturned(lane, sequence);
         settle(lane, sequence);
+        steps.reservedRuns = null;
         consumers.onReturned(lane, sequence);
         onAvailable(lane);
     }
@@ -520,6 +523,7 @@ public final class SubscriptionDelivery
         awaitsClients = false;
         steps.marks.mayBeLowered = false;
         steps.availableLanes = -1;
+        steps.reservedRuns = null;
         consumers.all().forEach(Consumer::rescanAll);
         signal();
     }

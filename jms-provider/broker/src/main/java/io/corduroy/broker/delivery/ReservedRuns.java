@@ -1,0 +1,56 @@
+package io.corduroy.broker.delivery;
+
+import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
+import io.corduroy.protocol.WireFeature;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * Ranges in which every available message is reserved for some consumer, so that the others can pass them in one step. Otherwise each
+ * would search all consumers for each such message. Valid until a message returns or a reservation ends.
+ */
+final class ReservedRuns {
+    /** How many sequences one step examines. */
+    private static final int SLICE = 8_192;
+
+    private final LaneRangeSet runs = new LaneRangeSet();
+
+    /** Records the run that begins at a sequence. Reservations that depend on a selector or on protocol version 1 end it. */
+    void find(List<Consumer> consumers, LaneProgress progress, int lane, long first) {
+        LaneRange slice = new LaneRange(lane, first, first + SLICE - 1);
+        BitSet reserved = new BitSet();
+        for (Consumer each : consumers) {
+            if (each.isCurrent()
+                    && each.selector() == null
+                    && WireFeature.MARKED_RELEASES.isIn(each.link().protocolVersion())) {
+                each.order.forEachReserved(
+                        slice,
+                        range -> reserved.set(
+                                (int) (range.firstSequence() - first), (int) (range.lastSequence() - first) + 1));
+            }
+        }
+        long last = -1;
+        long next = first;
+        while (next >= 0 && next <= slice.lastSequence() && reserved.get((int) (next - first))) {
+            last = next;
+            next = progress.nextAvailable(next + 1);
+        }
+        if (last >= 0) {
+            runs.add(new LaneRange(lane, first, Math.max(last, next - 1)));
+        }
+    }
+
+    /** Moves a consumer past the run at a message that is late for it. Returns false if none is known there. */
+    boolean pass(Consumer consumer, int lane, long sequence) {
+        long end = consumer.order.endOfForeign(lane, sequence);
+        if (end <= sequence || !runs.contains(lane, sequence)) {
+            return false;
+        }
+        consumer.skipped(lane, sequence);
+        consumer.scanned(
+                lane, runs.within(new LaneRange(lane, sequence, end - 1)).get(0).lastSequence());
+        return true;
+    }
+}

@@ -1,0 +1,66 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame.Deliver;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Slow workers have returned interleaved prefetches, which stay reserved for them. Many other workers have received later messages. */
+class ManyReservationsTest {
+    private static final int SLOW = 10;
+    private static final int PREFETCH = 100;
+    private static final int FAST = 200;
+
+    private final TestPartition partition = new TestPartition();
+    private final TestClient slow = TestClient.attached(partition);
+    private final TestClient fast = TestClient.attached(partition);
+    private List<Deliver> returned = List.of();
+    private int turns;
+
+    @BeforeEach
+    void returnThePrefetches() {
+        partition.checking = false;
+        int queue = slow.open(TestClient.ORDERS);
+        IntStream.rangeClosed(1, SLOW).forEach(id -> slow.consume(id, queue, PREFETCH));
+        slow.send(slow.producer(1), queue, numbers(0, SLOW * PREFETCH + 2 * FAST));
+        IntStream.rangeClosed(1, FAST).forEach(id -> fast.consume(id, queue, 1));
+        fast.takeDeliveries();
+        returned = slow.takeDeliveries();
+        IntStream.rangeClosed(1, SLOW).forEach(id -> slow.release(id, false, returnedBy(id)));
+        partition.afterTurn = () -> turns++;
+    }
+
+    @Test
+    void theOthersPassThemInFewTurns() {
+        IntStream.rangeClosed(1, FAST).forEach(id -> fast.tell(new ClientFrame.Credit(1, id, 1)));
+        partition.settle();
+
+        assertThat(fast.takeTexts()).containsExactly(numbers(SLOW * PREFETCH + FAST, FAST));
+        assertThat(turns).isLessThan(20);
+    }
+
+    @Test
+    void aWorkerGetsItsOwnBackAndTheOthersGetThoseOfOneThatCloses() {
+        fast.credit(1, FAST + PREFETCH + 1);
+        assertThat(fast.takeDeliveries()).hasSize(FAST);
+
+        slow.closeConsumer(3, List.of());
+        assertThat(TestClient.rangesOf(fast.takeDeliveries())).isEqualTo(TestClient.rangesOf(returnedBy(3)));
+
+        slow.credit(1, SLOW * PREFETCH);
+        assertThat(slow.takeTexts())
+                .containsAll(returnedBy(1).stream().map(TestClient::textOf).toList());
+    }
+
+    private List<Deliver> returnedBy(int consumer) {
+        return returned.stream().filter(each -> each.consumerId() == consumer).toList();
+    }
+
+    private static String[] numbers(int first, int count) {
+        return IntStream.range(first, first + count).mapToObj(String::valueOf).toArray(String[]::new);
+    }
+}
