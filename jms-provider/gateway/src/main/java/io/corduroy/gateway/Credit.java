@@ -28,6 +28,9 @@ final class Credit {
     static final int MAX_IN_TRANSIT = 1_024;
     static final int MAX_IN_TRANSIT_BYTES = 1 << 20;
 
+    /** Less, because a browser's messages must be kept even if the room has gone when they arrive. */
+    static final int MAX_BROWSED_IN_TRANSIT_BYTES = 64 << 10;
+
     /** How much of other queue partitions' messages may arrive before those of a rolled-back branch. */
     private static final int MAX_BYTES_BEFORE_LOST = 4 * MAX_IN_TRANSIT_BYTES;
 
@@ -125,7 +128,7 @@ final class Credit {
             return false;
         } else if (!host.socket.isOpen() || host.closing || receiver.isClosed()) {
             unsent.add(delivery.range());
-        } else if (browses && memory.isOverdrawnBy(delivery)) {
+        } else if (browses && !memory.keepsBrowsed(delivery)) {
             refuseBrowser();
         } else if (!browses && !memory.keeps(delivery, receiver.inBranches.lostCount() > 0)) {
             drain.onChange();
@@ -185,7 +188,7 @@ final class Credit {
                 && memory.trackable() > 0) {
             ready = !returns.arePending() && (returnFirstIfExpired() || passFirst(from));
         }
-        long room = memory.room();
+        long room = browses ? memory.roomToBrowse() : memory.room();
         boolean asks = demand(room);
         settlement.reportOldest();
         boolean exhausted = browsed && prefetch.size() == 0;

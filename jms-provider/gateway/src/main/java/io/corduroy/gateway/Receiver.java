@@ -150,7 +150,7 @@ public final class Receiver {
                         target.selector(),
                         mode,
                         Credit.MAX_IN_TRANSIT,
-                        Credit.MAX_IN_TRANSIT_BYTES,
+                        browses ? Credit.MAX_BROWSED_IN_TRANSIT_BYTES : Credit.MAX_IN_TRANSIT_BYTES,
                         (browses ? options.withBrowsesHeld() : options.withKeepsCopies()).map()),
                 completion.after(open -> {
                     source = target.name();

@@ -9,6 +9,12 @@ final class ReceiverMemory {
     /** Other receivers may free memory. It exceeds the 300 ms after which a lazy client of Classic acknowledges. */
     private static final int RETRY_MS = 1_000;
 
+    /** How long a receiver waits for the room that a message lacked. Each further attempt may move a message in vain. */
+    private static final int NEEDED_MS = 5_000;
+
+    /** How far the messages of browsers may take the node beyond its budget. */
+    private static final int MOST_OVERDRAFT_PERCENT = 50;
+
     private final GatewayEngine host;
     private final Settlement settlement;
     private final Prefetch prefetch;
@@ -19,6 +25,7 @@ final class ReceiverMemory {
 
     private int latestBytes = BufferBudget.FREE_BYTES;
     private boolean retries;
+    private boolean forgets;
     private int batchCount;
     private boolean needsPrompt;
 
@@ -91,6 +98,7 @@ final class ReceiverMemory {
         latestBytes = delivery.sizeBytes();
         if (!output.fits(delivery.sizeBytes())) {
             neededBytes = prefetch.bytes() + latestBytes;
+            forgetNeedLater();
             return false;
         }
         return prefetch.bytes() <= BufferBudget.FREE_BYTES
@@ -98,11 +106,33 @@ final class ReceiverMemory {
                 || (trackable() > 0 && (host.socket.isWritable() || !output.isScarce()));
     }
 
-    /** Whether the messages that cannot be sent back, those of browsers, have taken the node far beyond its budget. */
-    boolean isOverdrawnBy(Delivery delivery) {
+    /** The next message may be smaller by then: a competitor can take this one, or another can overtake it. */
+    private void forgetNeedLater() {
+        if (!forgets) {
+            forgets = true;
+            host.schedule(NEEDED_MS, () -> {
+                forgets = false;
+                neededBytes = 0;
+                onRetry.run();
+            });
+        }
+    }
+
+    /** A browser's messages cannot be sent back, so it stops asking for them well before {@link #keepsBrowsed} refuses one. */
+    long roomToBrowse() {
+        boolean waits = isOverdrawnBy(latestBytes > BufferBudget.FREE_BYTES ? 0 : MOST_OVERDRAFT_PERCENT / 2)
+                && !host.socket.dispatchRoom().admits(BufferBudget.FREE_BYTES + 1L); // a refusal wakes it later
+        return waits ? 0 : room();
+    }
+
+    /** Whether a browser's message may wait here. */
+    boolean keepsBrowsed(Delivery delivery) {
+        latestBytes = Math.max(delivery.sizeBytes(), BufferBudget.FREE_BYTES);
+        return host.socket.dispatchRoom().fits(delivery.sizeBytes()) || !isOverdrawnBy(MOST_OVERDRAFT_PERCENT);
+    }
+
+    private boolean isOverdrawnBy(int percent) {
         BufferBudget buffers = host.gateway.context.buffers();
-        return !host.socket.dispatchRoom().fits(delivery.sizeBytes())
-                && buffers.isOutputExhausted()
-                && buffers.usedBytes() > buffers.outputLimitBytes() / 2 * 3;
+        return buffers.isOutputExhausted() && buffers.usedBytes() > buffers.outputLimitBytes() / 100 * (100 + percent);
     }
 }

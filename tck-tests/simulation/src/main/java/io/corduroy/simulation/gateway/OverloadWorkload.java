@@ -19,7 +19,7 @@ public final class OverloadWorkload {
     static final long SECOND_US = 1_000_000;
 
     private static final String OTHER_QUEUE = "other";
-    private static final int LARGE_BYTES = 24_000;
+    static final int LARGE_BYTES = 24_000;
     private static final long WORK_US = 20 * SECOND_US;
     private static final long LOOK_US = 50_000;
 
@@ -88,6 +88,7 @@ public final class OverloadWorkload {
         judgeJobs();
         workers.forEach(SlowWorker::leave);
         senders.forEach(Wire::reset);
+        new FullMemoryCheck(this).check();
         world.run(world.nowUs() + 5 * SECOND_US);
         require(process.gateway.chargedBytes() == 0, "ended connections have left memory charged");
     }

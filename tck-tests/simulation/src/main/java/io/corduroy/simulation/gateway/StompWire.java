@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** STOMP 1.2, with individual or automatic acknowledgment. */
-final class StompWire extends Wire<ByteBuffer> {
-    private static final String CONNECT = "CONNECT\naccept-version:1.2";
+class StompWire extends Wire<ByteBuffer> {
+    static final String CONNECT = "CONNECT\naccept-version:1.2";
 
     private final StringBuilder input = new StringBuilder();
 
@@ -29,7 +29,7 @@ final class StompWire extends Wire<ByteBuffer> {
                 "job " + job + " " + (inHeader ? "" : padding));
     }
 
-    private void writeFrame(String head, String body) {
+    void writeFrame(String head, String body) {
         write(StandardCharsets.ISO_8859_1.encode(head + "\n\n" + body + "\0"));
     }
 
