@@ -276,8 +276,13 @@ public final class PartitionEngine {
         AttachedClient client = clients.find(instance);
         if (client != null && failure == null) {
             deferred.serve(client, true, turns::execute);
-            parts.deliveries.receipts.settleAll();
-            clients.onDisconnected(client, orderly);
+            Runnable disconnect = () -> {
+                parts.deliveries.receipts.settleAll();
+                clients.onDisconnected(client, orderly);
+            };
+            if (orderly || state.mirrors().isFenced() || !deferred.outliveLink(client, disconnect)) {
+                disconnect.run();
+            }
         }
     }
 

@@ -59,6 +59,47 @@ class HeldBackTest {
     }
 
     @Test
+    void whatAnExitedClientHasTransmittedTakesEffectBeforeItsSuccessorStarts() {
+        client.send(producer, queue, "acknowledged", "held", "later");
+        client.consume(1, queue, 2);
+        partition.holdsMaintenance = true;
+        new LargeBody(1, 60).chunks(client.producer(2), 1, true).forEach(client::tell);
+        client.tell(client.draft(producer, queue, "non-persistent")
+                .persistent(false)
+                .frame());
+        client.tell(client.acknowledgment(1, 0, client.takeDeliveries().subList(0, 1)));
+
+        partition.disconnect(client, false);
+        TestClient successor = partition.connect(new TestClient(partition));
+        successor.tell(new ClientFrame.Attach(1, successor.nextRequest()));
+        successor.tell(successor.consumer(1, 1, queue, "", 10));
+        partition.settle();
+        partition.releaseMaintenance();
+        partition.advance(2_000);
+        partition.advance(partition.config.graceMs());
+
+        assertThat(successor.takeTexts())
+                .containsExactlyInAnyOrder("held", "later", "non-persistent")
+                .containsSubsequence("held", "later");
+    }
+
+    @Test
+    void aClientThatReturnsWhileItsLostLinksSendsWaitStaysConnected() {
+        partition.holdsMaintenance = true;
+        new LargeBody(1, 60).chunks(client.producer(2), 1, true).forEach(client::tell);
+        client.tell(client.draft(producer, queue, "non-persistent")
+                .persistent(false)
+                .frame());
+
+        partition.disconnect(client, false);
+        client.attach();
+        partition.releaseMaintenance();
+        partition.advance(partition.config.graceMs());
+
+        assertThat(client.open(TestClient.ORDERS)).isEqualTo(queue);
+    }
+
+    @Test
     void whatALostLinkLeftWaitingIsForgotten() {
         LargeBody body = new LargeBody(1, 60);
         body.chunks(producer, 1, true).forEach(client::tell);

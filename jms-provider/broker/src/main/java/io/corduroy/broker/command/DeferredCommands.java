@@ -53,6 +53,9 @@ public final class DeferredCommands {
         final List<Runnable> whenEmpty = new ArrayList<>(0);
         long bytes;
 
+        /** Whether the socket has ended. */
+        boolean lost;
+
         Line(AttachedClient client) {
             link = client.link;
         }
@@ -124,7 +127,10 @@ public final class DeferredCommands {
         if (!client.work.isIdle() || journal.isWaitingForSpace() || journal.space.isClaimed()) {
             return false;
         } else if (producerOf(command) == 0 && !(command instanceof ClientFrame.Append)) {
-            return true;
+            // A restarted application must find its predecessor disconnected.
+            return urgent
+                    || !(command instanceof ClientFrame.Attach)
+                    || lines.values().stream().noneMatch(line -> line.lost);
         }
         return !isBusy()
                 && (urgent
@@ -152,7 +158,7 @@ public final class DeferredCommands {
         return !client.consumers.isEmpty() && !line.counts.containsKey(0L) && line.bytes < maxHeldBytes - heldBytes;
     }
 
-    /** Gives each waiting client a turn, and returns whether one has used it up. */
+    /** Gives each waiting client a turn, and returns whether another round is due. */
     public boolean release(BiConsumer<AttachedClient, Command> executor) {
         boolean more = false;
         if (!lines.isEmpty()) {
@@ -169,7 +175,7 @@ public final class DeferredCommands {
     }
 
     /**
-     * Gives one client a turn, and returns whether it has used it up.
+     * Gives one client a turn, and returns whether another round is due.
      *
      * @param urgent whether its link or the partition is ending, so that only a lack of space ends the turn
      */
@@ -180,8 +186,8 @@ public final class DeferredCommands {
         }
         long before = line.bytes;
         while (line.link.isOpen() && !line.commands.isEmpty()) {
-            boolean usedUp = !urgent && before - line.bytes >= TURN_BYTES;
-            if (usedUp || !admits(client, line.commands.element(), urgent)) {
+            boolean usedUp = !urgent && !line.lost && before - line.bytes >= TURN_BYTES;
+            if (usedUp || !admits(client, line.commands.element(), urgent || line.lost)) {
                 if (line.bytes < before) {
                     lines.remove(client);
                     lines.put(client, line);
@@ -195,7 +201,32 @@ public final class DeferredCommands {
             executor.accept(client, next);
         }
         end(client, line);
-        return false;
+        return line.lost;
+    }
+
+    /**
+     * Lets a lost link's commands go on waiting for a busy log, if the application takes one of them for done. Returns whether they do.
+     *
+     * @param disconnect runs after them, unless the client has reconnected or was detached
+     */
+    public boolean outliveLink(AttachedClient client, Runnable disconnect) {
+        Line line = lines.get(client);
+        if (line == null || !isBusy() || line.commands.stream().noneMatch(DeferredCommands::isTakenForDone)) {
+            return false;
+        }
+        line.lost = true;
+        line.whenEmpty.add(() -> {
+            if (line.link.isOpen()) {
+                disconnect.run();
+            }
+        });
+        return true;
+    }
+
+    private static boolean isTakenForDone(Command command) {
+        return command instanceof ClientFrame.Receipt
+                || (command instanceof ClientFrame.Acknowledge acknowledge && acknowledge.transaction() == 0)
+                || (command instanceof ClientFrame.Send send && !send.persistent() && send.transaction() == 0);
     }
 
     private void end(AttachedClient client, Line line) {
