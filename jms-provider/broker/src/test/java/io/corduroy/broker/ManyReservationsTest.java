@@ -6,8 +6,8 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Slow workers have returned interleaved prefetches, which stay reserved for them. Many other workers have received later messages. */
 class ManyReservationsTest {
@@ -21,12 +21,16 @@ class ManyReservationsTest {
     private List<Deliver> returned = List.of();
     private int turns;
 
-    @BeforeEach
-    void returnThePrefetches() {
+    /** So many of the first messages have a group, each its own. */
+    private void returnThePrefetches(int grouped) {
         partition.checking = false;
         int queue = slow.open(TestClient.ORDERS);
         IntStream.rangeClosed(1, SLOW).forEach(id -> slow.consume(id, queue, PREFETCH));
-        slow.send(slow.producer(1), queue, numbers(0, SLOW * PREFETCH + 2 * FAST));
+        long producer = slow.producer(1);
+        for (String number : numbers(0, grouped)) {
+            slow.tell(slow.draft(producer, queue, number).groupId(number).frame());
+        }
+        slow.send(producer, queue, numbers(grouped, SLOW * PREFETCH + 2 * FAST - grouped));
         IntStream.rangeClosed(1, FAST).forEach(id -> fast.consume(id, queue, 1));
         fast.takeDeliveries();
         returned = slow.takeDeliveries();
@@ -34,17 +38,23 @@ class ManyReservationsTest {
         partition.afterTurn = () -> turns++;
     }
 
-    @Test
-    void theOthersPassThemInFewTurns() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, SLOW * PREFETCH})
+    void theOthersPassThemInFewTurns(int grouped) {
+        returnThePrefetches(grouped);
+
         IntStream.rangeClosed(1, FAST).forEach(id -> fast.tell(new ClientFrame.Credit(1, id, 1)));
         partition.settle();
 
         assertThat(fast.takeTexts()).containsExactly(numbers(SLOW * PREFETCH + FAST, FAST));
-        assertThat(turns).isLessThan(20);
+        assertThat(turns).isLessThan(grouped == 0 ? 20 : 100);
     }
 
-    @Test
-    void aWorkerGetsItsOwnBackAndTheOthersGetThoseOfOneThatCloses() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, SLOW * PREFETCH})
+    void aWorkerGetsItsOwnBackAndTheOthersGetThoseOfOneThatCloses(int grouped) {
+        returnThePrefetches(grouped);
+
         fast.credit(1, FAST + PREFETCH + 1);
         assertThat(fast.takeDeliveries()).hasSize(FAST);
 

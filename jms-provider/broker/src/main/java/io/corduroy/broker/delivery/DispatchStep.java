@@ -325,14 +325,21 @@ final class DispatchStep {
         reserverUndecided = false;
         Consumer keeper = timers.keeperOf(lane, sequence);
         Consumer reserver = keeper == consumer ? null : keeper;
-        if (keeper == null && timers.isLateFor(consumer, lane, sequence, group != Groups.NONE)) {
+        // A group that has a consumer stays with it, whatever is reserved.
+        if (keeper == null
+                && timers.isLateFor(consumer, lane, sequence, group != Groups.NONE)
+                && holdings.isFree(group)) {
+            if (group == Groups.NONE && reservedRuns != null && reservedRuns.contains(lane, sequence)) {
+                consumer.skipped(lane, sequence);
+                return Step.LOOKED;
+            }
             otherSelectors += delivery.consumers().all().size() / RESERVATIONS_PER_SELECTOR;
             reserver = timers.reservedFor(consumer, lane, sequence, group != Groups.NONE, other -> {
                 Verdict verdict = test(other.selector(), consumer, lane, sequence, origin);
                 reserverUndecided = verdict == Verdict.UNDECIDED;
                 return verdict != Verdict.NO_MATCH;
             });
-            if (reserver != null && reserver.selector() == null && passesRuns(consumer)) {
+            if (reserver != null && reserver.selector() == null && group == Groups.NONE && !delivery.awaitsClients()) {
                 reservedRuns = reservedRuns == null ? new ReservedRuns() : reservedRuns;
                 reservedRuns.find(delivery.consumers().all(), progress, lane, sequence);
             }

@@ -42,6 +42,11 @@ final class ReservedRuns {
         }
     }
 
+    /** Whether an available message is known to be reserved. */
+    boolean contains(int lane, long sequence) {
+        return runs.contains(lane, sequence);
+    }
+
     /** Moves a consumer past the run at a message that is late for it. Returns false if none is known there. */
     boolean pass(Consumer consumer, int lane, long sequence) {
         long end = consumer.order.endOfForeign(lane, sequence);
