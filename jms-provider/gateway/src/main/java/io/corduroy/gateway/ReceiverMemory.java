@@ -34,6 +34,9 @@ final class ReceiverMemory {
 
     private long promptedAt = -1;
 
+    /** The retries since the first prompt at that count, including its own. */
+    private long quietRetries;
+
     ReceiverMemory(GatewayEngine host, Settlement settlement, Prefetch prefetch, Runnable onRetry) {
         this.host = host;
         this.settlement = settlement;
@@ -79,9 +82,13 @@ final class ReceiverMemory {
         long settled = settlement.settledCount();
         host.schedule(RETRY_MS, () -> {
             retries = false;
-            if (needsPrompt && settled == settlement.settledCount() && settled != promptedAt) {
+            if (needsPrompt && settled == settlement.settledCount()) {
+                quietRetries = settled == promptedAt ? quietRetries + 1 : 1;
                 promptedAt = settled;
-                promptLimit = settlement.heldCount() + 1;
+                // The client's timeout is unknown. Doubling the wait reaches any with few messages.
+                if (Long.bitCount(quietRetries) == 1) {
+                    promptLimit = settlement.heldCount() + 1;
+                }
             }
             onRetry.run();
         });

@@ -142,6 +142,12 @@ class ScarceMemoryTest {
 
             assertReceives(subscriber, 200);
             assertReceives(optimized.createConsumer(optimized.createQueue("other")), 30);
+
+            Connection lazier = server.classic("?jms.optimizeAcknowledge=true&jms.optimizeAcknowledgeTimeOut=2500");
+            lazier.start();
+            Session late = lazier.createSession();
+            server.fill("third", 15, 1);
+            assertReceives(late.createConsumer(late.createQueue("third")), 15);
             assertThat(failures).isEmpty();
             assertThat(server.stat("jobs", "in-flight")).isLessThan(40_000);
             server.stage.passed();
