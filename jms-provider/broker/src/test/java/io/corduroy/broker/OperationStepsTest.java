@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
@@ -222,24 +223,59 @@ class OperationStepsTest {
     void aPurgeThatTheNextLeaderCommitsTakesOnlyTheEarlierDelayedMessages() {
         partition = TestPartition.atLevel(ClusterLevel.L6);
         connect();
-        application.tell(application
-                .draft(application.producer(1), queue, "a")
-                .deliveryDelayMs(600_000)
-                .frame());
-        partition.settle();
+        sendDelayed(application.producer(1), "a");
         prepared("message.purge", Map.of());
         restart();
-        application.tell(application
-                .draft(application.producer(1), queue, "b")
-                .deliveryDelayMs(600_000)
-                .frame());
-        partition.settle();
+        sendDelayed(application.producer(1), "b");
 
         tell(OperationCall.COMMIT, STEP);
 
         partition.advance(600_000);
         application.consume(1, queue, 4);
         assertThat(application.takeTexts()).containsExactly("b");
+    }
+
+    @Test
+    void aPurgeThatTheNextLeaderCommitsRecognizesRelocatedDelayedMessages() {
+        partition = new TestPartition(
+                BrokerConfig.defaults(),
+                LogConfig.durable()
+                        .withMaxBatchBytes(4 << 10, 8 << 10)
+                        .withSegmentBytes(32 << 10, 32 << 10)
+                        .withSpares(1, 2, 8 << 10),
+                1);
+        connect();
+        long producer = application.producer(1);
+        sendDelayed(producer, "earlier");
+        prepared("message.purge", Map.of());
+        sendDelayed(producer, "later");
+        long sentBelow = partition.log.endPosition();
+        int filler = application.open(new DestinationName(DestinationName.Kind.QUEUE, "filler"));
+        for (int i = 0; i < 100; i++) {
+            application.send(producer, filler, "x".repeat(2_000));
+        }
+        service.done(service.admin("queue.delete", Map.of("name", "filler", "force", "true")));
+        for (int turns = 0; partition.log.segments().get(0).basePosition() < sentBelow; turns++) {
+            assertThat(turns).as("turns until both are relocated").isLessThan(300);
+            partition.engine.checkpoint();
+            partition.advance(1_000);
+        }
+        partition.crash(calls::clear);
+        connect();
+
+        tell(OperationCall.COMMIT, STEP);
+
+        partition.advance(600_000);
+        application.consume(1, queue, 4);
+        assertThat(application.takeTexts()).containsExactly("later");
+    }
+
+    private void sendDelayed(long producer, String text) {
+        application.tell(application
+                .draft(producer, queue, text)
+                .deliveryDelayMs(600_000)
+                .frame());
+        partition.settle();
     }
 
     @Test

@@ -5,6 +5,8 @@ import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.DelayedChange;
 import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.record.RecordType;
+import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.state.DelayedScan;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
@@ -16,6 +18,7 @@ import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.selector.Selector;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -101,18 +104,25 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
     /** Adds a message to the slice if it matches; false if its bytes have to be read first. */
     private boolean look(DelayedScan.Found found) {
         Verdict verdict = Verdict.MATCH;
-        if (selector != null) {
+        boolean beyondEnd = !found.entry().isRedelivery() && found.position() >= order.ends.position();
+        if (selector != null || beyondEnd) {
             RecordBatch batch = parts.port().cached(found.lane(), found.position());
             if (batch == null) {
                 parts.dispatcher().awaitRead(this, found.lane(), found.position(), false);
                 return false;
+            }
+            if (beyondEnd && !wasRelocatedFromBelowEnd(batch.record(found.recordIndex()))) {
+                scan.pass(found);
+                return true;
             }
             MessageRecord message = new MessageRecord();
             message.read(batch.record(found.recordIndex()), batch.baseTimestampMs());
             SelectorView view = new SelectorView()
                     .of(message, state.logId())
                     .movedFrom(state.delayed().originOf(order.queue, found, message));
-            verdict = evaluation.test(selector, found.lane(), found.number(), view, chores.budget);
+            verdict = selector == null
+                    ? Verdict.MATCH
+                    : evaluation.test(selector, found.lane(), found.number(), view, chores.budget);
         }
         if (verdict != Verdict.UNDECIDED) {
             scan.pass(found);
@@ -121,6 +131,15 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
             slice.add(found.entry());
         }
         return true;
+    }
+
+    private boolean wasRelocatedFromBelowEnd(ByteBuffer record) {
+        if (record.get(record.position()) != RecordType.RELOCATED) {
+            return false;
+        }
+        RelocatedRecord head = new RelocatedRecord();
+        head.readHead(record);
+        return head.holder() == RelocatedRecord.SCHEDULED && head.item() < order.ends.position();
     }
 
     private void append(Optional<DestinationName> target) {

@@ -222,7 +222,7 @@ record StepVerbs(
                 .map(StepVerbs::numbersIn)
                 .map(ends -> sameEpoch
                         ? new DelayedScan.Ends(sequences, ends[0], ends[1], Long.MAX_VALUE)
-                        : new DelayedScan.Ends(sequences, Long.MAX_VALUE, 0, ends[2]));
+                        : new DelayedScan.Ends(sequences, state.delayed().nextDurableOrdinal(), 0, ends[2]));
     }
 
     private long[] endsIn(Map<String, String> findings) {

@@ -39,10 +39,12 @@ public final class DelayedMessages {
             sequences.add(lane == null ? 0 : lane.nextSequence());
         }
         return new DelayedScan.Ends(
-                sequences,
-                state.schedules.of(false).nextOrdinal(),
-                state.schedules.of(true).nextOrdinal(),
-                Long.MAX_VALUE);
+                sequences, nextDurableOrdinal(), state.schedules.of(true).nextOrdinal(), Long.MAX_VALUE);
+    }
+
+    /** The ordinal that this replica gives to the next delayed message in the durable log. */
+    public long nextDurableOrdinal() {
+        return state.schedules.of(false).nextOrdinal();
     }
 
     public DelayedScan scan(Destination queue, DelayedScan.Ends ends) {

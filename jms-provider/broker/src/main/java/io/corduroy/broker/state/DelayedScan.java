@@ -28,7 +28,7 @@ public final class DelayedScan {
      * Where later messages begin.
      *
      * @param sequences by lane, for redelivery delays
-     * @param position in the durable log
+     * @param position in the durable log. The caller applies it, because only a record tells whether it was relocated from below it
      */
     public record Ends(List<Long> sequences, long durableOrdinal, long transientOrdinal, long position) {}
 
@@ -131,7 +131,7 @@ public final class DelayedScan {
         }
         boolean early = Lanes.isTransient(next.lane())
                 ? next.ordinal() < ends.transientOrdinal
-                : next.ordinal() < ends.durableOrdinal && next.position() < ends.position;
+                : next.ordinal() < ends.durableOrdinal;
         if (early && next.destination() == queue.id()) {
             return Found.of(next);
         }
