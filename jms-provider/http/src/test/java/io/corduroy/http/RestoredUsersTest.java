@@ -3,9 +3,16 @@ package io.corduroy.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.server.admin.AdminAuthorizer;
+import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import io.corduroy.server.config.ConfigException;
+import io.corduroy.server.login.Identity;
+import jakarta.jms.JMSContext;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -67,6 +74,37 @@ class RestoredUsersTest {
             assertThat(third.get("/health/ready").text()).contains("login.users");
         }
         assertDoesNotStart(unsecured);
+    }
+
+    /** A node that joins accepts logins before it has heard of the users. */
+    @Test
+    @Tag("full")
+    void aLoginDoesNotOutlastTheNewsOfStoredUsers() throws IOException {
+        String peers = TestNode.clusterNodes();
+        String anonymous = "login.anonymous=true";
+        try (TestNode first = new TestNode(
+                        "node.id=1", peers, SMALL, users, anonymous, "node.data=" + directory.resolve("1"));
+                TestNode second = new TestNode(
+                        "node.id=2", peers, SMALL, users, anonymous, "node.data=" + directory.resolve("2"));
+                TestNode third = new TestNode("node.id=3", peers, SMALL, "node.data=" + directory.resolve("3"))) {
+            List.of(first, second, third).forEach(node -> node.awaitReadiness(200));
+            try (JMSContext earlier = third.jms("")) {
+                earlier.start();
+                assertThat(connectionsOf(third)).isPositive();
+                addUser(first);
+
+                Caller loggedIn = new Caller(AdminAuthorizer.Source.HTTP, Identity.ANONYMOUS, "");
+                assertThatThrownBy(() -> new Commands(third.node.administration())
+                                .rows(loggedIn, AdminVerb.QUEUE_LIST, Map.of()))
+                        .hasMessageContaining("login.users");
+                TestNode.await(() -> "the end of the connection", () -> connectionsOf(third) == 0);
+            }
+        }
+    }
+
+    private static long connectionsOf(TestNode member) {
+        member.node.metrics().sample();
+        return member.node.metrics().latest().orElseThrow().connections();
     }
 
     private static void addUser(TestNode node) {

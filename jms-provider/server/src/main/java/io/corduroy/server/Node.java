@@ -164,6 +164,8 @@ public final class Node implements AutoCloseable {
         authenticator.directory().ifPresent(directory -> directory.join(logins));
         this.administration =
                 new AdminService(context.cluster(), internalClients, policies, logins, authenticator.directory());
+        administration.refuseAnonymousWhile(guard::objection);
+        health.atEachPoll(() -> guard.review(acceptor, logins, this::lacksReplica));
     }
 
     /**

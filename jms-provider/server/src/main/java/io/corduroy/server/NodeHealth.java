@@ -50,6 +50,7 @@ final class NodeHealth implements AutoCloseable {
     private volatile FreeSpace space = FreeSpace.NONE;
     private volatile FileCondition files = FileCondition.UNKNOWN;
     private volatile Supplier<Map<String, Validity>> certificates = Map::of;
+    private volatile Runnable review = () -> {};
 
     NodeHealth(
             NodePartitions host,
@@ -62,6 +63,10 @@ final class NodeHealth implements AutoCloseable {
         this.watchdog = watchdog;
         this.listeners = listeners;
         this.guard = guard;
+    }
+
+    void atEachPoll(Runnable task) {
+        review = task;
     }
 
     void start() {
@@ -136,6 +141,7 @@ final class NodeHealth implements AutoCloseable {
     private void poll() {
         try {
             listeners.followDrain();
+            review.run();
             publish();
             if (measuring.compareAndSet(false, true)) {
                 host.disks.read().submit(this::readFiles);

@@ -3,6 +3,7 @@ package io.corduroy.server;
 import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.server.config.LoginSettings;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Identity;
@@ -14,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Keeps a node without authentication from serving data that has stored users. It checks the start, and also each login,
+ * Keeps a node without authentication from serving data that has stored users. It checks the start, each login and the open connections,
  * because a node that joins a cluster learns of the users later. Any thread.
  */
 final class StoredUsersGuard {
@@ -49,6 +50,14 @@ final class StoredUsersGuard {
      */
     Authenticator authenticator(Supplier<StoredLogins> cluster, BooleanSupplier lacksReplica) {
         return applies ? new Guarded(cluster, lacksReplica) : configured;
+    }
+
+    /** Ends the connections that the node accepted before it learned of the users. Call it regularly. */
+    void review(FrontDoor clients, StoredLogins cluster, BooleanSupplier lacksReplica) {
+        if (applies && clients.connections() > 0 && !cluster.isKnown() && lacksReplica.getAsBoolean()) {
+            cluster.refresh(); // for the next review
+        }
+        objection().ifPresent(clients::endLogins);
     }
 
     private final class Guarded implements Authenticator {

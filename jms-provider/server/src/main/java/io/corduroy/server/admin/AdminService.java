@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The entry for all administration of a node and its cluster. A request is authorized once, here, and then runs to its end
@@ -46,6 +47,7 @@ public final class AdminService implements AdminEndpoint {
     private volatile AdminAdmission admission =
             new AdminAdmission(Heap.ofProcess().bytes(Share.ADMINISTRATION));
     private volatile AdminAuthorizer authorizer = AdminAuthorizer.ALLOW_ALL;
+    private volatile Supplier<Optional<String>> objectionToAnonymous = Optional::empty;
 
     /** A service that enforces the access policy. */
     public AdminService(
@@ -72,6 +74,11 @@ public final class AdminService implements AdminEndpoint {
     /** Sizes the budget of later requests. */
     public void limitTo(Heap heap) {
         admission = new AdminAdmission(heap.bytes(Share.ADMINISTRATION));
+    }
+
+    /** Refuses anonymous callers while there is a reason. It is read after the policy, which their login may have preceded. */
+    public void refuseAnonymousWhile(Supplier<Optional<String>> reason) {
+        objectionToAnonymous = reason;
     }
 
     /** Adds a check to all later requests. */
@@ -187,6 +194,11 @@ public final class AdminService implements AdminEndpoint {
             return;
         }
         policies.find(needsNoQuorum, completion.after(policy -> {
+            Optional<String> objection = objectionToAnonymous.get();
+            if (objection.isPresent() && caller.identity().isAnonymous()) {
+                completion.onFailed(Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, objection.get()));
+                return;
+            }
             Permissions user = policy.permissionsOf(subject);
             Optional<String> denial = rule.apply(user);
             if (denial.isEmpty()) {

@@ -177,6 +177,11 @@ public final class FrontDoor {
         registry.links().forEach(link -> link.standing().review());
     }
 
+    /** Ends the links whose logins this node has accepted. */
+    public void endLogins(String reason) {
+        registry.links().forEach(link -> link.endLogin(reason));
+    }
+
     /** Sends a new metadata image to all connected clients. */
     public void tell(MetadataImage image) {
         registry.links().forEach(link -> link.tell(image));

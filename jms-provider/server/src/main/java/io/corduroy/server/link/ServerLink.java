@@ -389,6 +389,18 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         onLoop(() -> refuseNow(code, reason));
     }
 
+    /**
+     * Makes the client log in again, unless another node has checked its login. A gateway's engine would reconnect with the earlier
+     * result, so its refusal is final.
+     */
+    void endLogin(String reason) {
+        onLoop(() -> {
+            if (state == State.OPEN && !(gateway.isPresent() && isTcp())) {
+                refuseNow(gateway.isPresent() ? ErrorCode.AUTHENTICATION_FAILED : ErrorCode.NOT_LEADER, reason);
+            }
+        });
+    }
+
     /** Closes this link because its client has reconnected; calls back on this loop once it has detached. */
     void closeForReconnect(Runnable gone) {
         onLoop(() -> {
