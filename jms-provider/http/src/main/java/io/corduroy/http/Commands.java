@@ -1,6 +1,8 @@
 package io.corduroy.http;
 
 import io.corduroy.broker.access.Permissions;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -17,6 +19,7 @@ import java.util.function.Function;
 /** Runs administrative verbs through the node's administration service, which authorizes them. */
 record Commands(AdminService service) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    static final String DELAYED_LEFT = "delayed-left";
     static final int MAX_DETAILED_ROWS = 1_000;
     private static final int DETAILS_AT_ONCE = 32;
     private static final Map<AdminVerb, AdminVerb> DETAILS =
@@ -62,7 +65,29 @@ record Commands(AdminService service) {
                 .filter(row -> !hidesInternal || !isInternal(row.getOrDefault("name", "")))
                 .toList();
         List<Map<String, String>> page = verb.isList() ? paging.page(rows) : rows;
-        return Json.object("total", rows.size(), "rows", stat == null ? page : withDetails(caller, stat, page));
+        Map<String, Object> result =
+                Json.object("total", rows.size(), "rows", stat == null ? page : withDetails(caller, stat, page));
+        if (mayLeaveDelayed(verb) && arguments.size() == verb.required().size()) {
+            delayedIn(caller, new AdminRequest(verb, arguments).destination())
+                    .ifPresent(count -> result.put(DELAYED_LEFT, count));
+        }
+        return result;
+    }
+
+    /** Whether a verb, applied to a whole queue, reports the delayed messages that remain there. */
+    static boolean mayLeaveDelayed(AdminVerb verb) {
+        return verb == AdminVerb.MESSAGE_PURGE || verb == AdminVerb.MESSAGE_MOVE;
+    }
+
+    private Optional<Long> delayedIn(Caller caller, DestinationName queue) {
+        try {
+            return rows(caller, AdminVerb.QUEUE_STAT, Map.of("name", queue.name())).stream()
+                    .map(row -> Long.valueOf(row.getOrDefault(AdminColumn.DELAYED.key(), "0")))
+                    .filter(count -> count > 0)
+                    .findFirst();
+        } catch (ApiException e) {
+            return Optional.empty(); // the change is done, so the request must not fail
+        }
     }
 
     List<Map<String, String>> rows(Caller caller, AdminVerb verb, Map<String, String> arguments) {

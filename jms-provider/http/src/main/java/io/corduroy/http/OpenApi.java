@@ -183,11 +183,19 @@ final class OpenApi {
         List<Fields.Field> columns = verb.columns().stream()
                 .map(key -> new Fields.Field(key, "string", descriptions.getOrDefault(key, "")))
                 .toList();
-        return rows(columns);
+        Map<String, Object> members = membersOfRows(columns);
+        if (Commands.mayLeaveDelayed(verb)) {
+            members.put(Commands.DELAYED_LEFT, Map.of("type", "integer"));
+        }
+        return Json.object("type", "object", "properties", members);
     }
 
     private static Map<String, Object> rows(List<Fields.Field> columns) {
-        return objectOf(
+        return Json.object("type", "object", "properties", membersOfRows(columns));
+    }
+
+    private static Map<String, Object> membersOfRows(List<Fields.Field> columns) {
+        return Json.object(
                 "total",
                 Map.of("type", "integer"),
                 "rows",

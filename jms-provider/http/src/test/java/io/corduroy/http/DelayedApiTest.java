@@ -72,6 +72,8 @@ class DelayedApiTest {
         node.ok("queue/create", "name", "held");
         Map<Object, Object> before = dueTimes("q");
 
+        assertThat(node.ok("message/move", "from", "q", "to", "held").field("delayed-left"))
+                .hasToString("12");
         node.ok("message/move", "from", "q", "to", "held", "delayed", true);
         TestNode.await(() -> "all in held", () -> node.stat("held", "messages").equals("12"));
         assertThat(dueTimes("held")).isEqualTo(before);
@@ -80,6 +82,15 @@ class DelayedApiTest {
         node.ok("message/move", "from", "held", "to", "q");
         TestNode.await(() -> "ten in q", () -> node.stat("q", "messages").equals("10"));
         assertThat(node.stat("q", "delayed")).isEqualTo("0");
+    }
+
+    @Test
+    void aPurgeSaysHowManyItHadToLeave() {
+        node.ok("queue/fork", "name", "q", "new", "trial");
+        assertThat(node.ok("message/purge", "name", "q").field("delayed-left")).hasToString("12");
+
+        node.ok("queue/delete", "name", "trial", "force", true);
+        assertThat(node.ok("message/purge", "name", "q").json()).doesNotContainKey("delayed-left");
     }
 
     private Map<Object, Object> dueTimes(String queue) {

@@ -24,7 +24,8 @@ function retryReport({rows}, body) {
   return h('div', {}, h('h3', {}, `${body['dry-run'] ? 'Would retry' : 'Retried'} ${retried}.`), targets.element);
 }
 
-const affected = past => ({rows}) => `${past} ${counted(sum(rows, 'affected'), 'message')}.`;
+const affected = past => ({rows, 'delayed-left': left}) =>
+  `${past} ${counted(sum(rows, 'affected'), 'message')}.${left ? ` The queue still has ${counted(left, 'delayed message')}.` : ''}`;
 
 /** The arguments that select exactly these messages. */
 const byIds = ids => ({selector: `JMSMessageID IN (${ids.map(id => `'${id.replaceAll("'", "''")}'`).join(', ')})`, limit: ids.length});
