@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 
 /**
  * Receives a {@link LogCopy} into an empty directory or into that of the log it replaces. That log is untouched until
@@ -63,6 +64,11 @@ public final class ReceivedCopy {
 
     /** Copies a local log completely. The result is ready to {@linkplain #install install}. */
     public static ReceivedCopy of(LogCopy copy, Storage storage) throws IOException {
+        return of(copy, storage, bytes -> {});
+    }
+
+    /** The same, and reports the length of each file once it is verified. */
+    public static ReceivedCopy of(LogCopy copy, Storage storage, LongConsumer onCopied) throws IOException {
         List<CopiedFile> files = copy.files();
         ReceivedCopy received = begin(storage, files);
         for (int file = 0; file < files.size(); file++) {
@@ -71,6 +77,7 @@ public final class ReceivedCopy {
                 received.write(file, offset, copy.read(file, offset, (int) Math.min(WINDOW_BYTES, length - offset)));
             }
             received.complete(file);
+            onCopied.accept(length);
         }
         return received;
     }

@@ -23,15 +23,23 @@ final class DirectoryOwner implements Closeable {
     private final Set<Path> foreignBefore;
 
     DirectoryOwner(Path directory) throws IOException {
+        this(directory, directory);
+    }
+
+    /** For a new directory that takes the place of another. */
+    DirectoryOwner(Path directory, Path former) throws IOException {
         this.directory = directory.toRealPath();
-        owner = Files.getOwner(directory.resolve("node"), LinkOption.NOFOLLOW_LINKS);
-        foreignBefore = foreign();
+        owner = Files.getOwner(former.resolve("node"), LinkOption.NOFOLLOW_LINKS);
+        foreignBefore = directory.equals(former) ? foreign() : Set.of();
     }
 
     private Set<Path> foreign() throws IOException {
         Set<Path> found = new HashSet<>();
         if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             collect(directory, found);
+            if (!Files.getOwner(directory).equals(owner)) {
+                found.add(directory);
+            }
         }
         return found;
     }

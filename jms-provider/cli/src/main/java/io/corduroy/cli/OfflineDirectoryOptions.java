@@ -34,6 +34,11 @@ final class OfflineDirectoryOptions {
         void run(List<NodeAtRest> nodes) throws IOException;
     }
 
+    /** An operation on the directory that a configuration names. */
+    interface ConfigStep {
+        void run(NodeConfig config) throws IOException;
+    }
+
     boolean isGiven() {
         return data.isPresent() || file.isPresent();
     }
@@ -45,9 +50,14 @@ final class OfflineDirectoryOptions {
 
     /** Also locks the other directories. */
     void with(List<String> others, Steps steps) {
+        withConfig(config -> open(config, new ArrayList<>(), others, steps));
+    }
+
+    /** Runs a step that opens the directory itself, and translates its failures. */
+    void withConfig(ConfigStep step) {
         NodeConfig config = new ConfigSources(file, data, Optional.empty(), List.of()).read();
         try {
-            open(config, new ArrayList<>(), others, steps);
+            step.run(config);
         } catch (DirectoryLockedException e) {
             throw new CommandFailure(ExitCode.CONFLICT, e.getMessage() + "\nStop that server first.", e);
         } catch (CorruptLogException e) {
@@ -59,15 +69,19 @@ final class OfflineDirectoryOptions {
         }
     }
 
-    private static void open(NodeConfig config, List<NodeAtRest> opened, List<String> others, Steps steps)
-            throws IOException {
+    static Path existingDirectory(NodeConfig config) {
         Path directory = config.dataDirectory().orElseThrow(() -> new ConfigException("--data DIR is missing"));
         if (Files.notExists(directory.resolve("node"))) {
             throw new CommandFailure(ExitCode.NOT_FOUND, directory + ": not a Corduroy data directory");
         } else if (!Files.isRegularFile(directory.resolve("node"))) {
             throw new ConfigException(directory + ": not a Corduroy data directory, or this account cannot read it");
         }
-        DirectoryOwner owner = new DirectoryOwner(directory);
+        return directory;
+    }
+
+    private static void open(NodeConfig config, List<NodeAtRest> opened, List<String> others, Steps steps)
+            throws IOException {
+        DirectoryOwner owner = new DirectoryOwner(existingDirectory(config));
         try (owner;
                 NodeAtRest next = NodeAtRest.open(config)) {
             opened.add(next);

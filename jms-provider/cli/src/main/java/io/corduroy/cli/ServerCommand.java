@@ -12,7 +12,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "server",
         description = "Run a server, or print its configuration.",
-        subcommands = {ServerCommand.Config.class, ServerStart.class, ServerArchive.class, ServerMarkRestored.class},
+        subcommands = {
+            ServerCommand.Config.class,
+            ServerStart.class,
+            ServerArchive.class,
+            ServerMarkRestored.class,
+            ServerSplit.class
+        },
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class ServerCommand extends CommandGroup {

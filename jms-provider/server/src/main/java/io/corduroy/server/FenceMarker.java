@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FenceMarker {
     private static final Logger LOG = LoggerFactory.getLogger(FenceMarker.class);
-    private static final String FILE = "fence-pending";
+    static final String FILE = "fence-pending";
     private static final String TEXT =
             "This site is fenced. The next start records that in its logs and deletes this file.\n";
     private static final long RETRY_MS = 250;

@@ -37,7 +37,9 @@ record NodeIdentity(int node, PartitionCounts counts, Kind kind) {
         /** A conversion between the two was interrupted. */
         UNDECIDED(2),
         /** A copy of another site's logs, which may end at unrelated moments until it is promoted. */
-        MIRROR(3);
+        MIRROR(3),
+        /** The target of a split that has not finished. Only another split accepts it. */
+        SPLITTING(4);
 
         private final int code;
 
@@ -98,6 +100,15 @@ record NodeIdentity(int node, PartitionCounts counts, Kind kind) {
      * @throws ConfigException if this program cannot use the directory
      */
     static NodeIdentity read(Storage storage) throws IOException {
+        NodeIdentity found = readAnyKind(storage);
+        if (found.kind == Kind.SPLITTING) {
+            throw new ConfigException("\"corduroy server split\" was interrupted while it wrote " + storage.location()
+                    + ": run it again");
+        }
+        return found;
+    }
+
+    static NodeIdentity readAnyKind(Storage storage) throws IOException {
         Map<String, Integer> values = new LinkedHashMap<>();
         String place = storage.location() + "/" + FILE;
         String text;

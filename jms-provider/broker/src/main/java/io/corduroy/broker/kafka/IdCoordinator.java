@@ -158,7 +158,7 @@ final class IdCoordinator {
 
     /** 62 bits that are as good as random. They depend on the time, because positions repeat after a restore. */
     private long newProducerId() {
-        long hash = 0;
+        long hash = state.split().partition();
         for (long part : new long[] {state.logId(), state.epoch(), journal.appendedRecords(), journal.wallClockMs()}) {
             hash = (hash ^ part) * 0x9e3779b97f4a7c15L;
             hash ^= hash >>> 29;

@@ -41,7 +41,7 @@ public final class ClusterLevel {
             case 113, 114, 117, 118, 119, 120, 121, 122, 123, 125, 126 -> L3;
             case RecordType.GROUP_OWNER, RecordType.DUPLICATE_ID_LIMIT -> L4;
             case RecordType.GROUP_MEMBERS -> L5;
-            case RecordType.DELAYED_CHANGED -> L6;
+            case RecordType.DELAYED_CHANGED, RecordType.SPLIT -> L6;
             default -> type < RecordType.LEVEL_RAISED ? L1 : NEWEST + 1;
         };
     }

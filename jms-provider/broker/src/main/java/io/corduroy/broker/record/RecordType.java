@@ -128,5 +128,8 @@ public final class RecordType {
     /** Deletes, moves or enqueues some delayed messages of a queue. */
     public static final int DELAYED_CHANGED = 50;
 
+    /** Makes a copy of a log one of several partitions. */
+    public static final int SPLIT = 91;
+
     private RecordType() {}
 }

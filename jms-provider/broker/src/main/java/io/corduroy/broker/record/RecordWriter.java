@@ -50,6 +50,10 @@ public final class RecordWriter {
         return numbers(RecordType.RESTORED, timeMs);
     }
 
+    public ByteBuffer split(SplitRecord split) {
+        return numbers(RecordType.SPLIT, split.partition(), split.count(), split.position());
+    }
+
     public ByteBuffer mirrorPosition(long mirror, long position) {
         return numbers(RecordType.MIRROR_POSITION, mirror, position);
     }

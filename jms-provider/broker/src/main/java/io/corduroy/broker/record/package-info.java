@@ -72,6 +72,7 @@
  * 82 SUBSCRIPTION_CREATED_AT lane:v  from:v, then as SUBSCRIPTION_CREATED (starts a replay of kind 1)
  *  1 MESSAGE               extras bit 5 with an empty reason: a copy of a composite send, which was not forwarded (level 3)
  * 90 RESTORED              time:v (level 3; ends all clients and group members, and raises client and producer numbers)
+ * 91 SPLIT                 partition:v  count:v  position:v (level 6; follows RESTORED, and drops what belongs elsewhere; see SplitRecord)
  * 96 MIRROR_POSITION       mirror:v  position:v (level 3, as are the next two)
  * 97 FENCE_CHANGED         expected:v  next:v (see Fence)
  * 98 PROMOTED              -

@@ -40,14 +40,26 @@ final class MessageTrace {
     void start() {
         List<Destination> all = new ArrayList<>();
         state.destinations().forEach(all::add);
-        search.find(all, search.identity == null || wasIssuedHere(), this::readSettlements);
+        search.find(all, search.identity == null || search.identity.logId() == state.logId(), this::readSettlements);
     }
 
     private boolean wasIssuedHere() {
-        return search.identity != null && search.identity.logId() == state.logId();
+        return search.identity != null && state.split().hasIssued(search.identity);
+    }
+
+    /** Every log of a split has the earlier records. Each reports on the destinations that it has kept. */
+    private boolean isOfAnotherLog(MessageSearch.Copy copy) {
+        return state.split().predates(copy.message())
+                && !state.split().hasKept(copy.message().destination());
     }
 
     private void readSettlements() {
+        if (search.copies.stream().anyMatch(copy -> state.split().predates(copy.message()))) {
+            search.entries.removeIf(entry -> !state.split().hasKept(entry.destination()));
+        }
+        if (search.entries.isEmpty()) {
+            search.copies.removeIf(copy -> isOfAnotherLog(copy) && !isScheduled(copy));
+        }
         if (search.copies.isEmpty()) {
             if (wasIssuedHere()) {
                 events.add(
@@ -86,7 +98,7 @@ final class MessageTrace {
     private void addStored(MessageSearch.Copy copy) {
         MessageRecord message = copy.message();
         long address = RelocatedRecord.address(copy.position(), copy.index());
-        if (!copy.relocated() || copy.equals(search.copies.get(0))) {
+        if (!isOfAnotherLog(copy) && (!copy.relocated() || copy.equals(search.copies.get(0)))) {
             boolean forwarded = message.origin().isElsewhere();
             events.add(forwarded ? "forwarded" : "sent", forwarded ? "from another partition" : describe(message))
                     .at(copy.relocated() ? 0 : address, copy.storedMs())
@@ -194,6 +206,7 @@ final class MessageTrace {
             events.add("delayed", "due " + ReplayPoint.textOf(sent.deliveryTimeMs()))
                     .on(sentTo);
         } else if (!transactions.isIneffective(sent.transaction())
+                && !isOfAnotherLog(search.copies.get(0))
                 && search.entries.stream().noneMatch(entry -> entry.destination() == sent.destination())) {
             events.add(
                             "unknown",

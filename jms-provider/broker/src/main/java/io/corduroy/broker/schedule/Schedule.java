@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -150,17 +151,22 @@ public final class Schedule {
 
     /** Removes the messages of a destination, and passes each to a consumer. */
     public void removeAll(int destination, Consumer<DelayedMessage> removed) {
+        removeAll(1L << destination, id -> id == destination, removed);
+    }
+
+    /** The same for several destinations. {@code idBits} has a bit for each of their IDs modulo 64. */
+    public void removeAll(long idBits, IntPredicate ids, Consumer<DelayedMessage> removed) {
         for (DelayedMessage each :
-                buffer.stream().filter(it -> it.destination() == destination).toList()) {
+                buffer.stream().filter(it -> ids.test(it.destination())).toList()) {
             removeBuffered(each);
             removed.accept(each);
         }
         List<Run> all = new ArrayList<>(runs);
         runs.clear();
         for (Run run : all) {
-            if ((run.summary().destinations() & (1L << destination)) != 0) {
+            if ((run.summary().destinations() & idBits) != 0) {
                 run.forEach((message, at) -> {
-                    if (message.destination() == destination) {
+                    if (ids.test(message.destination())) {
                         run.remove(at);
                         removed.accept(message);
                     }

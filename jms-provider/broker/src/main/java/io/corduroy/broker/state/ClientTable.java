@@ -14,6 +14,9 @@ final class ClientTable {
 
     private static final long MIN_SKIP = 1L << 32;
 
+    /** The logs of a split share their ID, so their numbers have the partition above the bits of the time. */
+    private static final int PARTITION_SHIFT = 53;
+
     private final Lanes lanes;
     final Numbering clientNumbers = new Numbering();
     final Numbering producerNumbers = new Numbering();
@@ -62,13 +65,26 @@ final class ClientTable {
      * same backup, so the new numbers depend on the time, even if the clock is behind.
      */
     void onRestored(long timeMs) {
-        restoreNumber = restoreNumberAt(timeMs);
+        restartAfter(restoreNumberAt(timeMs));
+    }
+
+    void onSplit(int partition) {
+        restartAfter(restoreNumber + ((long) partition << PARTITION_SHIFT));
+    }
+
+    /** The partition that has assigned a number after a split; 0 for any other number. */
+    static int splitPartitionOf(long number) {
+        return (int) (number >>> PARTITION_SHIFT);
+    }
+
+    private void restartAfter(long number) {
+        restoreNumber = number;
         clientNumbers.restartAt(restoreNumber + 1);
         producerNumbers.restartAt(restoreNumber + 1);
     }
 
     long restoreNumberAt(long timeMs) {
-        long byTime = timeMs << TIME_SHIFT;
+        long byTime = ((long) splitPartitionOf(restoreNumber) << PARTITION_SHIFT) + (timeMs << TIME_SHIFT);
         return Math.max(byTime, Math.max(clientNumbers.next, producerNumbers.next) + MIN_SKIP + byTime % MIN_SKIP);
     }
 

@@ -5,6 +5,7 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.record.NameFields;
 import io.corduroy.broker.record.RecordFields;
+import io.corduroy.broker.record.SplitRecord;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
@@ -41,6 +42,7 @@ final class Destinations {
     final TopicHistory topicHistory = new TopicHistory(this);
     final TemporaryOwners temporaryOwners = new TemporaryOwners();
     IntConsumer whenMovedTopicRelays = id -> {};
+    SplitRecord split = SplitRecord.NONE;
     long nextDestination = 1;
     long nextSubscription = 1;
     private int nextVolatileSubscription = -1;
@@ -143,6 +145,9 @@ final class Destinations {
         if (byName.containsKey(name) || (owner != 0 && attachments.clients.get(owner) == null)) {
             return;
         }
+        if (settings.stream()) { // a Kafka topic ID consists of this ID and the log's, which the logs of a split share
+            nextDestination += Math.floorMod(split.partition() - nextDestination, split.count());
+        }
         int id = (int) nextDestination++;
         Destination destination = new Destination(id, name, owner, withHomeId(settings, id), laneMemory);
         add(destination);
@@ -195,19 +200,27 @@ final class Destinations {
     void applyReplaced(ByteBuffer record) {
         long id = Varints.get(record);
         Destination old = all.get(id);
+        int next = (int) nextDestination;
         if (old != null && duplicates.hasAny(old, false)) {
-            duplicates.durable.transfer(old.id(), (int) nextDestination);
+            duplicates.durable.transfer(old.id(), next);
         }
         applyDeleted(id);
         applyCreated(record);
+        if (nextDestination > next + 1L) { // a stream has skipped some IDs
+            duplicates.durable.transfer(next, (int) nextDestination - 1);
+        }
     }
 
     void applyAltered(ByteBuffer record) {
         Destination destination = all.get(Varints.get(record));
         if (destination != null) {
-            retention.alter(destination, RecordFields.settings(destination.settings(), record));
-            indexIdleTime(destination);
+            alter(destination, RecordFields.settings(destination.settings(), record));
         }
+    }
+
+    void alter(Destination destination, DestinationSettings settings) {
+        retention.alter(destination, settings);
+        indexIdleTime(destination);
     }
 
     void applyCompacted(ByteBuffer record) {

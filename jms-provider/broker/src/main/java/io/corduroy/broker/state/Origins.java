@@ -50,9 +50,9 @@ public final class Origins {
         if (message.destination() == destination.id()) {
             return message.origin();
         }
-        Destination sentTo = state.destination(message.destination());
+        DestinationName sentTo = state.split().nameOf(message.destination());
         return new Origin(
-                sentTo == null ? "" : Origin.textOf(sentTo.name()),
+                sentTo == null ? "" : Origin.textOf(sentTo),
                 TopicPattern.isWildcardTopic(destination.name()) ? Origin.WILDCARD : reasonOf(moveReason),
                 message.origin().identity());
     }

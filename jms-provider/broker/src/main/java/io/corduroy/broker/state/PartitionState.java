@@ -58,6 +58,7 @@ public final class PartitionState {
     private final DelayedMessages delayed = new DelayedMessages(this);
     private final MirrorState mirrors = new MirrorState();
     private final MovableTopics movableTopics = new MovableTopics(this);
+    private final SplitState split = new SplitState(this);
 
     /**
      * An empty state.
@@ -180,12 +181,18 @@ public final class PartitionState {
         }
     }
 
+    /** Applies a record that is in no log, for an offline tool that plans to append it. It must not hold a message. */
+    public void preview(ByteBuffer record) {
+        applyBody(record.get(), record);
+    }
+
     private void applyBody(int type, ByteBuffer record) {
         switch (type) {
             case RecordType.PARTITION_CREATED -> logId = record.getLong();
             case RecordType.EPOCH_STARTED -> applyEpochStarted(Varints.get(record));
             case RecordType.LEVEL_RAISED -> applyLevelRaised(Varints.getInt(record));
             case RecordType.RESTORED -> applyRestored(Varints.get(record));
+            case RecordType.SPLIT -> split.apply(record);
             case RecordType.MIRROR_POSITION -> mirrors.applyPosition(record);
             case RecordType.FENCE_CHANGED -> mirrors.applyFenceChanged(record);
             case RecordType.PROMOTED -> mirrors.applyPromoted();
@@ -356,6 +363,10 @@ public final class PartitionState {
 
     public MovableTopics movableTopics() {
         return movableTopics;
+    }
+
+    public SplitState split() {
+        return split;
     }
 
     public TopicHistory topicHistory() {

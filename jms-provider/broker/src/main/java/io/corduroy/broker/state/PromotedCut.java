@@ -42,6 +42,12 @@ public final class PromotedCut {
             long nextProducer,
             RangesByKey missingSequences,
             RangesByKey missingOffsets) {
+        /** The logs of a split share their ID. Each stands for the numbers from before the split. */
+        boolean hasAssigned(long id, long number) {
+            int partition = ClientTable.splitPartitionOf(number);
+            return id == logId && (partition == 0 || partition == ClientTable.splitPartitionOf(promotedNumber));
+        }
+
         boolean lacks(long producer, long sequence) {
             return producer >= nextProducer || missingSequences.contains(producer, sequence);
         }
@@ -104,13 +110,14 @@ public final class PromotedCut {
         return logs.stream()
                 .allMatch(log -> site.stream()
                         .anyMatch(each -> each.state.logId() == log.logId
+                                && each.state.split().partition() == ClientTable.splitPartitionOf(log.promotedNumber)
                                 && each.state.attachments.restoreNumber != log.promotedNumber));
     }
 
     /** The mirror has nothing of a log that was added after the cut. */
-    Log log(long logId) {
+    Log log(long logId, long producer) {
         return logs.stream()
-                .filter(log -> log.logId == logId)
+                .filter(log -> log.hasAssigned(logId, producer))
                 .findFirst()
                 .orElseGet(() -> new Log(logId, 0, 0, 0, new RangesByKey(), new RangesByKey()));
     }
@@ -119,7 +126,8 @@ public final class PromotedCut {
     boolean lacks(Log log, MessageRecord message) {
         MessageIdentity first = message.identity(log.logId);
         return log.lacks(message.producer(), message.sequence())
-                && (!message.origin().isElsewhere() || log(first.logId()).lacks(first.producer(), first.sequence()));
+                && (!message.origin().isElsewhere()
+                        || log(first.logId(), first.producer()).lacks(first.producer(), first.sequence()));
     }
 
     public ByteBuffer encode() {

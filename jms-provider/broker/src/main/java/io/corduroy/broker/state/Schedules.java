@@ -35,6 +35,12 @@ final class Schedules {
         }
     }
 
+    /** Removes the durable messages of many destinations in one pass. */
+    void removeDurable(NumberMap<Destination> destinations) {
+        durable.removeAll(-1L, id -> destinations.get(id) != null, this::releaseRecord);
+        destinations.forEach(each -> each.addScheduled(false, -each.durableDelayedCount()));
+    }
+
     /**
      * Schedules a message.
      *

@@ -65,6 +65,8 @@ public final class StateReader {
         switch (type) {
             case ItemType.HEADER -> header(in);
             case ItemType.RESTORED -> state.attachments.restoreNumber = Varints.get(in);
+            case ItemType.SPLIT -> state.split().read(in);
+            case ItemType.ELSEWHERE -> state.split().readElsewhere(in);
             case ItemType.KAFKA_BATCHES -> state.batches().hasHadKafkaBatches = true;
             case ItemType.MIRROR_POSITION -> state.mirrors().applyPosition(in);
             case ItemType.FENCE -> state.mirrors().readFence(in);
@@ -216,7 +218,7 @@ public final class StateReader {
 
     private void settings(ByteBuffer in) {
         Destination of = destinationOf(Varints.get(in));
-        state.retention().alter(of, RecordFields.settings(DestinationSettings.DEFAULTS, in));
+        state.destinations.alter(of, RecordFields.settings(DestinationSettings.DEFAULTS, in));
     }
 
     private void subscription(ByteBuffer in) {

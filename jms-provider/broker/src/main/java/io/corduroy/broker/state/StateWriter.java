@@ -56,6 +56,7 @@ final class StateWriter extends ItemWriter {
         if (state.batches().hasHadKafkaBatches) {
             item(ItemType.KAFKA_BATCHES);
         }
+        state.split().write(this);
         state.mirrors().write(this);
         state.attachments.clientNumbers.write(this, ItemType.SKIPPED_CLIENTS);
         state.attachments.producerNumbers.write(this, ItemType.SKIPPED_PRODUCERS);

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The replicated state of consumer groups: the last recorded generation and the committed offsets of each. */
 public final class StoredGroups {
@@ -29,6 +30,10 @@ public final class StoredGroups {
     public StoredGroup get(String name) {
         StoredGroup group = groups.get(name);
         return group != null ? group : StoredGroup.empty(name);
+    }
+
+    void retain(Predicate<String> names) {
+        groups.keySet().removeIf(names.negate());
     }
 
     void put(StoredGroup group) {

@@ -113,7 +113,7 @@ public final class StrandedMessages {
         Search(LogAtRest log) {
             this.log = log;
             state = log.state;
-            mirrored = cut.log(state.logId());
+            mirrored = cut.log(state.logId(), state.batchProducer());
             uncommitted = outcomes.uncommittedOffsets(state);
             committing = state.transactions().select(outcomes::isCommitted);
         }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The replicated state of the Kafka transactional IDs that this partition coordinates. */
@@ -99,6 +100,10 @@ public final class TransactionalIds {
             aborts += view.state() == TransactionState.PREPARE_ABORT ? 1 : 0;
         }
         put(view);
+    }
+
+    void retain(Predicate<String> ids) {
+        byName.keySet().stream().filter(ids.negate()).toList().forEach(this::remove);
     }
 
     void applyForgotten(ByteBuffer in) {

@@ -55,6 +55,8 @@ final class Relocation {
     private static final long THROTTLED_MS = 20;
     /** The newest segments are skipped: consumers usually drain them. */
     private static final int YOUNG_SEGMENTS = 2;
+
+    private static final double MIN_SHARE_AFTER_SPLIT = 0.8;
     /** Delay before a segment is tried again. */
     private static final long RETRY_MS = 30_000;
 
@@ -154,10 +156,23 @@ final class Relocation {
         } else if (!isOnReserve()
                 && !beginAny(log.relocationCandidates())
                 && !beginAny(survey.candidates())
+                && !beginAny(thinnedBySplit())
                 && !isTransient()
                 && survey.beginIfDue(journal.nowMs())) {
             phase = Phase.SURVEYING;
         }
+    }
+
+    /** Other partitions have the same segments, so the usual threshold would keep several copies of each message. */
+    private List<SegmentInfo> thinnedBySplit() {
+        long position = isTransient() ? 0 : state.split().position();
+        return position == 0
+                ? List.of()
+                : log.segments().stream()
+                        .filter(each -> each.basePosition() < position
+                                && each.liveRecords() > 0
+                                && each.liveShare() < MIN_SHARE_AFTER_SPLIT)
+                        .toList();
     }
 
     private boolean beginAny(List<SegmentInfo> candidates) {

@@ -46,6 +46,12 @@ public final class RestoredLog {
         append(opened, nowMs, MetadataImage.FEW_SKIPPED_EPOCHS, List.of(write -> write.restored(nowMs)), List.of());
     }
 
+    /** Appends records that include the restore, in a new epoch. Blocks until they are fsynced. */
+    public static void appendRecords(OpenedLog opened, List<Function<RecordWriter, ByteBuffer>> records, long nowMs)
+            throws IOException {
+        append(opened, nowMs, MetadataImage.SKIPPED_EPOCHS, records, List.of());
+    }
+
     /** Reads a log's state and writes nothing. The caller closes the log. */
     public static PartitionState read(int partition, OpenedLog opened, long laneMemoryBytes, int entriesPerChunk)
             throws IOException {
@@ -84,7 +90,10 @@ public final class RestoredLog {
         RecordWriter write = new RecordWriter();
         try {
             log.append(nowMs, write.levelRaised(ClusterLevel.L3), Durability.FORCED);
-            records.forEach(record -> log.append(nowMs, record.apply(write), Durability.FORCED));
+            for (Function<RecordWriter, ByteBuffer> record : records) {
+                log.append(nowMs, record.apply(write), Durability.FORCED);
+                makeRoom(log, nowMs);
+            }
             for (BranchId branch : toRollBack) {
                 LOG.warn("rolling back an XA branch that the copy has only in part: branch={}", branch);
                 log.append(nowMs, write.branchDecided(BranchState.ROLLED_BACK, 0, branch), Durability.FORCED);
@@ -98,16 +107,23 @@ public final class RestoredLog {
     }
 
     private static void makeRoom(PartitionLog log, long nowMs) throws IOException {
-        while (log.preparedBytes() < ROOM_BYTES) {
-            MaintenanceTask task = log.takeMaintenance(nowMs);
-            if (task == null) {
-                return;
-            }
-            MaintenanceTask.Result result = task.run();
-            log.onMaintained(result);
-            if (result.failure().isPresent()) {
-                throw result.failure().get();
-            }
+        boolean more = true;
+        while (more && log.preparedBytes() < ROOM_BYTES) {
+            more = maintain(log, nowMs);
         }
+    }
+
+    /** Deletes an offline log's dead segments, or prepares a new one. Returns false if there was nothing to do. */
+    public static boolean maintain(PartitionLog log, long nowMs) throws IOException {
+        MaintenanceTask task = log.takeMaintenance(nowMs);
+        if (task == null) {
+            return false;
+        }
+        MaintenanceTask.Result result = task.run();
+        log.onMaintained(result);
+        if (result.failure().isPresent()) {
+            throw result.failure().get();
+        }
+        return true;
     }
 }

@@ -105,6 +105,7 @@ class RecordGoldenTest {
         add("SUBSCRIPTION_OWNER", write.subscriptionOwner("c", "s", "u"));
 
         add("RESTORED", write.restored(1_700_000_000_000L));
+        add("SPLIT", write.split(new SplitRecord(2, 3, 300)));
         add("MIRROR_POSITION", write.mirrorPosition(7, 300));
         add("FENCE_CHANGED", write.fenceChanged(1, 6));
         add("PROMOTED", write.promoted());

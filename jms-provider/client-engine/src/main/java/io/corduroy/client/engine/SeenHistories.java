@@ -25,7 +25,8 @@ public final class SeenHistories {
     /** Remembers an image, and returns false if it is of an older history. */
     boolean admit(List<String> addresses, MetadataImage image) {
         for (MetadataImage.PartitionInfo info : image.partitions()) {
-            Log log = new Log(addresses, info.logId());
+            // The logs of a split share their ID, and each has its own epochs.
+            Log log = new Log(addresses, info.logId() ^ ((info.partition() - 1L) << Integer.SIZE));
             if (MetadataImage.compareHistory(info.epoch(), epochs.getOrDefault(log, 0L)) < 0) {
                 return false;
             }

@@ -1,6 +1,7 @@
 package io.corduroy.kafka.topic;
 
 import io.corduroy.kafka.api.Call;
+import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.heap.Heap;
 import io.corduroy.server.heap.Share;
 import java.util.Collection;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
@@ -44,18 +46,27 @@ final class KnownNames {
     }
 
     /** Forgets the topics of a home that are not in its complete list. */
-    void retain(long homeLogId, List<Topic> all) {
-        onHome(Topic.highBitsOf(homeLogId))
-                .keySet()
-                .retainAll(all.stream().map(Topic::uuid).collect(Collectors.toSet()));
+    void retain(MetadataImage image, int home, List<Topic> all) {
+        Set<Uuid> ids = all.stream().map(Topic::uuid).collect(Collectors.toSet());
+        withLogIdOf(image, home)
+                .entrySet()
+                .removeIf(each ->
+                        !ids.contains(each.getKey()) && image.partitionOf(Topics.destination(each.getValue())) == home);
     }
 
     Optional<String> nameOf(Uuid id) {
         return Optional.ofNullable(onHome(id.getMostSignificantBits()).get(id));
     }
 
-    Collection<String> namesOn(long homeLogId) {
-        return onHome(Topic.highBitsOf(homeLogId)).values();
+    Collection<String> namesOn(MetadataImage image, int home) {
+        return withLogIdOf(image, home).values().stream()
+                .filter(name -> image.partitionOf(Topics.destination(name)) == home)
+                .toList();
+    }
+
+    /** The logs of a split share their ID. */
+    private Map<Uuid, String> withLogIdOf(MetadataImage image, int home) {
+        return onHome(Topic.highBitsOf(image.partitions().get(home - 1).logId()));
     }
 
     private Map<Uuid, String> onHome(long highBits) {

@@ -54,8 +54,7 @@ public record TopicList(List<Topic> topics, Set<String> unavailable, List<Intege
                             .map(row -> LayoutRows.ofHome(call.session().image(), row))
                             .toList();
                     if (call.session().permissions().has(Right.MONITOR)) {
-                        KnownNames.of(call)
-                                .retain(LayoutQueries.infoOf(call, home).logId(), found);
+                        KnownNames.of(call).retain(call.session().image(), home, found);
                     }
                     return topics.addAll(found);
                 })
@@ -72,7 +71,7 @@ public record TopicList(List<Topic> topics, Set<String> unavailable, List<Intege
         return Topics.heldRows(call, offlineHomes, Map.of()).thenAccept(rows -> {
             Permissions user = call.session().permissions();
             for (int home : offlineHomes) {
-                KnownNames.of(call).namesOn(LayoutQueries.infoOf(call, home).logId()).stream()
+                KnownNames.of(call).namesOn(image, home).stream()
                         .filter(name -> user.sees(Topics.destination(name)))
                         .forEach(unavailable::add);
             }

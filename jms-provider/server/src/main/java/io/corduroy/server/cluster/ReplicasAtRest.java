@@ -71,6 +71,11 @@ public final class ReplicasAtRest {
         return files(MetadataPartition.NUMBER).exist();
     }
 
+    /** Whether a log's directory is that of a cluster's replica. Writes nothing. */
+    public static boolean isReplica(Storage log) throws IOException {
+        return log.list().contains(VoteFile.NAME);
+    }
+
     /** Whether any data partition has files. */
     public boolean areAny() throws IOException {
         for (int partition = 1; partition <= counts.get().created(); partition++) {

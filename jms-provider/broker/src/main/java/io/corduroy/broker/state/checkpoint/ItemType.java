@@ -110,6 +110,13 @@ import io.corduroy.broker.lane.LaneImage;
  * 77 SKIPPED_CLIENTS    first end
  * 78 SKIPPED_PRODUCERS  first end
  * </pre>
+ *
+ * <p>From version 6:
+ *
+ * <pre>
+ * 91 SPLIT      as its record
+ * 92 ELSEWHERE  id kind name:s [share] (a destination that the split gave to another partition)
+ * </pre>
  */
 public final class ItemType {
     public static final int VERSION = 6;
@@ -180,6 +187,8 @@ public final class ItemType {
     public static final int REMOVED_ENTRIES = 85;
     public static final int FORK_TARGET = 86;
     public static final int RESTORED = 90;
+    public static final int SPLIT = 91;
+    public static final int ELSEWHERE = 92;
     public static final int MIRROR_POSITION = 96;
     public static final int FENCE = 97;
     public static final int MOVABLE = 100;

@@ -1,0 +1,172 @@
+package io.corduroy.broker.split;
+
+import io.corduroy.broker.BrokerConfig;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.RecordWriter;
+import io.corduroy.broker.record.SplitRecord;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Inventory;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.StateSnapshot;
+import io.corduroy.broker.storage.RestoredLog;
+import io.corduroy.log.CheckpointTask;
+import io.corduroy.log.CopiedFile;
+import io.corduroy.log.LogConfig;
+import io.corduroy.log.LogCopy;
+import io.corduroy.log.OpenedLog;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.ReceivedCopy;
+import io.corduroy.log.storage.Storage;
+import io.corduroy.protocol.DestinationName;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+
+/** Plans the split of a stopped log, and writes and verifies each partition. Never changes its source. Blocks on the disk. */
+public final class LogSplit {
+    private final LogConfig config;
+    private final BrokerConfig settings;
+    private final int count;
+    private final long nowMs;
+    private final LogCopy source;
+    private final long logBytes;
+    private final List<String> obstacles;
+    private final List<DestinationName> gathered = new ArrayList<>();
+    private final Inventory inventory;
+
+    /** What every copy gets before its SPLIT record. */
+    private final List<Function<RecordWriter, ByteBuffer>> records = new ArrayList<>();
+
+    /**
+     * Reads the log and makes the plan.
+     *
+     * @param settings those of one new partition, with its share of the heap
+     */
+    public LogSplit(Storage directory, LogConfig config, BrokerConfig settings, SplitLayouts layouts, long nowMs)
+            throws IOException {
+        this.config = config;
+        this.settings = settings;
+        this.nowMs = nowMs;
+        count = layouts.count();
+        OpenedLog opened = PartitionLog.open(new UnchangedStorage(directory), config);
+        try {
+            PartitionState state = read(1, opened);
+            source = Objects.requireNonNull(opened.log().copy());
+            logBytes =
+                    source.files().stream().mapToLong(CopiedFile::lengthBytes).sum();
+            plan(state, write -> write.levelRaised(ClusterLevel.L6));
+            plan(state, write -> write.restored(nowMs));
+            obstacles = Obstacles.in(state);
+            state.destinations().forEach(each -> place(state, each, layouts.changesOf(each, state, nowMs)));
+            inventory = new Inventory(state);
+        } finally {
+            opened.log().close();
+        }
+    }
+
+    private void place(PartitionState state, Destination destination, Map<String, String> changes) {
+        if (!destination.hasLayout() && changes.containsKey(SplitLayouts.LAYOUT)) {
+            gathered.add(destination.name());
+        }
+        if (!changes.isEmpty()) {
+            int id = destination.id();
+            plan(state, write -> write.destinationAltered(id, changes));
+        }
+    }
+
+    private void plan(PartitionState state, Function<RecordWriter, ByteBuffer> record) {
+        records.add(record);
+        state.preview(record.apply(new RecordWriter()));
+    }
+
+    private PartitionState read(int partition, OpenedLog opened) throws IOException {
+        return RestoredLog.read(partition, opened, settings.laneMemoryBytes(), settings.entriesPerChunk());
+    }
+
+    /** What prevents the split, each with its remedy. */
+    public List<String> obstacles() {
+        return obstacles;
+    }
+
+    /** The topics that get a layout in order to stay on partition 1, which restricts clients of release 1. */
+    public List<DestinationName> gathered() {
+        return List.copyOf(gathered);
+    }
+
+    public Inventory.Totals totalsOf(int partition) {
+        return inventory.totalsOf(recordOf(partition));
+    }
+
+    /** How many bytes all partitions copy together. */
+    public long copiedBytes() {
+        return count * logBytes;
+    }
+
+    /** The disk space for all partitions, with their unused parts of segments, spares, reserves and checkpoints. */
+    public long neededBytes() {
+        return count * (logBytes + logBytes / 16 + 2 * config.segmentBytes() + 2 * config.reserveBytes());
+    }
+
+    private SplitRecord recordOf(int partition) {
+        return new SplitRecord(partition, count, source.endPosition());
+    }
+
+    /**
+     * Writes one partition into an empty directory, reads it back and compares it with the plan.
+     *
+     * @param onCopied receives the length of each part that was copied
+     */
+    public void write(int partition, Storage directory, LongConsumer onCopied) throws IOException {
+        if (!obstacles.isEmpty()) {
+            throw new IllegalStateException("the log cannot be split: " + obstacles.get(0));
+        }
+        SplitRecord split = recordOf(partition);
+        List<Function<RecordWriter, ByteBuffer>> all = new ArrayList<>(records);
+        all.add(write -> write.split(split));
+        ReceivedCopy.of(source, directory, onCopied).install(); // verifies the checksum of every batch
+        with(directory, opened -> RestoredLog.appendRecords(opened, all, nowMs));
+        with(directory, opened -> checkpoint(opened.log(), read(partition, opened)));
+        with(directory, opened -> {
+            Optional<String> wrong = inventory.firstDifference(split, new Inventory(read(partition, opened)));
+            if (wrong.isPresent()) {
+                throw new IOException(
+                        "verification failed: " + directory.location() + " differs from the plan in " + wrong.get());
+            }
+        });
+    }
+
+    /** The server has no heap for the whole state in each partition. The second checkpoint frees the dead segments. */
+    private void checkpoint(PartitionLog log, PartitionState state) throws IOException {
+        for (int i = 0; i < 2; i++) {
+            StateSnapshot snapshot = state.checkpoint(true);
+            CheckpointTask.Result result =
+                    Objects.requireNonNull(log.checkpoint(snapshot)).run();
+            log.onCheckpointed(result);
+            if (result.failure().isPresent()) {
+                throw result.failure().get();
+            }
+            state.onCheckpointed(snapshot);
+        }
+        log.setSpaceScarce(true); // so that it keeps none for reuse
+        RestoredLog.maintain(log, nowMs);
+    }
+
+    private interface Step {
+        void run(OpenedLog opened) throws IOException;
+    }
+
+    private void with(Storage directory, Step step) throws IOException {
+        OpenedLog opened = PartitionLog.open(directory, config);
+        try {
+            step.run(opened);
+        } finally {
+            opened.log().close();
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.corduroy.broker.split;
+
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.routing.VirtualQueue;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Chooses the settings that place each destination after a split.
+ *
+ * @param count the number of log partitions
+ * @param named the topics that the operator wants gathered
+ * @param configured the settings that the configuration gives a new destination
+ */
+public record SplitLayouts(
+        int count, List<TopicPattern> named, Function<DestinationName, DestinationSettings> configured) {
+    static final String LAYOUT = DestinationSetting.LAYOUT.key();
+
+    /** The settings to change; empty if there are none. */
+    Map<String, String> changesOf(Destination destination, PartitionState state, long nowMs) {
+        DestinationSettings settings = destination.settings();
+        int home = MetadataImage.partitionOf(destination.name(), count);
+        int shares = ShareLayout.partitionsIn(settings.layout()).size();
+        boolean gathered = isGathered(destination, state);
+        Map<String, String> changes = new TreeMap<>();
+        if (shares > 0 && !gathered) {
+            List<Integer> spread = IntStream.range(0, shares)
+                    .mapToObj(share -> 1 + (home - 1 + share) % count)
+                    .toList();
+            changes.put(LAYOUT, new ShareLayout(spread, shares, ShareLayout.idIn(settings.layout())).text());
+        } else if (shares == 0 && gathered && home != ShareLayout.GATHERING_PARTITION) {
+            // With this form of layout ID, a stream keeps its Kafka topic ID.
+            String id =
+                    settings.stream() ? ShareLayout.idWithHome(nowMs, destination.id()) : ShareLayout.OF_GATHERED.id();
+            changes.put(LAYOUT, new ShareLayout(ShareLayout.OF_GATHERED.partitions(), 1, id).text());
+        }
+        if (shares == 0 && settings.partitions() > 1) {
+            // One log has capped the count. More would let a group's new messages overtake its backlog.
+            changes.put(DestinationSetting.PARTITIONS.key(), "1");
+            if (destination.deleteAfterIdleMs() == 0) { // the count has kept it from applying
+                changes.put(DestinationSetting.DELETE_AFTER_IDLE.key(), "never");
+            }
+        }
+        return changes;
+    }
+
+    /** Only one log orders the messages of several topics, and a pattern's new messages must follow its backlog. */
+    private boolean isGathered(Destination topic, PartitionState state) {
+        DestinationName name = topic.name().withShare(0);
+        if (topic.isQueue() || TopicPattern.isWildcardTopic(name)) {
+            return false;
+        }
+        boolean stream = topic.settings().stream();
+        List<Destination> patterns = state.routes().wildcardsOf(topic);
+        if ((topic.hasLayout() && !stream)
+                || named.stream().anyMatch(pattern -> pattern.matches(name.name()))
+                || patterns.stream().anyMatch(pattern -> pattern.waitingCount() > 0)) {
+            return true;
+        }
+        String requested = configured.apply(name).layout();
+        boolean feedsOthers =
+                name.name().startsWith(VirtualQueue.TOPIC_PREFIX) || requested.equals(ShareLayout.GATHERED);
+        return !requested.equals(ShareLayout.HASHED) && (!patterns.isEmpty() || (feedsOthers && !stream));
+    }
+}

@@ -1,0 +1,116 @@
+package io.corduroy.broker.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.RecordWriter;
+import io.corduroy.broker.record.SplitRecord;
+import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.log.LogConfig;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.sim.SimulatedDisk;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.MetadataImage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The SPLIT record and its checkpoint items. Their bytes never change. */
+class SplitStateTest {
+    private static final String SPLIT = "5b0203ac02";
+    private static final String ELSEWHERE = "5c01000161";
+    private static final DestinationName QUEUE = new DestinationName(DestinationName.Kind.QUEUE, "a");
+    private static final SplitRecord SECOND = new SplitRecord(2, 3, 300);
+    private static final SplitRecord HOME = new SplitRecord(MetadataImage.partitionOf(QUEUE, 3), 3, 300);
+
+    private final RecordWriter write = new RecordWriter();
+
+    private static PartitionState empty() {
+        Liveness ignored = new Liveness() {
+            @Override
+            public void addLive(long batchPosition) {}
+
+            @Override
+            public void removeLive(long batchPosition) {}
+        };
+        return new PartitionState(ignored, ignored);
+    }
+
+    private PartitionState restored() {
+        PartitionState state = empty();
+        state.preview(write.partitionCreated(7));
+        state.preview(write.levelRaised(ClusterLevel.L6));
+        state.preview(write.destinationCreated(QUEUE, 0, Map.of("delete-after-idle", "1h")));
+        state.preview(write.restored(1_700_000_000_000L));
+        return state;
+    }
+
+    private PartitionState after(SplitRecord split) {
+        PartitionState state = restored();
+        state.preview(write.split(split));
+        return state;
+    }
+
+    private static ByteBuffer bytes(String hex) {
+        return ByteBuffer.wrap(HexFormat.of().parseHex(hex));
+    }
+
+    @Test
+    void theRecordAndItsItemsKeepTheirFormat() {
+        PartitionState read = empty();
+        ItemWriter items = new ItemWriter(6) {};
+
+        new StateReader(read).accept(bytes(SPLIT + ELSEWHERE));
+        after(SECOND).split().write(items);
+
+        assertThat(write.split(SECOND)).isEqualTo(bytes(SPLIT));
+        assertThat(items.takeEntries()).containsExactly(bytes(SPLIT + ELSEWHERE));
+        assertThat(read.split().position()).isEqualTo(300);
+        assertThat(read.split().nameOf(1)).isEqualTo(QUEUE);
+    }
+
+    @Test
+    void anIdleTimeSurvivesTheCheckpoint() throws IOException {
+        PartitionState read = empty();
+
+        after(HOME).snapshot().writeTo(new StateReader(read)::accept);
+
+        assertThat(read.nextWithIdleTime(0)).isNotNull();
+    }
+
+    @Test
+    void verificationNamesWhatIsMissingOrSurplus() {
+        Inventory plan = new Inventory(restored());
+
+        assertThat(plan.firstDifference(HOME, new Inventory(after(HOME)))).isEmpty();
+        assertThat(plan.firstDifference(HOME, new Inventory(after(SECOND)))).hasValue(QUEUE.toString());
+        assertThat(plan.firstDifference(SECOND, new Inventory(after(HOME)))).hasValue(QUEUE.toString());
+    }
+
+    @Test
+    void aPromotedCutTellsTheLogsOfASplitApart() throws IOException {
+        PartitionLog log = PartitionLog.open(new SimulatedDisk(1).storage(), LogConfig.transientLog())
+                .log();
+        List<LogAtRest> site = Stream.of(HOME, SECOND)
+                .map(each -> new LogAtRest(after(each), log, Optional.empty()))
+                .toList();
+        long nowMs = 1_800_000_000_000L;
+
+        PromotedCut cut = PromotedCut.of(site, Set.of(), nowMs);
+
+        assertThat(cut.isOf(site)).isTrue();
+        for (LogAtRest each : site) {
+            long next = each.state.batchProducer() + 1;
+            assertThat(cut.log(7, next).nextProducer()).isEqualTo(next);
+            each.state.preview(write.restored(nowMs));
+        }
+        assertThat(cut.log(7, 5).lacks(5, 1)).as("from before the split").isFalse();
+        assertThat(cut.isOf(site)).isFalse();
+    }
+}
