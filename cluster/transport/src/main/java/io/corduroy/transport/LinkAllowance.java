@@ -10,9 +10,6 @@ final class LinkAllowance {
     /** The least input that counts as progress. */
     private static final int PROGRESS_BYTES = 16 << 10;
 
-    /** A link that its handler has paused is not at fault, and gets this multiple of the stall time. */
-    private static final int PAUSED_STALL_FACTOR = 10;
-
     /** The link. */
     interface Owner {
         boolean isPaused();
@@ -77,15 +74,13 @@ final class LinkAllowance {
         }
         if (reservation == null) {
             reservation = budget.input.reserve(frameBytes, () -> loop.executeIfRunning(this::onGranted));
-            watchInput(0);
+            watchInput();
         }
         return reservation.isGranted();
     }
 
     private void onGranted() {
-        if (reservation != null) {
-            watchInput(0);
-        }
+        watchInput();
         owner.onPeerActive();
         owner.readHeld();
     }
@@ -103,18 +98,18 @@ final class LinkAllowance {
         }
     }
 
-    private void watchInput(int idlePeriods) {
+    /** Starts the stall time of an unfinished frame anew. It does not run while the server keeps the peer waiting. */
+    void watchInput() {
         cancel(inputTimer);
-        if (awaitsMemory()) {
+        if (reservation == null || awaitsMemory() || owner.isPaused()) {
             return;
         }
         long before = readBytes;
         inputTimer = loop.schedule(budget.stallMs, () -> {
-            int idle = readBytes - before >= PROGRESS_BYTES ? 0 : idlePeriods + 1;
-            if (idle >= (owner.isPaused() ? PAUSED_STALL_FACTOR : 1) && budget.isInputAwaited()) {
+            if (readBytes - before < PROGRESS_BYTES && budget.isInputAwaited()) {
                 owner.evict("it has stalled within a frame while other connections wait for that memory");
             } else {
-                watchInput(idle);
+                watchInput();
             }
         });
     }

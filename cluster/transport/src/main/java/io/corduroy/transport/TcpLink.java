@@ -471,7 +471,11 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     // State changes, on the loop.
 
     private void setPaused(boolean pause) {
+        boolean changes = paused != pause;
         paused = pause;
+        if (changes && allowance != null) {
+            allowance.watchInput();
+        }
         if (ctx == null || receiver == null || state != State.OPEN) {
             return;
         }

@@ -116,6 +116,31 @@ class BufferBudgetTest {
     }
 
     @Test
+    void aFrameDoesNotStallWhileTheServerHasPausedItsLink() throws Exception {
+        BufferBudget budget = new BufferBudget(MIB, MIB, 1);
+        listen(budget, (link, note) -> {});
+        Peer peer = connect();
+        peer.write(frames(1, 50_000), 0, 100);
+        await(() -> budget.freeInputBytes() < MIB);
+        Link<Note> link = peer.handler.link();
+        link.loop().execute(() -> {
+            link.pauseReading();
+            budget.input.reserve(MIB, () -> {});
+            budget.input.reserve(MIB, () -> {});
+        });
+        await(budget::isInputAwaited);
+
+        for (int period = 0; period < 50; period++) {
+            CompletableFuture<Boolean> open = new CompletableFuture<>();
+            link.loop().execute(() -> link.loop().schedule(budget.stallMs, () -> open.complete(link.isOpen())));
+            assertThat(open.get()).isTrue();
+        }
+
+        link.resumeReading();
+        assertThat(peer.handler.reason().text()).contains("stalled within a frame");
+    }
+
+    @Test
     void aPeerThatDoesNotReadIsNotReadUntilItDoes() throws Exception {
         Note large = Note.ofBytes(1, MIB / 2);
         listen(new BufferBudget(MIB, Long.MAX_VALUE, NEVER_MS), (link, note) -> link.send(large));
