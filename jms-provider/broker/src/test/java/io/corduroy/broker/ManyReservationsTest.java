@@ -7,7 +7,7 @@ import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Slow workers have returned interleaved prefetches, which stay reserved for them. Many other workers have received later messages. */
 class ManyReservationsTest {
@@ -22,16 +22,16 @@ class ManyReservationsTest {
     private int turns;
 
     /** So many of the first messages have a group, each its own. */
-    private void returnThePrefetches(int grouped) {
+    private void returnThePrefetches(int grouped, String selector) {
         partition.checking = false;
         int queue = slow.open(TestClient.ORDERS);
-        IntStream.rangeClosed(1, SLOW).forEach(id -> slow.consume(id, queue, PREFETCH));
+        IntStream.rangeClosed(1, SLOW).forEach(id -> slow.done(slow.consumer(id, 1, queue, selector, PREFETCH)));
         long producer = slow.producer(1);
         for (String number : numbers(0, grouped)) {
             slow.tell(slow.draft(producer, queue, number).groupId(number).frame());
         }
         slow.send(producer, queue, numbers(grouped, SLOW * PREFETCH + 2 * FAST - grouped));
-        IntStream.rangeClosed(1, FAST).forEach(id -> fast.consume(id, queue, 1));
+        IntStream.rangeClosed(1, FAST).forEach(id -> fast.done(fast.consumer(id, 1, queue, selector, 1)));
         fast.takeDeliveries();
         returned = slow.takeDeliveries();
         IntStream.rangeClosed(1, SLOW).forEach(id -> slow.release(id, false, returnedBy(id)));
@@ -39,9 +39,9 @@ class ManyReservationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, SLOW * PREFETCH})
-    void theOthersPassThemInFewTurns(int grouped) {
-        returnThePrefetches(grouped);
+    @CsvSource({"0,''", "1,''", "1000,''", "0,JMSPriority > 0"})
+    void theOthersPassThemInFewTurns(int grouped, String selector) {
+        returnThePrefetches(grouped, selector);
 
         IntStream.rangeClosed(1, FAST).forEach(id -> fast.tell(new ClientFrame.Credit(1, id, 1)));
         partition.settle();
@@ -51,9 +51,9 @@ class ManyReservationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, SLOW * PREFETCH})
-    void aWorkerGetsItsOwnBackAndTheOthersGetThoseOfOneThatCloses(int grouped) {
-        returnThePrefetches(grouped);
+    @CsvSource({"0,''", "1,''", "1000,''", "0,JMSPriority > 0"})
+    void aWorkerGetsItsOwnBackAndTheOthersGetThoseOfOneThatCloses(int grouped, String selector) {
+        returnThePrefetches(grouped, selector);
 
         fast.credit(1, FAST + PREFETCH + 1);
         assertThat(fast.takeDeliveries()).hasSize(FAST);

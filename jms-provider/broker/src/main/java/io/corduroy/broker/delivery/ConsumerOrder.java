@@ -60,9 +60,16 @@ final class ConsumerOrder {
         return returned.contains(lane, sequence) || reserved.contains(lane, sequence);
     }
 
-    void forEachReserved(LaneRange within, java.util.function.Consumer<LaneRange> action) {
+    /** If so, its selector accepts the message. */
+    boolean hasReturned(int lane, long sequence) {
+        return returned.contains(lane, sequence);
+    }
+
+    void forEachReserved(LaneRange within, boolean onlyReturned, java.util.function.Consumer<LaneRange> action) {
         returned.within(within).forEach(action);
-        reserved.within(within).forEach(action);
+        if (!onlyReturned) {
+            reserved.within(within).forEach(action);
+        }
     }
 
     /** The first sequence from a given one on that it reserves or keeps, or that is not late for it. */

@@ -166,6 +166,7 @@ final class DispatchStep {
         long sequence = progress.nextAvailable(consumer.scannedTo(lane));
         if (reservedRuns != null
                 && sequence >= 0
+                && consumer.selector() == null // others pass at a match, so that they index what they reject
                 && passesRuns(consumer)
                 && !progress.awaitsReplay(sequence)
                 && reservedRuns.pass(consumer, lane, sequence)) {
@@ -203,10 +204,7 @@ final class DispatchStep {
 
     /** Whether reservations alone decide which late messages a consumer skips. */
     private boolean passesRuns(Consumer consumer) {
-        return consumer.selector() == null
-                && consumer.mode() != Mode.EXCLUSIVE
-                && !delivery.mayHaveGroups()
-                && !delivery.awaitsClients();
+        return consumer.mode() != Mode.EXCLUSIVE && !delivery.mayHaveGroups() && !delivery.awaitsClients();
     }
 
     /** Reads the candidate into {@link #message}; null if it is there, otherwise how the step ends. */
@@ -330,7 +328,9 @@ final class DispatchStep {
                 && timers.isLateFor(consumer, lane, sequence, group != Groups.NONE)
                 && holdings.isFree(group)) {
             if (group == Groups.NONE && reservedRuns != null && reservedRuns.contains(lane, sequence)) {
-                consumer.skipped(lane, sequence);
+                if (!passesRuns(consumer) || !reservedRuns.pass(consumer, lane, sequence)) {
+                    consumer.skipped(lane, sequence);
+                }
                 return Step.LOOKED;
             }
             otherSelectors += delivery.consumers().all().size() / RESERVATIONS_PER_SELECTOR;
@@ -339,9 +339,9 @@ final class DispatchStep {
                 reserverUndecided = verdict == Verdict.UNDECIDED;
                 return verdict != Verdict.NO_MATCH;
             });
-            if (reserver != null && reserver.selector() == null && group == Groups.NONE && !delivery.awaitsClients()) {
+            if (reserver != null && !reserverUndecided && group == Groups.NONE && !delivery.awaitsClients()) {
                 reservedRuns = reservedRuns == null ? new ReservedRuns() : reservedRuns;
-                reservedRuns.find(delivery.consumers().all(), progress, lane, sequence);
+                reservedRuns.find(delivery.consumers().all(), reserver, progress, lane, sequence);
             }
         }
         if (reserverUndecided) {

@@ -17,16 +17,22 @@ final class ReservedRuns {
 
     private final LaneRangeSet runs = new LaneRangeSet();
 
-    /** Records the run that begins at a sequence. Reservations that depend on a selector or on protocol version 1 end it. */
-    void find(List<Consumer> consumers, LaneProgress progress, int lane, long first) {
+    /** Records the run that begins with a message that was found to be left to a consumer. */
+    void find(List<Consumer> consumers, Consumer reserver, LaneProgress progress, int lane, long first) {
+        if (reserver.selector() != null && !reserver.order.hasReturned(lane, first)) {
+            if (reserver.order.reserves(lane, first)) { // its selector may reject the next one
+                runs.add(new LaneRange(lane, first, Math.max(first, progress.nextAvailable(first + 1) - 1)));
+            }
+            return;
+        }
         LaneRange slice = new LaneRange(lane, first, first + SLICE - 1);
         BitSet reserved = new BitSet();
         for (Consumer each : consumers) {
-            if (each.isCurrent()
-                    && each.selector() == null
-                    && WireFeature.MARKED_RELEASES.isIn(each.link().protocolVersion())) {
+            if (each.isCurrent() && WireFeature.MARKED_RELEASES.isIn(each.link().protocolVersion())) {
+
                 each.order.forEachReserved(
                         slice,
+                        each.selector() != null,
                         range -> reserved.set(
                                 (int) (range.firstSequence() - first), (int) (range.lastSequence() - first) + 1));
             }
