@@ -275,14 +275,10 @@ public final class PartitionEngine {
         journal.setNow(wallClockMs);
         AttachedClient client = clients.find(instance);
         if (client != null && failure == null) {
-            deferred.serve(client, true, turns::execute);
-            Runnable disconnect = () -> {
+            deferred.endLink(client, orderly || state.mirrors().isFenced(), turns::execute, () -> {
                 parts.deliveries.receipts.settleAll();
                 clients.onDisconnected(client, orderly);
-            };
-            if (orderly || state.mirrors().isFenced() || !deferred.outliveLink(client, disconnect)) {
-                disconnect.run();
-            }
+            });
         }
     }
 

@@ -231,6 +231,21 @@ class DiskFullTest {
     }
 
     @Test
+    void theAcknowledgmentOfAnExitedClientWaitsForSpace() {
+        int confirmed = fill();
+        client.consume(CONSUMER, queue, 10);
+        useUpTheReserve();
+        client.tell(client.acknowledgment(CONSUMER, 0, client.takeDeliveries()));
+
+        partition.disconnect(client, false);
+        partition.advance(2 * partition.config.graceMs());
+        freeSpace();
+        partition.advance(1_000);
+
+        assertThat(partition.depth(queue)).isEqualTo(confirmed - 10);
+    }
+
+    @Test
     void aRestartWithoutAnySpaceWaitsForSomeAndLosesNothing() {
         int confirmed = fill();
         useUpTheReserve();

@@ -3,6 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.log.LogConfig;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.ArrayList;
@@ -81,6 +82,29 @@ class HeldBackTest {
         assertThat(successor.takeTexts())
                 .containsExactlyInAnyOrder("held", "later", "non-persistent")
                 .containsSubsequence("held", "later");
+    }
+
+    @Test
+    void onlyAClientWithTheSameIdAttachesAfterAnExitedClientsCommands() {
+        TestClient exited = new TestClient(partition, "shop", true);
+        exited.attach();
+        exited.consume(1, queue, 1);
+        long sender = exited.producer(1);
+        partition.holdsMaintenance = true;
+        new LargeBody(1, 60).chunks(exited.producer(2), 1, true).forEach(exited::tell);
+        exited.tell(
+                exited.draft(sender, queue, "non-persistent").persistent(false).frame());
+        partition.disconnect(exited, false);
+
+        TestClient successor = new TestClient(partition, "shop", true);
+        partition.connect(successor).tell(new ClientFrame.Attach(1, successor.nextRequest()));
+        TestClient other = TestClient.attached(partition);
+        other.consume(1, other.open(new DestinationName(DestinationName.Kind.QUEUE, "other")), 1);
+
+        assertThat(successor.received).isEmpty();
+        partition.releaseMaintenance();
+        partition.advance(2_000);
+        assertThat(successor.all(ServerFrame.Attached.class)).hasSize(1);
     }
 
     @Test

@@ -86,6 +86,22 @@ class WaitingSendsTest {
     }
 
     @Test
+    void aLostClientsLineTakesTurns() {
+        long producer = sendUntilOneWaits(OTHER_SESSION);
+        int count = 5_000;
+        for (int i = 0; i < count; i++) {
+            bulk.tell(bulk.message(producer, queue, "small"));
+        }
+        long before = partition.engine.journal.appendedRecords();
+
+        partition.engine.onDisconnected(bulk.id, false, partition.nowMs);
+
+        assertThat(partition.engine.journal.appendedRecords() - before).isLessThan(count / 2);
+        partition.releaseMaintenance();
+        assertThat(partition.depth(queue)).isEqualTo(sent + count);
+    }
+
+    @Test
     void whatALostClientHasSentIsStoredAndItIsNotPausedWhenItReturns() {
         sendUntilOneWaits(OTHER_SESSION);
 

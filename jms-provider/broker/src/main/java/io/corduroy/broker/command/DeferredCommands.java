@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,10 +128,7 @@ public final class DeferredCommands {
         if (!client.work.isIdle() || journal.isWaitingForSpace() || journal.space.isClaimed()) {
             return false;
         } else if (producerOf(command) == 0 && !(command instanceof ClientFrame.Append)) {
-            // A restarted application must find its predecessor disconnected.
-            return urgent
-                    || !(command instanceof ClientFrame.Attach)
-                    || lines.values().stream().noneMatch(line -> line.lost);
+            return urgent || !awaitsPredecessor(client, command);
         }
         return !isBusy()
                 && (urgent
@@ -138,6 +136,23 @@ public final class DeferredCommands {
                                 && (rationed == null
                                         || rationed.merge(client, CommandSizes.heapBytes(command), Long::sum)
                                                 <= TURN_BYTES)));
+    }
+
+    /** A restarted application must find its predecessor disconnected before it takes over the client ID or the messages. */
+    private boolean awaitsPredecessor(AttachedClient client, Command command) {
+        if (command instanceof ClientFrame.OpenConsumer open && open.mode() != ClientFrame.OpenConsumer.Mode.BROWSE) {
+            return lostClients()
+                    .flatMap(lost -> lost.consumers.select(any -> true).stream())
+                    .map(Consumer::destination)
+                    .anyMatch(destination -> destination != null && destination.id() == open.destinationId());
+        }
+        return command instanceof ClientFrame.Attach
+                && !client.info.clientId().isEmpty()
+                && lostClients().anyMatch(lost -> lost.info.clientId().equals(client.info.clientId()));
+    }
+
+    private Stream<AttachedClient> lostClients() {
+        return lines.entrySet().stream().filter(each -> each.getValue().lost).map(Map.Entry::getKey);
     }
 
     private static long producerOf(Command command) {
@@ -177,16 +192,16 @@ public final class DeferredCommands {
     /**
      * Gives one client a turn, and returns whether another round is due.
      *
-     * @param urgent whether its link or the partition is ending, so that only a lack of space ends the turn
+     * @param urgent whether its link or the partition is ending, so that its sends wait only for space
      */
-    public boolean serve(AttachedClient client, boolean urgent, BiConsumer<AttachedClient, Command> executor) {
+    private boolean serve(AttachedClient client, boolean urgent, BiConsumer<AttachedClient, Command> executor) {
         Line line = lines.get(client);
         if (line == null) {
             return false;
         }
         long before = line.bytes;
         while (line.link.isOpen() && !line.commands.isEmpty()) {
-            boolean usedUp = !urgent && !line.lost && before - line.bytes >= TURN_BYTES;
+            boolean usedUp = before - line.bytes >= TURN_BYTES;
             if (usedUp || !admits(client, line.commands.element(), urgent || line.lost)) {
                 if (line.bytes < before) {
                     lines.remove(client);
@@ -205,14 +220,21 @@ public final class DeferredCommands {
     }
 
     /**
-     * Lets a lost link's commands go on waiting for a busy log, if the application takes one of them for done. Returns whether they do.
+     * Ends a client's link. Its commands keep taking turns. They wait for space only if the application takes one of them for done.
      *
+     * @param atOnce whether to run those that can run within this call, and to drop the rest
      * @param disconnect runs after them, unless the client has reconnected or was detached
      */
-    public boolean outliveLink(AttachedClient client, Runnable disconnect) {
+    public void endLink(
+            AttachedClient client, boolean atOnce, BiConsumer<AttachedClient, Command> executor, Runnable disconnect) {
+        boolean more;
+        do {
+            more = serve(client, true, executor);
+        } while (more && atOnce);
         Line line = lines.get(client);
-        if (line == null || !isBusy() || line.commands.stream().noneMatch(DeferredCommands::isTakenForDone)) {
-            return false;
+        if (line == null || atOnce || (!more && line.commands.stream().noneMatch(DeferredCommands::isTakenForDone))) {
+            disconnect.run();
+            return;
         }
         line.lost = true;
         line.whenEmpty.add(() -> {
@@ -220,7 +242,6 @@ public final class DeferredCommands {
                 disconnect.run();
             }
         });
-        return true;
     }
 
     private static boolean isTakenForDone(Command command) {
