@@ -28,9 +28,6 @@ final class Credit {
     static final int MAX_IN_TRANSIT = 1_024;
     static final int MAX_IN_TRANSIT_BYTES = 1 << 20;
 
-    /** Less, because a browser's messages must be kept even if the room has gone when they arrive. */
-    static final int MAX_BROWSED_IN_TRANSIT_BYTES = 64 << 10;
-
     /** How much of other queue partitions' messages may arrive before those of a rolled-back branch. */
     private static final int MAX_BYTES_BEFORE_LOST = 4 * MAX_IN_TRANSIT_BYTES;
 
@@ -128,8 +125,6 @@ final class Credit {
             return false;
         } else if (!host.socket.isOpen() || host.closing || receiver.isClosed()) {
             unsent.add(delivery.range());
-        } else if (browses && !memory.keepsBrowsed(delivery)) {
-            refuseBrowser();
         } else if (!browses && !memory.keeps(delivery, receiver.inBranches.lostCount() > 0)) {
             drain.onChange();
             taken += delivery.readByOffset() ? 1 : 0; // for others, the release frees the place
@@ -141,14 +136,6 @@ final class Credit {
         }
         wake();
         return true;
-    }
-
-    /** A browser would not get a message again. Those of this node's partitions have waited for room. */
-    private void refuseBrowser() {
-        String reason =
-                "the memory for unsent messages is used up; browse with fewer clients, or give the server more heap";
-        host.gateway.refusals.refused(host.socket.peer(), ErrorCode.RESOURCE_EXHAUSTED, reason);
-        host.socket.close(reason);
     }
 
     List<LaneRange> recall(Predicate<Delivery> which) {
@@ -188,12 +175,13 @@ final class Credit {
                 && memory.trackable() > 0) {
             ready = !returns.arePending() && (returnFirstIfExpired() || passFirst(from));
         }
-        long room = browses ? memory.roomToBrowse() : memory.room();
+        long room = memory.room();
         boolean asks = demand(room);
         settlement.reportOldest();
         boolean exhausted = browsed && prefetch.size() == 0;
         if (exhausted && !reportedBrowsed) {
             reportedBrowsed = true;
+            memory.endBrowsing();
             listener.onBrowsed();
         }
         if (drain.isRequested() && credit > 0 && room == 0 && !browses) { // the client may settle only after the drain
@@ -311,6 +299,7 @@ final class Credit {
 
     /** Gives up the messages that were not passed on. */
     List<LaneRange> takeUnsent() {
+        memory.endBrowsing();
         unsent.addAll(prefetch.remove(each -> true));
         unsent.addAll(oversized.takeAll());
         List<LaneRange> all = unsent.toList();

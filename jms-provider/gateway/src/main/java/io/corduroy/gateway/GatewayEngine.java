@@ -65,6 +65,9 @@ final class GatewayEngine extends EngineHost {
     /** The messages that its receivers have passed on and that are not settled. */
     int unsettledCount;
 
+    /** The size of the announced messages that are on their way to its browsers. */
+    long lentBytes;
+
     /** Whether the client gets no more messages or errors. */
     boolean closing;
 
@@ -193,6 +196,17 @@ final class GatewayEngine extends EngineHost {
     public long bufferedBytes(int consumerId) {
         Receiver receiver = receivers.get(consumerId);
         return receiver == null ? 0 : receiver.prefetch.bytes();
+    }
+
+    @Override
+    public boolean reserveBrowsed(int consumerId, int bytes) {
+        Receiver receiver = receivers.get(consumerId);
+        return receiver != null && !receiver.isClosed() && receiver.credit.memory.lend(bytes);
+    }
+
+    @Override
+    public void releaseBrowsed(int consumerId, int bytes) {
+        tell(consumerId, receiver -> receiver.credit.memory.endLoan(bytes));
     }
 
     @Override

@@ -150,8 +150,8 @@ public final class Receiver {
                         target.selector(),
                         mode,
                         Credit.MAX_IN_TRANSIT,
-                        browses ? Credit.MAX_BROWSED_IN_TRANSIT_BYTES : Credit.MAX_IN_TRANSIT_BYTES,
-                        (browses ? options.withBrowsesHeld() : options.withKeepsCopies()).map()),
+                        browses && !closed && !host.ended ? credit.memory.beginBrowsing() : Credit.MAX_IN_TRANSIT_BYTES,
+                        (browses ? options.withBrowsesHeld().withStrictByteLimit() : options.withKeepsCopies()).map()),
                 completion.after(open -> {
                     source = target.name();
                     completion.onDone(open);

@@ -12,8 +12,7 @@ final class ReceiverMemory {
     /** How long a receiver waits for the room that a message lacked. Each further attempt may move a message in vain. */
     private static final int NEEDED_MS = 5_000;
 
-    /** How far the messages of browsers may take the node beyond its budget. */
-    private static final int MOST_OVERDRAFT_PERCENT = 50;
+    private static final int BROWSE_AHEAD_BYTES = 64 << 10;
 
     private final GatewayEngine host;
     private final Settlement settlement;
@@ -23,6 +22,10 @@ final class ReceiverMemory {
     /** The room that was missing when a message was sent back. */
     private long neededBytes;
 
+    /** What a browser has reserved for reading ahead, and for announced messages. */
+    private int aheadBytes;
+
+    private int lentBytes;
     private int latestBytes = BufferBudget.FREE_BYTES;
     private boolean retries;
     private boolean forgets;
@@ -125,21 +128,39 @@ final class ReceiverMemory {
         }
     }
 
-    /** A browser's messages cannot be sent back, so it stops asking for them well before {@link #keepsBrowsed} refuses one. */
-    long roomToBrowse() {
-        boolean waits = isOverdrawnBy(latestBytes > BufferBudget.FREE_BYTES ? 0 : MOST_OVERDRAFT_PERCENT / 2)
-                && !host.socket.dispatchRoom().admits(BufferBudget.FREE_BYTES + 1L); // a refusal wakes it later
-        return waits ? 0 : room();
-    }
-
-    /** Whether a browser's message may wait here. */
-    boolean keepsBrowsed(Delivery delivery) {
-        latestBytes = Math.max(delivery.sizeBytes(), BufferBudget.FREE_BYTES);
-        return host.socket.dispatchRoom().fits(delivery.sizeBytes()) || !isOverdrawnBy(MOST_OVERDRAFT_PERCENT);
-    }
-
-    private boolean isOverdrawnBy(int percent) {
+    /**
+     * Returns a browser's prefetch bytes. Its messages cannot be sent back, so their room is reserved first. The leader announces each
+     * message beyond these bytes, and keeps it until {@link #lend} succeeds.
+     */
+    int beginBrowsing() {
         BufferBudget buffers = host.gateway.context.buffers();
-        return buffers.isOutputExhausted() && buffers.usedBytes() > buffers.outputLimitBytes() / 100 * (100 + percent);
+        if (aheadBytes == 0 && buffers.usedBytes() < buffers.outputLimitBytes() / 4) {
+            aheadBytes = BROWSE_AHEAD_BYTES;
+            buffers.chargeOutput(aheadBytes);
+        }
+        return Math.max(1, aheadBytes);
+    }
+
+    /** After a refusal, the receiver is woken later. */
+    boolean lend(int bytes) {
+        boolean admitted = host.socket.dispatchRoom().admits(host.lentBytes + bytes);
+        countLoan(admitted ? bytes : 0);
+        return admitted;
+    }
+
+    void endLoan(int bytes) {
+        countLoan(-Math.min(bytes, lentBytes));
+    }
+
+    private void countLoan(int change) {
+        lentBytes += change;
+        host.lentBytes += change;
+        host.gateway.context.buffers().chargeOutput(change);
+    }
+
+    void endBrowsing() {
+        endLoan(lentBytes);
+        host.gateway.context.buffers().chargeOutput(-aheadBytes);
+        aheadBytes = 0;
     }
 }

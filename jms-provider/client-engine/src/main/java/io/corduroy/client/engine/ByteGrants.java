@@ -58,7 +58,9 @@ record ByteGrants(PendingRequests requests, EngineOutbox outbox, IntConsumer onL
                     .filter(each -> !each.watch.isYielding())
                     .findFirst()
                     .orElse(null);
-            if (next == null || !next.bytes.hasRoom(used(next, next.bytes.needed()))) {
+            if (next == null
+                    || !next.bytes.hasRoom(used(next, next.bytes.needed()))
+                    || (next.isBrowser() && !outbox.reserveBrowsed(next.id(), next.bytes.needed()))) {
                 return;
             }
             window.borrowers.remove(next);
@@ -71,6 +73,9 @@ record ByteGrants(PendingRequests requests, EngineOutbox outbox, IntConsumer onL
         share.window.exchanges++;
         share.window.debtors.add(share);
         Runnable end = () -> {
+            if (share.isBrowser()) {
+                outbox.releaseBrowsed(share.id(), bytes);
+            }
             share.bytes.onLoanEnded();
             share.window.debtors.remove(share);
             onLoanEnded.accept(share.id());
@@ -102,6 +107,9 @@ record ByteGrants(PendingRequests requests, EngineOutbox outbox, IntConsumer onL
     /** Whether the buffer is empty although a message was too large for a drain that began at this count of exchanges. */
     boolean mayHaveMore(List<ConsumerState> shares, long exchanges) {
         ConsumerState any = shares.get(0);
+        if (any.isBrowser() && !any.window.borrowers.isEmpty() && any.window.debtors.isEmpty()) {
+            return false; // it waits for memory, so another drain would bring nothing
+        }
         return (any.window.exchanges != exchanges
                         || shares.stream().anyMatch(share -> share.bytes.isAwaited() && isReachable(share)))
                 && any.window.room() > 0

@@ -81,6 +81,14 @@ public interface EngineOutbox {
         return 0;
     }
 
+    /** Reserves memory for a message that a leader has announced to a browser. After a refusal, the browser's next demand asks again. */
+    default boolean reserveBrowsed(int consumerId, int bytes) {
+        return true;
+    }
+
+    /** Ends such a reservation: the message has arrived, or will not come. */
+    default void releaseBrowsed(int consumerId, int bytes) {}
+
     /** A browser has received all messages. */
     void onBrowsed(int consumerId);
 

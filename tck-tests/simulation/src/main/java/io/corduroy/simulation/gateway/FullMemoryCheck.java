@@ -29,14 +29,16 @@ record FullMemoryCheck(OverloadWorkload run) {
             for (Reader browser : browsers) {
                 browser.setReading(false);
                 browser.open("browser:true");
-                pass(1);
             }
-            browsers.subList(1, BROWSERS - 1).forEach(Wire::reset); // the tiny budget cannot serve all at once
-            pass(1);
+            pass(2);
+            run.require(
+                    run.process.buffers().usedBytes() < run.process.heapBytes() / 3 + OverloadWorkload.LARGE_BYTES,
+                    "browsers get messages without room");
         });
-        for (Reader browser : List.of(browsers.get(0), browsers.get(BROWSERS - 1))) {
-            browser.setReading(true);
-            pass(1);
+        pass(1);
+        browsers.forEach(browser -> browser.setReading(true));
+        pass(10);
+        for (Reader browser : browsers) {
             run.require(browser.count == LARGE_MESSAGES, browser.name + " misses messages");
             browser.reset();
         }
