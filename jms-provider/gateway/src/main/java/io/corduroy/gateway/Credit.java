@@ -66,7 +66,7 @@ final class Credit {
         prefetch = receiver.prefetch;
         settlement = receiver.settlement;
         oversized = new OversizedMessages(host, returns, settlement);
-        memory = new ReceiverMemory(host, settlement, prefetch, this::wake);
+        memory = new ReceiverMemory(host, receiver.share, prefetch, this::wake);
     }
 
     void set(long messages) {
@@ -150,6 +150,11 @@ final class Credit {
         wake();
     }
 
+    /** Whether the client would take a message, and none is here. */
+    boolean awaitsBroker() {
+        return credit > 0 && prefetch.size() == 0 && host.socket.isWritable();
+    }
+
     void wake() {
         if (!awake) {
             awake = true;
@@ -172,11 +177,14 @@ final class Credit {
                 && credit > 0
                 && prefetch.size() > 0
                 && host.socket.isWritable()
-                && memory.trackable() > 0) {
+                && receiver.share.room() > 0) {
             ready = !returns.arePending() && (returnFirstIfExpired() || passFirst(from));
         }
         long room = memory.room();
         boolean asks = demand(room);
+        if (room == 0 && credit > 0) {
+            receiver.share.onStarved();
+        }
         settlement.reportOldest();
         boolean exhausted = browsed && prefetch.size() == 0;
         if (exhausted && !reportedBrowsed) {

@@ -38,7 +38,8 @@ public final class Gateway {
             Account unread,
             Account logins,
             Account handles,
-            Account deliveries) {
+            Account deliveries,
+            DeliveryReserve reserve) {
         Memory(Heap heap, BufferBudget buffers, MemoryPool pool) {
             this(
                     new Upload.Pool(pool.open(heap.bytes(Share.GATEWAY_UPLOADS)), buffers),
@@ -46,7 +47,8 @@ public final class Gateway {
                     pool.open(heap.bytes(Share.GATEWAY_UNREAD)),
                     pool.open(heap.bytes(Share.GATEWAY_LOGINS)),
                     pool.open(heap.bytes(Share.GATEWAY_HANDLES)),
-                    pool.open(heap.bytes(Share.GATEWAY_HANDLES)));
+                    pool.open(heap.bytes(Share.GATEWAY_HANDLES)),
+                    new DeliveryReserve(heap.bytes(Share.GATEWAY_HANDLES) / HANDLE_BYTES));
         }
     }
 
@@ -166,6 +168,10 @@ public final class Gateway {
      */
     public long deliveryShare() {
         return Math.max(GUARANTEED_DELIVERIES, 2 * maxHandles - usedHandles());
+    }
+
+    DeliveryReserve reserve() {
+        return memory.reserve;
     }
 
     void addDeliveryHandles(long count) {

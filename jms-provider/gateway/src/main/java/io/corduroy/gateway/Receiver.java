@@ -48,7 +48,11 @@ public final class Receiver {
     final boolean browses;
     final Prefetch prefetch;
     final Settlement settlement;
+    final DeliveryShare share;
     final Credit credit;
+
+    /** Equal for the receivers that compete with each other. */
+    Object sourceKey = this;
 
     /** Null until the receiver is open. */
     @Nullable
@@ -78,6 +82,7 @@ public final class Receiver {
         this.prefetch = new Prefetch(host, this::wake);
         Returns returns = new Returns(host, this, prefetch);
         this.settlement = new Settlement(host, this, returns);
+        this.share = new DeliveryShare(host, this);
         this.credit = new Credit(host, this, returns, listener);
         host.addHandles(HANDLES);
     }
@@ -140,6 +145,7 @@ public final class Receiver {
                 ? Mode.BROWSE
                 : target.exclusive() && target.name().kind().isQueue() ? Mode.EXCLUSIVE : Mode.SHARED;
         competes = !browses && target.subscription().kind().isShared();
+        sourceKey = competes ? List.of(target.name(), target.subscription()) : this;
         ConsumerOptions options = new ConsumerOptions(target.streamOptions());
         host.engine.openConsumer(
                 new ConsumerSpec(
@@ -193,7 +199,7 @@ public final class Receiver {
      * @param prompted whether it acknowledges when another message arrives after a pause
      */
     public void expectLateAcknowledgments(int batch, boolean prompted) {
-        credit.memory.expectLateAcknowledgments(batch, prompted);
+        share.expectLateAcknowledgments(batch, prompted);
     }
 
     void wake() {
@@ -260,6 +266,7 @@ public final class Receiver {
             return;
         }
         closed = true;
+        share.repay();
         host.addHandles(-HANDLES);
         List<LaneRange> settled = settlement.take(seen.stream()
                 .filter(each -> !each.counted || outcome != Outcome.RETURNED)
@@ -306,6 +313,7 @@ public final class Receiver {
     /** The connection has ended. */
     void discard() {
         closed = true;
+        share.repay();
         settlement.select(each -> true).forEach(settlement::forget);
     }
 }

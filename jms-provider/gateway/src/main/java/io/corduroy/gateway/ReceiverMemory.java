@@ -6,16 +6,13 @@ import io.corduroy.transport.DispatchRoom;
 
 /** Decides whether the node has memory to keep a receiver's next message, and to track it until it is settled. */
 final class ReceiverMemory {
-    /** Other receivers may free memory. It exceeds the 300 ms after which a lazy client of Classic acknowledges. */
-    private static final int RETRY_MS = 1_000;
-
     /** How long a receiver waits for the room that a message lacked. Each further attempt may move a message in vain. */
     private static final int NEEDED_MS = 5_000;
 
     private static final int BROWSE_AHEAD_BYTES = 64 << 10;
 
     private final GatewayEngine host;
-    private final Settlement settlement;
+    private final DeliveryShare share;
     private final Prefetch prefetch;
     private final Runnable onRetry;
 
@@ -27,42 +24,13 @@ final class ReceiverMemory {
 
     private int lentBytes;
     private int latestBytes = BufferBudget.FREE_BYTES;
-    private boolean retries;
     private boolean forgets;
-    private int batchCount;
-    private boolean needsPrompt;
 
-    /** It may hold so many messages for as long as the count of settled ones is {@link #promptedAt}. */
-    private int promptLimit;
-
-    private long promptedAt = -1;
-
-    /** The retries since the first prompt at that count, including its own. */
-    private long quietRetries;
-
-    ReceiverMemory(GatewayEngine host, Settlement settlement, Prefetch prefetch, Runnable onRetry) {
+    ReceiverMemory(GatewayEngine host, DeliveryShare share, Prefetch prefetch, Runnable onRetry) {
         this.host = host;
-        this.settlement = settlement;
+        this.share = share;
         this.prefetch = prefetch;
         this.onRetry = onRetry;
-    }
-
-    void expectLateAcknowledgments(int batch, boolean prompted) {
-        batchCount = batch;
-        needsPrompt = prompted;
-    }
-
-    /** How many more messages may be passed on. Each one also lowers the share by one. If none, the receiver is woken later. */
-    long trackable() {
-        int held = settlement.heldCount();
-        long least = Math.max(
-                promptedAt == settlement.settledCount() ? promptLimit : 0,
-                held < batchCount && !host.gateway.isOverfull() ? batchCount : 0);
-        long count = Math.max(0, Math.max(least - held, (host.gateway.deliveryShare() - held + 1) / 2));
-        if (count == 0 && !retries) {
-            retryLater();
-        }
-        return count;
     }
 
     /** How many messages may be asked for. If none, the receiver is woken later. */
@@ -72,29 +40,12 @@ final class ReceiverMemory {
             return 0;
         }
         neededBytes = 0;
-        long count = trackable();
+        long count = share.room();
         return output.isScarce() ? Math.min(count, Math.max(1, BufferBudget.FREE_BYTES / latestBytes)) : count;
     }
 
     boolean awaitsBytes() {
         return neededBytes > 0;
-    }
-
-    private void retryLater() {
-        retries = true;
-        long settled = settlement.settledCount();
-        host.schedule(RETRY_MS, () -> {
-            retries = false;
-            if (needsPrompt && settled == settlement.settledCount()) {
-                quietRetries = settled == promptedAt ? quietRetries + 1 : 1;
-                promptedAt = settled;
-                // The client's timeout is unknown. Doubling the wait reaches any with few messages.
-                if (Long.bitCount(quietRetries) == 1) {
-                    promptLimit = settlement.heldCount() + 1;
-                }
-            }
-            onRetry.run();
-        });
     }
 
     /**
@@ -113,7 +64,7 @@ final class ReceiverMemory {
         }
         return prefetch.bytes() <= BufferBudget.FREE_BYTES
                 || awaitsCopies
-                || (trackable() > 0 && (host.socket.isWritable() || !output.isScarce()));
+                || (share.room() > 0 && (host.socket.isWritable() || !output.isScarce()));
     }
 
     /** The next message may be smaller by then: a competitor can take this one, or another can overtake it. */

@@ -1,6 +1,7 @@
 package io.corduroy.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.corduroy.harness.AmqpClient;
 import io.corduroy.harness.Await;
@@ -8,6 +9,7 @@ import io.corduroy.harness.StompClient;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
+import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 import org.apache.qpid.protonj2.types.transport.SenderSettleMode;
@@ -117,7 +120,7 @@ class ScarceMemoryTest {
     @Test
     void listenersBeyondTheMemoryForTrackingGetLessAndLazyOnesGoOn() throws Exception {
         try (JobServer server = new JobServer(HEAP_MIB)) {
-            server.fill("jobs", 40_000, 1);
+            server.fill("jobs", 50_000, 1);
             List<JMSException> failures = new CopyOnWriteArrayList<>();
             Connection hoarder = server.classic("");
             hoarder.setExceptionListener(failures::add);
@@ -148,8 +151,45 @@ class ScarceMemoryTest {
             Session late = lazier.createSession();
             server.fill("third", 15, 1);
             assertReceives(late.createConsumer(late.createQueue("third")), 15);
+            server.fill("fourth", 2_000, 1);
+            Session collecting = lazier.createSession(Session.CLIENT_ACKNOWLEDGE);
+            MessageConsumer collector = collecting.createConsumer(collecting.createQueue("fourth"));
+            for (int job = 1; job <= 2_000; job++) {
+                Message message = collector.receive(WAIT_MS);
+                assertThat(message).as("job " + job + " in batches of 400").isNotNull();
+                if (job % 400 == 0) {
+                    message.acknowledge();
+                }
+            }
+
             assertThat(failures).isEmpty();
-            assertThat(server.stat("jobs", "in-flight")).isLessThan(40_000);
+            assertThat(server.stat("jobs", "in-flight")).isLessThan(42_000); // the limit, and half of the reserve;
+            server.stage.passed();
+        }
+    }
+
+    /** With equal shares, none of them would ever complete a batch. */
+    @Tag("full")
+    @Test
+    void listenersWhoseBatchesExceedTheMemoryTakeTurns() throws Exception {
+        try (JobServer server = new JobServer(HEAP_MIB)) {
+            Connection connection = server.classic("");
+            connection.start();
+            for (int i = 0; i < 100; i++) {
+                Session session = connection.createSession(Session.SESSION_TRANSACTED);
+                AtomicInteger count = new AtomicInteger();
+                session.createConsumer(session.createQueue("jobs")).setMessageListener(job -> {
+                    if (count.incrementAndGet() % 900 == 0) {
+                        assertThatCode(session::commit).doesNotThrowAnyException();
+                    }
+                });
+            }
+
+            server.fill("jobs", 100_000, 1);
+
+            Await.until(
+                    "every job is dispatched",
+                    () -> server.stat("jobs", "messages") == server.stat("jobs", "in-flight"));
             server.stage.passed();
         }
     }

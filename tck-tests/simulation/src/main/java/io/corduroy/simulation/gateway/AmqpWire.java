@@ -50,8 +50,9 @@ final class AmqpWire extends Wire<ByteBuffer> {
 
     @Override
     void consume(String queue) {
-        drains = worker().chance.oneIn(3);
-        window = drains ? Integer.MAX_VALUE : worker().chance.pick(List.of(2, 10_000, 10_000));
+        boolean batches = worker().batchSize > 1; // this client renews its window and drains only when it settles
+        drains = !batches && worker().chance.oneIn(3);
+        window = drains || batches ? Integer.MAX_VALUE : worker().chance.pick(List.of(2, 10_000, 10_000));
         write(ByteBuffer.allocate(Long.BYTES).putLong(0, PROTOCOL_HEADER));
         send(new Open().setContainerId(name));
         send(new Begin().setNextOutgoingId(0).setIncomingWindow(window).setOutgoingWindow(1));

@@ -85,7 +85,13 @@ public final class OverloadWorkload {
         world.run(world.nowUs() + WORK_US + SECOND_US);
         ending = true;
         world.run(world.nowUs() + 60 * SECOND_US);
-        judgeJobs();
+        // A worker that was slow, and acknowledges in batches, waits for up to a minute for each loan.
+        for (int before = -1; firstMissingJob() < jobCount && done.cardinality() > before; ) {
+            before = done.cardinality();
+            world.run(world.nowUs() + 65 * SECOND_US);
+        }
+        require(firstMissingJob() >= jobCount, "job " + firstMissingJob() + " is lost or stuck");
+        hasCrashes = true;
         workers.forEach(SlowWorker::leave);
         senders.forEach(Wire::reset);
         new FullMemoryCheck(this).check();
@@ -148,10 +154,12 @@ public final class OverloadWorkload {
         done.set(job);
     }
 
-    private void judgeJobs() {
-        for (int job = done.nextClearBit(0); job < jobCount; job = done.nextClearBit(job + 1)) {
+    private int firstMissingJob() {
+        for (int job = done.nextClearBit(0); ; job = done.nextClearBit(job + 1)) {
             SlowWorker holder = holders.get(job);
-            require(holder != null && holder.hasCrashed() && !holder.acknowledges, "job " + job + " is lost or stuck");
+            if (holder == null || !holder.hasCrashed() || holder.acknowledges) {
+                return job;
+            }
         }
     }
 }

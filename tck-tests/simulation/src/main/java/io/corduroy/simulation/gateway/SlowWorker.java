@@ -2,10 +2,13 @@ package io.corduroy.simulation.gateway;
 
 import io.corduroy.simulation.world.Chance;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 
 /** An application that takes jobs one at a time. It may leave its socket unread meanwhile, as single-threaded clients do. */
 final class SlowWorker {
+    private static final int BATCH_SIZE = 30;
+
     private record Job(int number, Runnable acknowledgment) {}
 
     final Chance chance;
@@ -19,6 +22,11 @@ final class SlowWorker {
     private final long mostWorkUs;
     private final ArrayDeque<Job> buffer = new ArrayDeque<>();
     private final int[] lastBySender = new int[OverloadWorkload.SENDERS];
+    private final List<Runnable> batch = new ArrayList<>();
+
+    /** How many jobs it acknowledges together. It can exceed the worker's share of the memory. */
+    final int batchSize;
+
     private boolean crashed;
 
     @SuppressWarnings("this-escape") // the wire only keeps it
@@ -31,6 +39,7 @@ final class SlowWorker {
         mostWorkUs = mayBeSlow ? chance.pick(List.of(1_000L, 300_000L, 3_000_000L, 30_000_000L)) : 0;
         int protocol = chance.between(0, 2);
         acknowledges = protocol == 0 || !chance.oneIn(3);
+        batchSize = acknowledges && prefetch >= 100 && chance.oneIn(3) ? BATCH_SIZE : 1;
         wire = protocol == 0
                 ? new ClassicWire(run, name)
                 : protocol == 1 ? new StompWire(run, name) : new AmqpWire(run, name);
@@ -65,7 +74,11 @@ final class SlowWorker {
             Job job = buffer.remove();
             run.onDone(job.number);
             run.stage.totals.count("jobs over " + wire.getClass().getSimpleName());
-            job.acknowledgment.run();
+            batch.add(job.acknowledgment);
+            if (batch.size() == batchSize) {
+                batch.forEach(Runnable::run);
+                batch.clear();
+            }
             if (buffer.isEmpty()) {
                 wire.setReading(true);
             } else {
@@ -86,6 +99,7 @@ final class SlowWorker {
 
     void leave() {
         run.require(crashed || !wire.isOverdue(), name + " still waits for the end of a drain");
+        crashed = true; // an unfinished batch returns
         wire.reset();
     }
 }

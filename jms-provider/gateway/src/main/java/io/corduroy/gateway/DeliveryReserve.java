@@ -1,0 +1,34 @@
+package io.corduroy.gateway;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Room beyond their shares, which a node lends to a few receivers at a time. If it were divided among all, none might get enough to
+ * complete a batch. Any thread.
+ */
+final class DeliveryReserve {
+    private final Map<Object, Long> lentBySource = new HashMap<>();
+    private final long capacity;
+    private long lent;
+
+    DeliveryReserve(long capacity) {
+        this.capacity = capacity;
+    }
+
+    /** Returns for how many messages room is lent, or 0. Half of the reserve is kept for sources that have no loan. */
+    synchronized long borrow(Object source) {
+        long count = Math.min(Credit.MAX_IN_TRANSIT, capacity / 4);
+        if (lent + count > (lentBySource.containsKey(source) ? capacity / 2 : capacity)) {
+            return 0;
+        }
+        lent += count;
+        lentBySource.merge(source, count, Long::sum);
+        return count;
+    }
+
+    synchronized void repay(Object source, long count) {
+        lent -= count;
+        lentBySource.computeIfPresent(source, (key, owed) -> owed == count ? null : owed - count);
+    }
+}
