@@ -9,9 +9,6 @@ import java.util.Set;
 final class Upload {
     static final int STALL_MS = 3_000;
 
-    /** A socket that the server itself has paused gets so many periods. */
-    private static final int PAUSED_PERIODS = 10;
-
     /**
      * An upload grows while it is smaller than what is free, which leaves room for smaller ones. The others queue, and the first
      * goes on beyond the limit, so that they cannot wait for each other. Any thread.
@@ -63,7 +60,6 @@ final class Upload {
     private long grownBytes;
     private long seenRefusals;
     private boolean waited;
-    private int idlePeriods;
 
     Upload(Pool pool) {
         this.pool = pool;
@@ -89,11 +85,11 @@ final class Upload {
 
     /** Whether it has made no progress while others waited. Call every {@link #STALL_MS} while it is charged. */
     boolean blocksOthers(boolean paused) {
-        idlePeriods = waited || grownBytes >= BufferBudget.FREE_BYTES ? 0 : idlePeriods + 1;
+        boolean idle = !paused && !waited && grownBytes < BufferBudget.FREE_BYTES;
         long before = seenRefusals;
         seenRefusals = pool.refusals();
         grownBytes = 0;
-        waited = false;
-        return idlePeriods >= (paused ? PAUSED_PERIODS : 1) && seenRefusals > before;
+        waited = paused; // it may be resumed just before the next call
+        return idle && seenRefusals > before;
     }
 }

@@ -62,6 +62,16 @@ class UploadTest {
     }
 
     @Test
+    void anUploadThatTheServerHasPausedIsNotAtFault() {
+        List<Upload> all = oneLargeAndTwoWaiting();
+
+        for (int period = 0; period <= 20; period++) {
+            assertThat(all.get(1).mayGrow()).isFalse();
+            assertThat(all.get(0).blocksOthers(period < 20)).isFalse();
+        }
+    }
+
+    @Test
     void unconfirmedSendsHoldUpAllButSmallMessages() {
         buffers.chargeInput(LIMIT + 1);
 
