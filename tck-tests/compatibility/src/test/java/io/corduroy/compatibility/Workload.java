@@ -75,18 +75,26 @@ final class Workload {
     }
 
     void check(Build client, String url) throws Exception {
-        if (level >= 2) {
-            new RoutingWorkload(name).check(client, url);
-        }
-        if (level >= 5) {
-            new AdministeredWorkload(name).check(client, url);
-        }
+        commitBranch(client, url);
+        checkMessages(client, url);
+    }
+
+    void commitBranch(Build client, String url) throws Exception {
         try (XAJMSContext context = client.xaClient(url).createXAContext()) {
             Xid branch = new Branch(name);
             assertThat(context.getXAResource().recover(XAResource.TMSTARTRSCAN))
                     .extracting(Xid::getGlobalTransactionId)
                     .contains(branch.getGlobalTransactionId());
             context.getXAResource().commit(branch, false);
+        }
+    }
+
+    void checkMessages(Build client, String url) throws Exception {
+        if (level >= 2) {
+            new RoutingWorkload(name).check(client, url);
+        }
+        if (level >= 5) {
+            new AdministeredWorkload(name).check(client, url);
         }
         try (JMSContext context = client.client(url).createContext()) {
             List<JMSConsumer> consumers = new ArrayList<>();

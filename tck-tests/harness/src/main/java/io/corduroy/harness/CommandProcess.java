@@ -25,9 +25,16 @@ public record CommandProcess(List<String> words, int status, String output, Stri
 
     /** As {@link #run}, with a short text as its standard input. */
     public static CommandProcess feed(String input, String... words) throws IOException, InterruptedException {
+        return runWith(List.of(), input, words);
+    }
+
+    /** As {@link #feed}, with further options for its JVM. */
+    public static CommandProcess runWith(List<String> jvmOptions, String input, String... words)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        command.addAll(jvmOptions);
         command.addAll(ServerClasses.fastest());
         command.add("io.corduroy.cli.Main");
         command.addAll(List.of(words));

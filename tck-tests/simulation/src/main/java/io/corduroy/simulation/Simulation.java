@@ -89,9 +89,8 @@ public final class Simulation implements Run {
         weather = new NodeFaults(world);
     }
 
-    /** Runs to the end, or to the first violation. */
-    @Override
-    public Simulation run() {
+    /** Runs the phase with faults only, and returns the node with the backlogs that it then has. */
+    SimulatedNode runFaults() {
         world.after(0, () -> {
             node.start();
             population.start();
@@ -103,6 +102,13 @@ public final class Simulation implements Run {
             weather.start(node, network, population);
         });
         world.run(troubleUs);
+        return node;
+    }
+
+    /** Runs to the end, or to the first violation. */
+    @Override
+    public Simulation run() {
+        runFaults();
         weather.calmDown();
         node.calmDown();
         population.calmDown();

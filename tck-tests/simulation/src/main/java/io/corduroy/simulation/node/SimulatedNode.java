@@ -176,6 +176,15 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         return diskTrouble;
     }
 
+    /** What a kill would leave now. */
+    public SimulatedDisk copyOfDisk() {
+        return disk.copy(world.seed());
+    }
+
+    public NodeSettings settings() {
+        return settings;
+    }
+
     public boolean isUp() {
         return process != null;
     }

@@ -1,0 +1,57 @@
+package io.corduroy.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.harness.BrokerProcess;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** This build splits what a release has stored on one log, and the release's clients go on. */
+@Timeout(900)
+@Tag("full")
+final class ReleasedSplitTest {
+    private final Build current = Build.current();
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @EnumSource
+    void releasedDataAndClientsWorkAfterASplit(Release release) throws Exception {
+        Build released = release.build();
+        Workload before = new Workload("before", release);
+        try (BrokerProcess server = released.server(directory.resolve("old"), "node.partitions=1")) {
+            server.start();
+            before.write(released, server.url());
+            server.terminate(60_000);
+            assertThat(split().errors()).contains("XA branch", "is prepared");
+            server.start();
+            before.commitBranch(released, server.url());
+            server.kill();
+        }
+
+        split().succeeded();
+
+        try (BrokerProcess server = current.server(directory.resolve("new"))) {
+            server.start();
+            before.checkMessages(released, server.url());
+            Workload after = new Workload("after", Release.FIRST);
+            after.write(released, server.url());
+            after.check(released, server.url());
+        }
+    }
+
+    private Command split() throws Exception {
+        return current.corduroy(
+                "server",
+                "split",
+                "--data=" + directory.resolve("old"),
+                "--to=" + directory.resolve("new"),
+                "--partitions=3",
+                "--allow-gathering");
+    }
+}
