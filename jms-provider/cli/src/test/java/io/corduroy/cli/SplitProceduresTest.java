@@ -69,7 +69,9 @@ class SplitProceduresTest {
         follow("A cluster");
 
         send("after");
-        running.remove(running.keySet().iterator().next()).close(); // the others must have everything
+        Node first = running.values().iterator().next();
+        running.values().remove(first);
+        first.close(); // the others must have everything
         expectAll();
     }
 

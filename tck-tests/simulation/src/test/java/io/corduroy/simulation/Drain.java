@@ -84,7 +84,8 @@ final class Drain {
 
     /** Reads everything that the unsplit state has, then sends one message to each destination and receives those. */
     Drain of(PartitionState before) {
-        pause(12);
+        // A coordinator that starts before the home of a deleted stream asks it again after 30 seconds.
+        pause(before.groups().all().isEmpty() ? 12 : 32);
         List<Destination> lasting = before.destinations()
                 .select(each -> each.name().share() == 0
                         && each.owner() == 0
