@@ -6,11 +6,13 @@ import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;
 import io.corduroy.log.ReadTask;
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.KafkaBatchDecoder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -64,6 +66,11 @@ public interface PartitionShell {
     /** Whether little of this node's disk is free. Every partition then deletes its dead segments without delay. */
     default boolean isSpaceScarce() {
         return false;
+    }
+
+    /** The cells of {@code node.stat} that only the shell can measure. */
+    default Map<AdminColumn, String> busyTimes() {
+        return Map.of();
     }
 
     /** How far a mirror may be behind and still have the log kept for it; 0 while the disk is full. */

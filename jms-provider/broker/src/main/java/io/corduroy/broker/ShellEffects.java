@@ -8,12 +8,14 @@ import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;
 import io.corduroy.log.ReadTask;
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.KafkaBatchDecoder;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Passes a partition's effects to its shell, in the shell's public types. */
@@ -62,6 +64,11 @@ record ShellEffects(int partition, PartitionShell shell) implements Effects {
     @Override
     public boolean isOutOfSpace() {
         return shell.isOutOfSpace();
+    }
+
+    @Override
+    public Map<AdminColumn, String> busyTimes() {
+        return shell.busyTimes();
     }
 
     @Override

@@ -66,6 +66,10 @@ final class AdminCall implements Callable<Integer> {
     }
 
     private int execute(AdminConnection connection, Map<String, String> arguments) throws JMSException {
+        if (verb == AdminVerb.CLUSTER_GROW
+                && !GrowthNotice.announce(connection, new AdminRequest(verb, arguments), spec)) {
+            return ExitCode.OK;
+        }
         RewindPrompt.confirm(connection, new AdminRequest(verb, arguments), spec);
         List<Map<String, String>> rows = new ArrayList<>(connection.administer(verb, arguments));
         if (MovesWatch.isOf(verb)) {

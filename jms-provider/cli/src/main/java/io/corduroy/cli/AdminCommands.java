@@ -59,6 +59,7 @@ final class AdminCommands {
             corduroy cluster drain 2 --undo  # after maintenance
             corduroy cluster move 3 --to 4,2,1
             corduroy cluster join 4  # when its server has been started
+            corduroy cluster grow 6 --dry-run
             corduroy cluster leave 2
             corduroy cluster leave 2 --force  # accept fewer replicas
             corduroy cluster upgrade  # when all servers run the new release
@@ -139,6 +140,9 @@ final class AdminCommands {
         spec.usageMessage().description(verb.description());
         if (verb == AdminVerb.CLUSTER_STATUS) {
             ClusterCheck.addOptions(spec);
+        }
+        if (verb == AdminVerb.CLUSTER_GROW) {
+            spec.addOption(GrowthNotice.option());
         }
         if (RewindPrompt.isFor(verb)) {
             spec.addOption(RewindPrompt.option());

@@ -12,7 +12,7 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "cluster",
         description = "Inspect, resize and recover a cluster.",
-        subcommands = {ClusterCommand.Demo.class, ClusterFound.class, ClusterRecover.class},
+        subcommands = {ClusterCommand.Demo.class, ClusterAdvise.class, ClusterFound.class, ClusterRecover.class},
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class ClusterCommand extends CommandGroup {

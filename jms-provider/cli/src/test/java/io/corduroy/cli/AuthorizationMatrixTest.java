@@ -196,6 +196,12 @@ class AuthorizationMatrixTest {
     }
 
     @Test
+    void adviceThroughTheCommand() throws Exception {
+        check("cluster advise", "monitor", user -> command(user, "cluster advise --for 1s"));
+        assertThat(wrongCells).isEmpty();
+    }
+
+    @Test
     @Tag("full")
     void administrationThroughHttpWithTokens() throws Exception {
         administration(EntryPoint.HTTP_WITH_TOKEN);

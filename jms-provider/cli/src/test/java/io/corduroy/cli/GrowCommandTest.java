@@ -2,9 +2,12 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.server.config.NodeConfig;
 import io.corduroy.transport.Loops;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
@@ -67,6 +70,52 @@ class GrowCommandTest {
                 assertThat(consume(server, "old", 2)).containsExactly("before", "during");
                 assertThat(consume(server, "placed", 1)).containsExactly("after");
             }
+        }
+    }
+
+    @Test
+    void saysWhatItWillNotSpreadAndThatItRulesOutASplit() throws Exception {
+        try (SecuredNode server = new SecuredNode("node.partitions=1")) {
+            assertThat(server.run("admin", "cluster grow 257 --dry-run").status())
+                    .isEqualTo(ExitCode.USAGE);
+            assertThat(server.run("admin", "cluster grow 5 --dry-run").err())
+                    .contains("from 1 to 5", "rules out", "Nothing was changed");
+
+            CommandRun grown = server.run("admin", "cluster grow 2");
+
+            assertThat(grown.status()).isZero();
+            assertThat(grown.out()).isEmpty();
+            assertThat(grown.err()).contains("from 1 to 2", "stay on log partition 1", "rules out");
+            assertThat(server.run("admin", "cluster grow 2").err()).isEmpty();
+            assertThat(server.run("admin", "cluster grow 3").err())
+                    .contains("from 2 to 3")
+                    .doesNotContain("rules out");
+        }
+    }
+
+    @Test
+    void thePrintedRulePutsNewQueuesOnAllLogs() throws Exception {
+        String rule;
+        try (SecuredNode server = new SecuredNode("node.partitions=1")) {
+            rule = server.run("admin", "cluster grow 5 --dry-run").err().replaceAll("(?m)^\\S.*\\R", "");
+        }
+        try (SecuredNode server = new SecuredNode(NodeConfig.parse("rule", rule), "node.partitions=1")) {
+            server.administer("message send old --text before", "cluster grow 5");
+            AdminConnection connection = (AdminConnection) server.connect("admin", "");
+            Session session = connection.createSession();
+            for (int i = 0; i < 10; i++) {
+                session.createProducer(session.createQueue("used." + i)).send(session.createTextMessage("after"));
+                connection.administer(AdminVerb.QUEUE_CREATE, Map.of("name", "created." + i));
+            }
+
+            for (String pattern : List.of("used.*", "created.*")) {
+                assertThat(connection.administer(AdminVerb.QUEUE_LIST, Map.of("pattern", pattern)).stream()
+                                .map(row -> row.get("partition"))
+                                .distinct())
+                        .hasSizeGreaterThanOrEqualTo(3);
+            }
+            assertThat(consume(server, "old", 1)).containsExactly("before");
+            assertThat(consume(server, "used.3", 1)).containsExactly("after");
         }
     }
 

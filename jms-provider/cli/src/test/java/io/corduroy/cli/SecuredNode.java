@@ -65,8 +65,11 @@ final class SecuredNode implements AutoCloseable {
     }
 
     SecuredNode(String... settings) throws IOException {
-        NodeConfig config = NodeConfig.defaults()
-                .withAssignment("listen.address=127.0.0.1:0")
+        this(NodeConfig.defaults(), settings);
+    }
+
+    SecuredNode(NodeConfig base, String... settings) throws IOException {
+        NodeConfig config = base.withAssignment("listen.address=127.0.0.1:0")
                 .withAssignment("node.partitions=3")
                 .withAssignment("log.segment-size=8MiB");
         for (String setting : settings) {

@@ -155,7 +155,15 @@ public enum AdminColumn {
     LOGGER("logger", "Package or class; ROOT stands for all that have no level of their own."),
     LOG_LEVEL("log-level", "error, warn, info, debug or trace; empty if the node has not responded with one."),
     UNTIL("until", "When the configured level returns, in UTC; empty if it is in effect."),
-    QUEUE("queue", "Name of the queue.");
+    QUEUE("queue", "Name of the queue."),
+    DISK_BUSY_MS("disk-busy-ms", "Milliseconds spent writing and fsyncing the log since the node started."),
+    SEND_WAIT_MS(
+            "send-wait-ms",
+            "Milliseconds that sends have waited for their confirmations, summed since the node started."),
+    LOOP("loop", "Event loop that runs the partition."),
+    LOOP_BUSY_MS(
+            "loop-busy-ms",
+            "Milliseconds for which each event loop of the node has used or awaited a processor, as LOOP:MS.");
 
     private final String key;
     private final String description;
@@ -279,7 +287,11 @@ public enum AdminColumn {
                 CONSUMERS,
                 TRANSACTIONS,
                 SENT,
-                ACKNOWLEDGED);
+                ACKNOWLEDGED,
+                DISK_BUSY_MS,
+                SEND_WAIT_MS,
+                LOOP,
+                LOOP_BUSY_MS);
         static final List<String> NODE_BACKUP = keys(PARTITION, END_POSITION, DIRECTORY);
         static final List<String> CLUSTER_STATUS = keys(
                 NODE,

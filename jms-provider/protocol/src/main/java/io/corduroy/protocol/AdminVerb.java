@@ -298,7 +298,7 @@ public enum AdminVerb {
      */
     CLUSTER_GROW(
             "cluster.grow",
-            "Add log partitions to a cluster or standalone server. They cannot be removed.",
+            "Permanently add log partitions for new destinations. Rules out server split.",
             changes(CLUSTER, ADMIN, SERVICE, FREE).requires(PARTITION_COUNT)),
     /** Starts a rebalance. Returns nothing. */
     CLUSTER_REPLICATION_FACTOR(

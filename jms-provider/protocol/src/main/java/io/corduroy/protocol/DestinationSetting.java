@@ -196,7 +196,7 @@ public enum DestinationSetting {
     LAYOUT(
             "layout",
             "even, gathered, hashed, a list of log partitions such as 2,5,5, or empty",
-            "The log that holds each partition of a new destination. even: the least used logs. gathered: log 1, for a topic."
+            "The log that holds each partition of a new destination. even: any log, chosen by least use in a command and by the name in the configuration. gathered: log 1, for a topic."
                     + " hashed: the name decides. Empty: gathered for virtual topics and those that a pattern matches, otherwise hashed."
                     + " Requires cluster level 2, and 3 for gathered.",
             DestinationSettings::layout,

@@ -251,6 +251,7 @@ public final class Node implements AutoCloseable {
             resources.onClose("the data directory " + storage.location(), storage);
             Optional<StartupImport.Changes> definitions = StartupImport.of(given);
             NodeLogs.warnOfWeakDurability(given);
+            NodeLogs.layoutWarning(given).ifPresent(LOG::warn);
             Closeables afterLastWrite = resources.own("the power-loss marker", new Closeables());
             DiskThreads disks = resources.own("the disk threads", DiskThreads.start("corduroy", Heap.of(given)));
             NodeLoops loops = NodeLoops.start(given, resources);
@@ -264,6 +265,8 @@ public final class Node implements AutoCloseable {
             }
             NodePartitions host = new NodePartitions(given, identity, storage, loops.main(), disks, clockMs);
             resources.onClose("the partitions", host::stop);
+            LoopTimes loopTimes = new LoopTimes(loops.all());
+            host.neighbours().describeNodeBy(() -> loopTimes.cells(host.node()));
             NodeMode mode = standalone
                     ? new StandalonePartitions(host, afterLastWrite)
                     : new ClusterMember(host, release, resources, afterLastWrite);

@@ -7,6 +7,8 @@ import io.corduroy.log.storage.FileStorage;
 import io.corduroy.log.storage.MemoryStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.PartitionCounts;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ShareLayout;
 import io.corduroy.server.NodeIdentity.Kind;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
@@ -147,6 +149,17 @@ final class NodeLogs {
             case FSYNC -> Durability.FORCED;
             case REPLICATED, OS -> Durability.WRITTEN;
         };
+    }
+
+    /** Warns if the default, or a rule for all names, spreads topics. */
+    static Optional<String> layoutWarning(NodeConfig config) {
+        DestinationName anyTopic = new DestinationName(DestinationName.Kind.TOPIC, "_");
+        return config.settingsOf(anyTopic).layout().equals(ShareLayout.EVEN)
+                ? Optional.of(
+                        "the layout \"even\" applies to all topics and turns gathering off, so a message group that spans"
+                                + " topics can lose its order; instead of destinations.defaults.layout or a rule for all names,"
+                                + " use a rule that matches \"queue:*\"")
+                : Optional.empty();
     }
 
     static void warnOfWeakDurability(NodeConfig config) {

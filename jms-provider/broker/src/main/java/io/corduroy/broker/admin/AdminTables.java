@@ -132,8 +132,8 @@ public final class AdminTables {
         return row(verb, Map.of(AdminColumn.AFFECTED, Long.toString(count)));
     }
 
-    /** The node's number is not known here: the server fills it in. */
-    Map<String, String> partition(AdminVerb verb) {
+    /** The shell supplies the busy times and the node's number. */
+    Map<String, String> partition(AdminVerb verb, Map<AdminColumn, String> busyTimes) {
         List<SegmentInfo> segments = log.segments();
         double liveBytes = 0;
         for (SegmentInfo each : segments) {
@@ -148,7 +148,7 @@ public final class AdminTables {
                 consumers.merge(subscription.destination().name(), open, Long::sum);
             }
         });
-        Map<AdminColumn, String> cells = new LinkedHashMap<>();
+        Map<AdminColumn, String> cells = new LinkedHashMap<>(busyTimes);
         cells.put(AdminColumn.PARTITION, Integer.toString(partition));
         cells.put(AdminColumn.EPOCH, Long.toString(state.epoch()));
         cells.put(

@@ -240,7 +240,7 @@ public final class Administration {
             case TRANSACTION_LIST -> listings.add(user, call, transactions.all(journal::wallClockMs));
             case TRANSACTION_COMMIT, TRANSACTION_ROLLBACK -> branchVerbs.decide(call);
             case TRANSACTION_FORGET -> branchVerbs.forget(call);
-            case NODE_STAT -> call.respond(List.of(tables.partition(call.verb())));
+            case NODE_STAT -> call.respond(List.of(tables.partition(call.verb(), shell.busyTimes())));
             case GROUP_LIST, GROUP_DESCRIBE, GROUP_DELETE, GROUP_RESET ->
                 throw new Refused(
                         ErrorCode.UNSUPPORTED_VERSION, "group commands require protocol version 2 and cluster level 2");

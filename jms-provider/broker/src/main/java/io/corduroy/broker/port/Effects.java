@@ -5,11 +5,13 @@ import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;
 import io.corduroy.log.ReadTask;
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.KafkaBatchDecoder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The effects that the parts of a partition request. {@code PartitionShell} documents the methods of the same names. */
@@ -36,6 +38,10 @@ public interface Effects {
     boolean isOutOfSpace();
 
     boolean isSpaceScarce();
+
+    default Map<AdminColumn, String> busyTimes() {
+        return Map.of();
+    }
 
     int partitionCount();
 

@@ -392,6 +392,9 @@ public final class Cluster implements AutoCloseable {
         if (isZoneUnused(newer) && !isZoneUnused(before)) {
             LOG.warn("node.zone has no effect on replicas yet: {}", ClusterLevel.required("a zone", Zones.LEVEL));
         }
+        if (GrowthRequests.spareNodesNotice(before).isEmpty()) {
+            GrowthRequests.spareNodesNotice(newer).ifPresent(LOG::info);
+        }
         formerMembership.warningOn(newer).ifPresent(LOG::warn);
         tellClientsIfChanged(reported);
         desk.onImage(newer);

@@ -12,6 +12,7 @@ import io.corduroy.protocol.InvalidArgumentException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Validates requests for more partitions or another replication factor, and describes the current values. */
 public final class GrowthRequests {
@@ -82,6 +83,21 @@ public final class GrowthRequests {
         return known.counts()
                 .orElseThrow(() ->
                         new InvalidArgumentException("this node has not joined its cluster yet; try again later"));
+    }
+
+    /** Says so if there are more nodes than replicas, which no rebalance changes. */
+    static Optional<String> spareNodesNotice(ClusterImage known) {
+        long nodes =
+                known.nodes().values().stream().filter(node -> !node.leaving()).count();
+        int replicas = known.partitions().values().stream()
+                .mapToInt(partition ->
+                        Math.max(known.replicationFactor(), partition.replicas().size()))
+                .sum();
+        return replicas == 0 || nodes <= replicas
+                ? Optional.empty()
+                : Optional.of("the cluster has " + nodes + " nodes but only " + replicas
+                        + " replicas to hold, so the other nodes add no capacity; to get more log partitions, see \"corduroy "
+                        + (known.partitions().size() == 1 ? "server split" : "cluster grow") + " --help\"");
     }
 
     /** The response to {@code cluster.settings}. */

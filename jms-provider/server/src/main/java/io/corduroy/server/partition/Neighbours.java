@@ -3,6 +3,7 @@ package io.corduroy.server.partition;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.metadata.PartitionCounts;
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.access.NodeAccess;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ public final class Neighbours {
     final CompletableFuture<Forwarder> forwarder = new CompletableFuture<>();
 
     private volatile PartitionCounts counts;
+    private volatile Supplier<Map<AdminColumn, String>> nodeCells = Map::of;
     private volatile Elsewhere elsewhere = (partition, message) -> false;
 
     /** The remote route: reaches partitions that other nodes lead. */
@@ -71,6 +74,15 @@ public final class Neighbours {
     /** The delays of all partitions. */
     public Stalls stalls() {
         return stalls;
+    }
+
+    /** Sets the source of the cells of {@code node.stat} that describe the whole node. It is called on a partition's loop. */
+    public void describeNodeBy(Supplier<Map<AdminColumn, String>> cells) {
+        nodeCells = cells;
+    }
+
+    Map<AdminColumn, String> nodeCells() {
+        return nodeCells.get();
     }
 
     /** Sets the route to other cluster nodes. */

@@ -2,10 +2,13 @@ package io.corduroy.server.partition;
 
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.log.PartitionLog;
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.server.metrics.DestinationSnapshot;
 import io.corduroy.server.metrics.FlushMeter;
 import io.corduroy.server.metrics.PartitionSnapshot;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** The meters of a partition, and the snapshots taken of them. Owned by the partition's loop unless noted. */
@@ -26,6 +29,13 @@ final class PartitionMetrics {
     PartitionMetrics(int number, EngineTurns turns) {
         this.number = number;
         this.turns = turns;
+    }
+
+    Map<AdminColumn, String> busyTimes(Map<AdminColumn, String> ofNode) {
+        Map<AdminColumn, String> cells = new HashMap<>(ofNode);
+        cells.put(AdminColumn.DISK_BUSY_MS, Long.toString(durableFlushes.totalNs() / 1_000_000));
+        cells.put(AdminColumn.SEND_WAIT_MS, Long.toString(sends.latency.totalNs() / 1_000_000));
+        return cells;
     }
 
     /** Any thread. Samples run one after another, because each compares its counters with the last. */

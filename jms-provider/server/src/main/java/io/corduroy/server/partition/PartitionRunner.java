@@ -14,6 +14,7 @@ import io.corduroy.log.LogCopy;
 import io.corduroy.log.MaintenanceTask;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
@@ -25,6 +26,7 @@ import io.corduroy.server.partition.EngineTurns.FixedRole;
 import io.corduroy.transport.Loop;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -400,6 +402,11 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     @Override
     public boolean isOutOfSpace() {
         return neighbours.mirrorBudget().isOutOfSpace(turns.clock.monotonicMs());
+    }
+
+    @Override
+    public Map<AdminColumn, String> busyTimes() {
+        return metrics.busyTimes(neighbours.nodeCells());
     }
 
     @Override

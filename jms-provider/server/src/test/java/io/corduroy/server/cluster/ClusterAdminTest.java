@@ -76,6 +76,18 @@ class ClusterAdminTest {
     }
 
     @Test
+    void noticesNodesThatHaveNoReplicaToHold() {
+        Copies copies = new Copies(9, FIRST_THREE, List.of(), 100);
+
+        assertThat(GrowthRequests.spareNodesNotice(ClusterImage.EMPTY)).isEmpty();
+        assertThat(GrowthRequests.spareNodesNotice(image(3, List.of(1), copies)))
+                .isEmpty();
+        assertThat(GrowthRequests.spareNodesNotice(image(5, FIRST_THREE, copies))
+                        .orElseThrow())
+                .contains("5 nodes but only 3 replicas", "server split");
+    }
+
+    @Test
     void respondsWhenItIsDecided() throws Exception {
         image = image(4, FIRST_THREE, new Copies(9, FIRST_THREE, List.of(), 100));
 
