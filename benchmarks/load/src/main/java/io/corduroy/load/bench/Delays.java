@@ -32,9 +32,12 @@ record Delays(int fsyncMs, int roundTripMs, Path directory) {
 
     /** Compiles the library, if it is needed. */
     void prepare() throws IOException, InterruptedException {
-        if (isNone()) {
-            return;
+        if (!isNone()) {
+            compile();
         }
+    }
+
+    void compile() throws IOException, InterruptedException {
         Path source = Files.createDirectories(directory).resolve("delays.c");
         try (InputStream in = Objects.requireNonNull(Delays.class.getResourceAsStream("delays.c"))) {
             Files.copy(in, source, StandardCopyOption.REPLACE_EXISTING);
@@ -59,14 +62,16 @@ record Delays(int fsyncMs, int roundTripMs, Path directory) {
         if (isNone()) {
             return command;
         }
-        String ports = network.ports().stream().map(String::valueOf).collect(Collectors.joining(",", ",", ","));
-        List<String> line = new ArrayList<>(List.of(
-                "env",
-                "LD_PRELOAD=" + library(),
-                "BENCH_FSYNC_US=" + fsyncMs * 1_000L,
-                "BENCH_RELAYED_PORTS=" + ports));
+        List<String> line = new ArrayList<>(preloading(network.ports()));
         line.addAll(command);
         return line;
+    }
+
+    /** The start of a command line that loads the library. More variables may follow. */
+    List<String> preloading(List<Integer> relayedPorts) {
+        String ports = relayedPorts.stream().map(String::valueOf).collect(Collectors.joining(",", ",", ","));
+        return List.of(
+                "env", "LD_PRELOAD=" + library(), "BENCH_FSYNC_US=" + fsyncMs * 1_000L, "BENCH_RELAYED_PORTS=" + ports);
     }
 
     /** Ends the names of results, so that a report does not mix different delays. */

@@ -1,16 +1,37 @@
 /* Preloaded into the processes of a benchmark; see Delays. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
+#include <errno.h>
+#include <fcntl.h>
 #include <netinet/in.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <time.h>
+#include <unistd.h>
 
 static int (*next_fsync)(int), (*next_fdatasync)(int);
 static int (*next_connect)(int, const struct sockaddr *, socklen_t);
+static ssize_t (*next_pwrite)(int, const void *, size_t, off64_t);
 static long fsync_us;
 static const char *relayed_ports;
+
+/* Shared with the benchmark through a file; see DiskBudget. */
+static struct budget {
+    atomic_llong bytes_per_second, written_bytes;
+} *budget;
+
+static void map_budget(const char *path) {
+    int file = open(path, O_RDWR);
+    budget = mmap(NULL, sizeof *budget, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+    if (budget == MAP_FAILED) {
+        perror(path);
+        exit(1);
+    }
+    close(file);
+}
 
 __attribute__((constructor)) static void load(void) {
     next_fsync = dlsym(RTLD_NEXT, "fsync");
@@ -18,6 +39,37 @@ __attribute__((constructor)) static void load(void) {
     next_connect = dlsym(RTLD_NEXT, "connect");
     fsync_us = atol(getenv("BENCH_FSYNC_US"));
     relayed_ports = getenv("BENCH_RELAYED_PORTS");
+    next_pwrite = dlsym(RTLD_NEXT, "pwrite64");
+    if (getenv("BENCH_DISK_BUDGET")) {
+        map_budget(getenv("BENCH_DISK_BUDGET"));
+    }
+}
+
+/* The writes of all threads queue for one disk, which saves up nothing while it is idle. */
+static void occupy_disk(long long duration_ns) {
+    static atomic_llong free_at_ns;
+    struct timespec now;
+    clock_gettime(CLOCK_MONOTONIC, &now);
+    long long now_ns = now.tv_sec * 1000000000LL + now.tv_nsec, free_ns = free_at_ns, end_ns;
+    do {
+        end_ns = (free_ns > now_ns ? free_ns : now_ns) + duration_ns;
+    } while (!atomic_compare_exchange_weak(&free_at_ns, &free_ns, end_ns));
+    struct timespec end = {end_ns / 1000000000, end_ns % 1000000000};
+    while (clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &end, NULL) == EINTR) {
+    }
+}
+
+/* Zeros are free: they prepare new segments, which a log in its steady state recycles instead. */
+ssize_t pwrite64(int file, const void *buffer, size_t count, off64_t offset) {
+    const char *bytes = buffer;
+    if (budget && count > 0 && (bytes[0] != 0 || memcmp(bytes, bytes + 1, count - 1) != 0)) {
+        long long rate = budget->bytes_per_second;
+        if (rate > 0) {
+            occupy_disk(count * 1000000000LL / rate);
+        }
+        budget->written_bytes += count;
+    }
+    return next_pwrite(file, buffer, count, offset);
 }
 
 static int delayed(int (*call)(int), int file) {
