@@ -45,6 +45,10 @@ final class InputShares {
         return current.mayRead(inputBytes);
     }
 
+    boolean awaitsTurn() {
+        return current.isQueued();
+    }
+
     void onRead(int count) {
         leadBytes = Math.max(-MAX_DEBT_BYTES, leadBytes - count);
         current.onRead(count);

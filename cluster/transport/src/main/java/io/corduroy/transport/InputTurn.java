@@ -141,6 +141,10 @@ final class InputTurn {
             return false;
         }
 
+        boolean isQueued() {
+            return queued;
+        }
+
         private void serve() {
             queued = false;
             served = true;

@@ -47,7 +47,10 @@ final class LinkAllowance {
         this.sender = sender;
         this.maxQueuedBytes = maxQueuedBytes;
         this.owner = owner;
-        this.share = loop.inputShares(owner::readHeld);
+        this.share = loop.inputShares(() -> {
+            owner.onPeerActive();
+            owner.readHeld();
+        });
     }
 
     // Input
@@ -56,6 +59,11 @@ final class LinkAllowance {
     boolean mayRead(int inputBytes) {
         return share.mayRead(reservation == null ? inputBytes : Long.MAX_VALUE, sender.writtenBytes())
                 && (peerGone || !isOutputFull());
+    }
+
+    /** Whether the server leaves the peer's input unread for want of time or memory. */
+    boolean keepsPeerWaiting() {
+        return share.awaitsTurn() || awaitsMemory();
     }
 
     private boolean isOutputFull() {
@@ -85,7 +93,7 @@ final class LinkAllowance {
         owner.readHeld();
     }
 
-    boolean awaitsMemory() {
+    private boolean awaitsMemory() {
         return reservation != null && !reservation.isGranted();
     }
 
@@ -106,7 +114,7 @@ final class LinkAllowance {
         }
         long before = readBytes;
         inputTimer = loop.schedule(budget.stallMs, () -> {
-            if (readBytes - before < PROGRESS_BYTES && budget.isInputAwaited()) {
+            if (readBytes - before < PROGRESS_BYTES && !share.awaitsTurn() && budget.isInputAwaited()) {
                 owner.evict("it has stalled within a frame while other connections wait for that memory");
             } else {
                 watchInput();

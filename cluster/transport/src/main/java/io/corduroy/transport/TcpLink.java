@@ -451,7 +451,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     }
 
     private void onReadIdle() {
-        if (!paused && state == State.OPEN && (allowance == null || !allowance.awaitsMemory())) {
+        if (!paused && state == State.OPEN && (allowance == null || !allowance.keepsPeerWaiting())) {
             onFault(new CloseReason(
                     Kind.READ_IDLE, "the peer sent nothing for " + readIdle.idleMs() + " ms" + halfFrame()));
         }

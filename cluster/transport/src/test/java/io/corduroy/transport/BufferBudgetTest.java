@@ -141,6 +141,20 @@ class BufferBudgetTest {
     }
 
     @Test
+    void aPeerIsNotSilentWhileItsInputWaitsForItsTurn() throws Exception {
+        listen(new BufferBudget(MIB, MIB, NEVER_MS), (link, note) -> {
+            link.setReadIdle(1);
+            LockSupport.parkNanos(10_000_000); // longer than a turn
+        });
+        Peer peer = connect();
+
+        peer.write(frames(20, 1));
+
+        assertThat(peer.handler.reason().kind()).isEqualTo(CloseReason.Kind.READ_IDLE);
+        assertThat(peer.handler.notes).hasSize(20);
+    }
+
+    @Test
     void aPeerThatDoesNotReadIsNotReadUntilItDoes() throws Exception {
         Note large = Note.ofBytes(1, MIB / 2);
         listen(new BufferBudget(MIB, Long.MAX_VALUE, NEVER_MS), (link, note) -> link.send(large));
