@@ -150,7 +150,7 @@ class BufferBudgetTest {
 
         peer.write(frames(20, 1));
 
-        assertThat(peer.handler.reason().kind()).isEqualTo(CloseReason.Kind.READ_IDLE);
+        assertThat(peer.socket.getInputStream().readAllBytes()).asString().contains("sent nothing");
         assertThat(peer.handler.notes).hasSize(20);
     }
 
