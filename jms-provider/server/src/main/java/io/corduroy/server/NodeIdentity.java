@@ -80,7 +80,11 @@ record NodeIdentity(int node, PartitionCounts counts, Kind kind) {
             throw new ConfigException("node.partitions is " + config.get(Settings.NODE_PARTITIONS) + ", but "
                     + storage.location() + " was created with " + found.counts.hashModulus()
                     + ", which cannot change: it determines destination placement. Restore or remove the"
-                    + " setting; to add partitions, run \"corduroy cluster grow\"");
+                    + " setting; to add partitions, run \"corduroy cluster grow\""
+                    + (found.counts.created() == 1
+                            ? ". To spread existing destinations too, run \"corduroy server split\" instead,"
+                                    + " and start the server on the directory that it writes"
+                            : ""));
         }
         requireNamed(found.node, config);
         return found;

@@ -101,6 +101,12 @@ final class PeerAdmission {
             return Optional.of("it belongs to cluster \"" + other.cluster() + "\", this node to \"" + own.cluster()
                     + "\": see cluster.name");
         }
+        if (other.partitions() != own.partitions() && other.clusterId() != 0) {
+            // After a split the peer may have the only replica, and this node the wrong directory or setting.
+            return Optional.of("node " + other.node() + " has " + other.partitions() + " partitions, but node "
+                    + own.node() + " has " + own.partitions() + ". Keep the directory that has the current data, such"
+                    + " as the result of a split, and give the other node an empty one and the same node.partitions");
+        }
         if (other.partitions() != own.partitions()) {
             return Optional.of("it has " + other.partitions() + " partitions, this cluster " + own.partitions()
                     + ": start it with an empty directory and node.partitions=" + own.partitions());

@@ -76,6 +76,17 @@ class PeerAdmissionTest {
     }
 
     @Test
+    void neverTellsASplitNodeToDiscardItsData() {
+        Hello split = hello("ours", 2, 12, 200, 1L << 40);
+        String ofEmptyNode = admit("a", split).orElseThrow();
+        know(new TreeMap<>());
+        String ofFormerCluster = admit("a", split).orElseThrow();
+
+        assertThat(ofEmptyNode).contains("Keep the directory", "node 2 has 12 ", "node 1 has 6");
+        assertThat(ofFormerCluster).isEqualTo(ofEmptyNode).doesNotContain("start it with an empty directory");
+    }
+
+    @Test
     void distinguishesARecoveredClusterFromItsPredecessor() {
         know(new TreeMap<>());
         Hello former = hello("ours", 2, 6, 200, CLUSTER - 1);
