@@ -10,6 +10,7 @@ import io.corduroy.server.DirectorySplit;
 import io.corduroy.server.text.Printable;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -139,8 +140,8 @@ final class ServerSplit extends Action {
             say("log partition " + partition + ": " + totals.destinations() + " destinations, " + totals.messages()
                     + " messages");
         }
-        if (!plan.gathered().isEmpty()) {
-            say("These topics are gathered on log partition 1 to keep their order:" + lines(plan.gathered()));
+        if (!plan.unspread().isEmpty()) {
+            say("These topics are gathered on log partition 1 to keep their order:" + lines(plan.unspread()));
         }
         say("The split copies " + (plan.copiedBytes() >> MIB_SHIFT) + " MiB and needs "
                 + (plan.neededBytes() >> MIB_SHIFT) + " MiB of disk space.");
@@ -148,6 +149,9 @@ final class ServerSplit extends Action {
 
     private void requirePossible(LogSplit plan, long roomBytes) {
         List<String> obstacles = new ArrayList<>(plan.obstacles());
+        for (TopicPattern pattern : plan.unmatched()) {
+            obstacles.add("--gather " + pattern + " matches no topic; give a name or a pattern such as 'orders.>'");
+        }
         if (!allowGathering && !plan.gathered().isEmpty()) {
             obstacles.add(
                     "clients of release 1 cannot use gathered streams, or named subscriptions of gathered topics such as "
@@ -174,6 +178,13 @@ final class ServerSplit extends Action {
             }
         }
         progress.end();
+        List<String> limits = split.log().reachedLimits();
+        if (!limits.isEmpty()) {
+            PrintWriter err = spec.commandLine().getErr();
+            err.println(
+                    "warning: a server with this command's heap and settings will reject requests:" + lines(limits));
+            err.flush();
+        }
         say(target + " has " + partitions + " verified log partitions. Start the server on it with node.partitions="
                 + partitions + ". Once it has served clients, never start " + source + " again.");
     }

@@ -27,6 +27,7 @@ import jakarta.jms.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -253,6 +254,76 @@ class ServerSplitTest {
         stop();
         succeeded(CommandRun.of("cluster", "found", "--data=" + directory.resolve("old")));
         assertThat(split("old", "other").err()).contains("cluster recover --alone");
+    }
+
+    @Test
+    @Tag("full")
+    void thePlanListsEveryTopicThatGatheringKeepsFromSpreading() throws Exception {
+        start("old");
+        ask("stream create a.wide --partitions 3");
+        ask("topic create placed --layout 1");
+        try (JMSContext context = factory.createContext()) {
+            context.createSharedDurableConsumer(context.createTopic("a.*"), "all")
+                    .close();
+        }
+        stop();
+
+        assertThat(succeeded(split("old", "new", "--dry-run")))
+                .containsOnlyOnce("a.wide")
+                .contains("placed");
+    }
+
+    @Test
+    @Tag("full")
+    void aGatherPatternMustMatchATopic() throws Exception {
+        start("old");
+        ask("topic create orders.paid");
+        ask("queue create billing");
+        stop();
+
+        CommandRun run = split(
+                "old", "new", "--allow-gathering", "--gather=orders.*", "--gather=topic:orders.*", "--gather=billing");
+
+        assertThat(run.status()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(run.err())
+                .contains("--gather topic:orders.*", "--gather billing")
+                .doesNotContain("--gather orders");
+    }
+
+    @Test
+    @Tag("full")
+    void raisingThePartitionsOfASingleLogPointsToTheSplit() throws Exception {
+        start("old");
+        stop();
+
+        assertThatThrownBy(() -> start("old", "node.partitions=3")).hasMessageContaining("server split");
+    }
+
+    @Test
+    @Tag("full")
+    void aPartitionThatOutgrowsItsHeapShareIsReported() throws Exception {
+        String topic = on(2, "news");
+        start("old", "node.partition-memory=96MiB");
+        try (JMSContext context = factory.createContext()) {
+            for (int i = 0; i < 80; i++) {
+                context.createSharedDurableConsumer(
+                                context.createTopic(topic), "s" + i, "a = '" + "x".repeat(4_000) + "'")
+                        .close();
+            }
+        }
+        stop();
+        Files.writeString(
+                directory.resolve("small.yaml"), "node:\n  partition-memory: 32MiB\n", StandardOpenOption.APPEND);
+
+        CommandRun run = split("old", "new");
+
+        start("new", "node.partition-memory=32MiB");
+        try (JMSContext context = factory.createContext()) {
+            assertThatThrownBy(() -> send(context, on(2, "q"))).hasMessageContaining("memory limit");
+        }
+        assertThat(run.err())
+                .containsOnlyOnce("memory limit")
+                .contains("partition 2 ", "destinations and subscriptions");
     }
 
     private static void publish(JMSContext context, List<String> topics) {

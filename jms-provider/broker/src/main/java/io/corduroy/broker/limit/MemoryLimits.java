@@ -10,6 +10,7 @@ import io.corduroy.broker.state.Footprint.Usage;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.Send;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -81,6 +82,19 @@ public final class MemoryLimits {
             pools.put(limit, new MemoryPool(limit.bytesOf(memoryBytes), measurement));
         }
         all = List.copyOf(pools.values());
+    }
+
+    /** Describes each limit at which a stopped log would reject requests from its start. */
+    public static List<String> reachedBy(int partition, long memoryBytes, PartitionState state) {
+        MemoryLimits limits = new MemoryLimits(partition, memoryBytes, state, Usage::new, () -> 0);
+        List<String> reached = new ArrayList<>();
+        for (Limit limit : List.of(Limit.DESTINATIONS, Limit.MESSAGE_INDEX, Limit.DELAYED)) {
+            Admits admits = limits.pool(limit).admits(0);
+            if (admits != Admits.ALL) {
+                reached.add(limits.textOf(limit, admits));
+            }
+        }
+        return reached;
     }
 
     /** Recomputes the limits for a new heap share. */

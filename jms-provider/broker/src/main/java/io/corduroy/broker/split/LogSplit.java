@@ -1,6 +1,7 @@
 package io.corduroy.broker.split;
 
 import io.corduroy.broker.BrokerConfig;
+import io.corduroy.broker.limit.MemoryLimits;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.record.SplitRecord;
@@ -18,6 +19,7 @@ import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReceivedCopy;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -38,6 +40,9 @@ public final class LogSplit {
     private final long logBytes;
     private final List<String> obstacles;
     private final List<DestinationName> gathered = new ArrayList<>();
+    private final List<DestinationName> unspread = new ArrayList<>();
+    private final List<TopicPattern> unmatched;
+    private final List<String> reachedLimits = new ArrayList<>();
     private final Inventory inventory;
 
     /** What every copy gets before its SPLIT record. */
@@ -63,14 +68,19 @@ public final class LogSplit {
             plan(state, write -> write.levelRaised(ClusterLevel.L6));
             plan(state, write -> write.restored(nowMs));
             obstacles = Obstacles.in(state);
-            state.destinations().forEach(each -> place(state, each, layouts.changesOf(each, state, nowMs)));
+            unmatched = layouts.unmatchedIn(state);
+            state.destinations().forEach(each -> place(state, each, layouts));
             inventory = new Inventory(state);
         } finally {
             opened.log().close();
         }
     }
 
-    private void place(PartitionState state, Destination destination, Map<String, String> changes) {
+    private void place(PartitionState state, Destination destination, SplitLayouts layouts) {
+        Map<String, String> changes = layouts.changesOf(destination, state, nowMs);
+        if (destination.name().share() == 0 && layouts.isGathered(destination, state)) {
+            unspread.add(destination.name());
+        }
         if (!destination.hasLayout() && changes.containsKey(SplitLayouts.LAYOUT)) {
             gathered.add(destination.name());
         }
@@ -97,6 +107,21 @@ public final class LogSplit {
     /** The topics that get a layout in order to stay on partition 1, which restricts clients of release 1. */
     public List<DestinationName> gathered() {
         return List.copyOf(gathered);
+    }
+
+    /** All topics and streams that have to stay on partition 1, including those that need no new layout for it. */
+    public List<DestinationName> unspread() {
+        return List.copyOf(unspread);
+    }
+
+    /** The patterns to gather that match no topic. */
+    public List<TopicPattern> unmatched() {
+        return List.copyOf(unmatched);
+    }
+
+    /** The memory limits that the partitions written so far reach with their smaller share of the heap. */
+    public List<String> reachedLimits() {
+        return List.copyOf(reachedLimits);
     }
 
     public Inventory.Totals totalsOf(int partition) {
@@ -133,7 +158,9 @@ public final class LogSplit {
         with(directory, opened -> RestoredLog.appendRecords(opened, all, nowMs));
         with(directory, opened -> checkpoint(opened.log(), read(partition, opened)));
         with(directory, opened -> {
-            Optional<String> wrong = inventory.firstDifference(split, new Inventory(read(partition, opened)));
+            PartitionState state = read(partition, opened);
+            reachedLimits.addAll(MemoryLimits.reachedBy(partition, settings.memoryBytes(), state));
+            Optional<String> wrong = inventory.firstDifference(split, new Inventory(state));
             if (wrong.isPresent()) {
                 throw new IOException(
                         "verification failed: " + directory.location() + " differs from the plan in " + wrong.get());

@@ -9,6 +9,7 @@ import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,8 +55,19 @@ public record SplitLayouts(
         return changes;
     }
 
+    /** The named patterns that match no topic. They are probably mistyped, and would leave their topics spread. */
+    List<TopicPattern> unmatchedIn(PartitionState state) {
+        List<TopicPattern> unmatched = new ArrayList<>(named);
+        state.destinations().forEach(each -> {
+            if (!each.isQueue() && !TopicPattern.isWildcardTopic(each.name())) {
+                unmatched.removeIf(pattern -> pattern.matches(each.name().name()));
+            }
+        });
+        return unmatched;
+    }
+
     /** Only one log orders the messages of several topics, and a pattern's new messages must follow its backlog. */
-    private boolean isGathered(Destination topic, PartitionState state) {
+    boolean isGathered(Destination topic, PartitionState state) {
         DestinationName name = topic.name().withShare(0);
         if (topic.isQueue() || TopicPattern.isWildcardTopic(name)) {
             return false;

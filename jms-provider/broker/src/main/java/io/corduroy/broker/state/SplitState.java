@@ -12,6 +12,7 @@ import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.group.GroupRequest;
 import io.corduroy.protocol.transaction.TransactionRequest;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,7 @@ public final class SplitState {
         state.mirrors().applyPromoted();
         state.groups().retain(name -> split.isHomeOf(GroupRequest.placementName(name)));
         state.transactionalIds().retain(id -> split.isHomeOf(TransactionRequest.placementName(id)));
+        dropKafkaProducers();
 
         NumberMap<Destination> leaving = new NumberMap<>();
         state.destinations().forEach(each -> {
@@ -78,6 +80,17 @@ public final class SplitState {
         });
         state.schedules.removeDurable(leaving);
         leaving.forEach(this::drop);
+    }
+
+    private void dropKafkaProducers() {
+        List<DestinationName> gone = new ArrayList<>();
+        List<DestinationName> kept = new ArrayList<>();
+        state.destinations().forEach(each -> {
+            if (each.settings().stream()) {
+                (hasKept(each.id()) ? kept : gone).add(each.name());
+            }
+        });
+        state.batches().producers().onSplit(gone, kept);
     }
 
     /** A later pattern may gather it, like a topic that was created here. */

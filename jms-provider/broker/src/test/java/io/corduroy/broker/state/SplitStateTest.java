@@ -2,10 +2,12 @@ package io.corduroy.broker.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.record.BatchRecord;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.record.SplitRecord;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.state.kafka.ProducerStates;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.sim.SimulatedDisk;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +85,37 @@ class SplitStateTest {
         after(HOME).snapshot().writeTo(new StateReader(read)::accept);
 
         assertThat(read.nextWithIdleTime(0)).isNotNull();
+    }
+
+    @Test
+    void kafkaProducersTakeRoomOnlyWhereTheirStreamIs() {
+        DestinationName stream = new DestinationName(DestinationName.Kind.TOPIC, "s");
+        DestinationName deleted = new DestinationName(DestinationName.Kind.TOPIC, "deleted");
+        for (long packedBytes : new long[] {0, 4_000}) {
+            for (int partition = 1; partition <= 3; partition++) {
+                PartitionState state = restored();
+                state.preview(write.destinationCreated(stream, 0, Map.of("stream", "true", "layout", "1,2@1")));
+                state.preview(
+                        write.destinationCreated(stream.withShare(1), 0, Map.of("stream", "true", "layout", "1,2@1")));
+                ProducerStates producers = state.batches().producers();
+                LongFunction<BatchRecord> batchOf =
+                        id -> new BatchRecord(2, 1, id, 0, 0, 20, false, false, 0, packedBytes);
+                for (int id = 1; id <= 20; id++) {
+                    producers.onStored(stream, batchOf.apply(id), id, 0);
+                    producers.onStored(stream.withShare(1), batchOf.apply(id), id, 0);
+                }
+                producers.onStored(deleted, batchOf.apply(1), 5, 0);
+
+                state.preview(write.split(new SplitRecord(partition, 3, 300)));
+
+                assertThat(producers.hasRoomFor(deleted, batchOf.apply(21), 0)).isEqualTo(partition == 3);
+                assertThat(producers.offsetOf(deleted, batchOf.apply(1))).isEqualTo(5);
+                if (partition < 3) {
+                    assertThat(producers.offsetOf(stream.withShare(partition - 1), batchOf.apply(7)))
+                            .isEqualTo(7);
+                }
+            }
+        }
     }
 
     @Test

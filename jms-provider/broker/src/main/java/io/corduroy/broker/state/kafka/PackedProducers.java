@@ -3,8 +3,11 @@ package io.corduroy.broker.state.kafka;
 import io.corduroy.broker.record.BatchRecord;
 import io.corduroy.protocol.DestinationName;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +75,18 @@ final class PackedProducers {
                 break;
             }
             forget(oldest, timeMs);
+        }
+    }
+
+    /** Forgets the producers of the streams that have a partition among the first names and none among the second. */
+    void onSplit(List<DestinationName> gone, List<DestinationName> kept) {
+        Set<Long> streams = new HashSet<>();
+        gone.forEach(each -> streams.add(hashOf(each)));
+        kept.forEach(each -> streams.remove(hashOf(each)));
+        for (ProducerRow row : List.copyOf(rows.values())) {
+            if (streams.contains(row.key.stream())) {
+                remove(row);
+            }
         }
     }
 

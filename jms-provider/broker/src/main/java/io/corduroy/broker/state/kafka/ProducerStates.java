@@ -14,8 +14,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,6 +143,13 @@ public final class ProducerStates {
         }
         packed.expire(timeMs);
         evict(batch.maxProducers(), timeMs);
+    }
+
+    /** Forgets the producers of stream partitions that went to other logs. They would keep new producers out. */
+    public void onSplit(List<DestinationName> gone, List<DestinationName> kept) {
+        Set<Long> shares = gone.stream().map(Key::hashOf).collect(Collectors.toSet());
+        states.keySet().removeIf(key -> shares.contains(key.share));
+        packed.onSplit(gone, kept);
     }
 
     /** An open transaction counts as use. */
