@@ -83,7 +83,7 @@ public final class Driver {
         };
     }
 
-    private static ConnectionFactory factory(Provider provider) {
+    static ConnectionFactory factory(Provider provider) {
         if (provider instanceof JmsProvider jms) {
             return jms.factory();
         }

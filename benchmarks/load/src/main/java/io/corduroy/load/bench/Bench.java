@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -98,6 +100,33 @@ public final class Bench implements Callable<Integer> {
             description = "Run all scenarios in the same processes, which then need one long warm-up.")
     private boolean reuse;
 
+    @ArgGroup(exclusive = false)
+    private @Nullable RunningBroker broker;
+
+    /** A further contender that the user has started. */
+    static final class RunningBroker {
+        @Option(
+                names = "--broker-jar",
+                required = true,
+                paramLabel = "CLASS_PATH",
+                description = "Also measure a running broker, with the Jakarta Messaging client in these jars.")
+        String jars = "";
+
+        @Option(
+                names = "--broker-factory",
+                required = true,
+                paramLabel = "CLASS",
+                description = "Its connection factory, which needs a constructor that takes a URL.")
+        String factory = "";
+
+        @Option(
+                names = "--broker-url",
+                required = true,
+                paramLabel = "URL",
+                description = "Its URL. The load uses destinations whose names begin with \"load\".")
+        String url = "";
+    }
+
     private final PrintStream out = System.out;
 
     /** Runs the command line. */
@@ -113,7 +142,14 @@ public final class Bench implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        List<Contender> all = contenders.stream().map(Contender::named).toList();
+        List<Contender> all =
+                new ArrayList<>(contenders.stream().map(Contender::named).toList());
+        if (broker != null) {
+            if (fsyncMs > 0 || networkMs > 0) {
+                throw new IllegalArgumentException("--fsync-ms and --network-ms cannot delay a running broker");
+            }
+            all.add(Contender.external(broker.jars, broker.factory, broker.url));
+        }
         if (unbound) {
             ChildProcess.unbind();
         }

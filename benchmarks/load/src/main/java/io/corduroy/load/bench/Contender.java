@@ -68,6 +68,7 @@ record Contender(
 
     static final List<Contender> ALL = List.of(
             corduroy("corduroy", ""),
+            corduroy("corduroy-4-loops", "", "node.loops=4"),
             corduroy("corduroy-bare", "", "metrics.jmx=false"),
             corduroy(
                     SecuredSetup.NAME,
@@ -289,6 +290,26 @@ record Contender(
                 server);
     }
 
+    /** A broker that is already running. Its module is the class path of its client. */
+    static Contender external(String classPath, String factory, String url) {
+        String literal = url.replace("%", "%%");
+        return new Contender(
+                "your-broker",
+                classPath,
+                factory,
+                literal,
+                literal,
+                true,
+                List.of(),
+                List.of(),
+                0,
+                (index, ports, data, durability) -> List.of());
+    }
+
+    boolean isExternal() {
+        return servers == 0;
+    }
+
     /** Finds a contender. {@code NAME@DIRECTORY} selects its build in another checkout. */
     static Contender named(String name) {
         int at = name.indexOf('@');
@@ -337,6 +358,7 @@ record Contender(
         return (jms || !scenario.needsJms())
                 && (!scenario.needsStreams() || !jms || name.startsWith(STREAMS))
                 && !(factory.equals(QPID) && scenario.name().equals(CallPattern.XA_FORWARD.scenario()))
+                && !(isExternal() && (scenario.driverStarts() || scenario.killsServer()))
                 && !(isSecured() && scenario.driverStarts());
     }
 
@@ -399,6 +421,11 @@ record Contender(
 
     /** The class path of its clients. Qpid JMS has the same one for every server. */
     List<Path> classPath(Path contenders) throws IOException {
+        if (isExternal()) {
+            return Stream.of((module + ":" + System.getProperty("java.class.path")).split(":", -1))
+                    .map(Path::of)
+                    .toList();
+        }
         Path own = contenders.resolve(module);
         return classPathOf(factory.equals(QPID) ? own.resolveSibling("qpid") : own);
     }

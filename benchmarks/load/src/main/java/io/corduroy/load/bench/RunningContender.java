@@ -1,6 +1,7 @@
 package io.corduroy.load.bench;
 
 import io.corduroy.load.Driver;
+import io.corduroy.load.Neighbour;
 import io.corduroy.load.Result;
 import io.corduroy.load.Workload;
 import io.corduroy.transport.LocalPorts;
@@ -22,7 +23,8 @@ record RunningContender(
         Path log,
         DelayedNetwork network,
         Server server,
-        List<ChildProcess> drivers)
+        List<ChildProcess> drivers,
+        NeighbourProcess neighbour)
         implements AutoCloseable {
 
     private static final int DRIVER_PROCESSOR = 1;
@@ -49,7 +51,7 @@ record RunningContender(
                 contender.serverCommands(contenders, round.vm(), data, ports, scenario.durability()).stream()
                         .map(command -> round.delays().applyTo(command, network))
                         .toList(),
-                ports.get(0),
+                ports.isEmpty() ? 0 : ports.get(0),
                 contender.announcements(),
                 log,
                 directory);
@@ -57,7 +59,7 @@ record RunningContender(
         try {
             if (contender.isSecured()) {
                 new SecuredSetup(contender.beginning(contenders, List.of()), data, ports.get(0), log).start(server);
-            } else if (!scenario.driverStarts()) {
+            } else if (!scenario.driverStarts() && !contender.isExternal()) {
                 server.start();
                 server.awaitReady();
             }
@@ -70,7 +72,11 @@ record RunningContender(
                 line.addAll(List.of(Driver.class.getName(), contender.factory(), contender.urlOf(scenario, ports)));
                 drivers.add(ChildProcess.start(DRIVER_PROCESSOR, round.delays().applyTo(line, network), log, true));
             }
-            return new RunningContender(contender, round, data, log, network, server, drivers);
+            List<String> line = ChildProcess.java(scenario.driverVm(), classPath);
+            line.addAll(List.of(Neighbour.class.getName(), contender.factory(), contender.urlOf(scenario, ports)));
+            NeighbourProcess neighbour =
+                    new NeighbourProcess(DRIVER_PROCESSOR, round.delays().applyTo(line, network), log);
+            return new RunningContender(contender, round, data, log, network, server, drivers, neighbour);
         } catch (IOException | InterruptedException | RuntimeException e) {
             drivers.forEach(ChildProcess::close);
             server.close();
@@ -89,8 +95,12 @@ record RunningContender(
      */
     Measurement measure(Scenario scenario, int round, List<String> more, Optional<Profiler> profiler)
             throws IOException, InterruptedException {
-        if (!scenario.driverStarts()) {
+        if (!scenario.driverStarts() && !contender.isExternal()) {
             server.trace();
+        }
+        Optional<Neighbour> beside = scenario.neighbour();
+        if (beside.isPresent()) {
+            neighbour.start(beside.get());
         }
         List<String> options = new ArrayList<>(settings.options(scenario, contender));
         options.addAll(more);
@@ -111,6 +121,7 @@ record RunningContender(
                 throw new IOException(e.getMessage(), e);
             }
         }
+        String reached = beside.isPresent() ? "; " + neighbour.stop() : "";
         return new Measurement(
                 scenario.name() + settings.delays().suffix(),
                 contender.name(),
@@ -122,9 +133,11 @@ record RunningContender(
                 stage.writtenBytes(),
                 String.join(
                         "; ",
-                        server.settings(),
+                        contender.isExternal()
+                                ? "a running broker, whose settings and costs are unknown"
+                                : server.settings(),
                         "driver " + String.join(" ", scenario.driverVm()),
-                        "load " + String.join(" ", options)));
+                        "load " + String.join(" ", options) + reached));
     }
 
     private Result resultOf(ChildProcess driver, ChildProcess.Lines requests) throws IOException, InterruptedException {
@@ -138,6 +151,7 @@ record RunningContender(
 
     @Override
     public void close() throws IOException {
+        neighbour.close();
         drivers.forEach(ChildProcess::close);
         server.close();
         network.close();

@@ -2,10 +2,13 @@ package io.corduroy.load.bench;
 
 import io.corduroy.load.CallPattern;
 import io.corduroy.load.Driver;
+import io.corduroy.load.Neighbour;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A workload with a name.
@@ -51,6 +54,13 @@ record Scenario(String name, Durability durability, List<String> options) {
         }
         add("hot-queue", Durability.FSYNC, "producers=32", "consumers=4");
         add("rate-1000", Durability.FSYNC, "producers=4", "rate=1000");
+        for (int rate = 500; rate <= 32_000; rate *= 2) {
+            add("offered-" + rate, Durability.FSYNC, "producers=32", "rate=" + rate);
+        }
+        add("beside-nothing", Durability.FSYNC, "rate=500");
+        for (Neighbour neighbour : Neighbour.values()) {
+            add(neighbour.scenario(), Durability.FSYNC, "rate=500");
+        }
         add(HALF_RATE, Durability.FSYNC, "producers=8");
         add("window-256", Durability.FSYNC, "style=WINDOW", "window=256");
         add("window-256-rate-4000", Durability.FSYNC, "style=WINDOW", "window=256", "rate=4000");
@@ -180,6 +190,13 @@ record Scenario(String name, Durability durability, List<String> options) {
         return name.endsWith(PROCESSES) ? PROCESS_COUNT : 1;
     }
 
+    /** The application that uses the server meanwhile. */
+    Optional<Neighbour> neighbour() {
+        return Stream.of(Neighbour.values())
+                .filter(each -> each.scenario().equals(name))
+                .findFirst();
+    }
+
     /** Whether it sends at a fixed rate. */
     boolean hasRate() {
         return options.stream().anyMatch(option -> option.startsWith("rate="));
@@ -208,10 +225,11 @@ record Scenario(String name, Durability durability, List<String> options) {
 
     /** Whether it requires a Jakarta Messaging provider. */
     boolean needsJms() {
-        return options.stream()
-                .anyMatch(
-                        option -> option.matches(
-                                "(shape=(REQUESTS|LARGE|CORRELATION)|pattern=.*|shares=.*|acknowledge-every=.*|persistent=false)"));
+        return neighbour().isPresent()
+                || options.stream()
+                        .anyMatch(
+                                option -> option.matches(
+                                        "(shape=(REQUESTS|LARGE|CORRELATION)|pattern=.*|shares=.*|acknowledge-every=.*|persistent=false)"));
     }
 
     /** Whether the server is killed during the run. */

@@ -48,7 +48,10 @@ enum Metric {
     }
 
     double of(Run run) {
-        return value.applyAsDouble(run);
+        // The server of a running broker is not observed.
+        boolean unknown =
+                (this == SERVER_CPU || this == RESIDENT || this == WAITS) && run.number("serverResidentKib") == 0;
+        return unknown ? Double.NaN : value.applyAsDouble(run);
     }
 
     /** Formats a value with its unit and about three digits; a dash if unknown. */

@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
 /** A log-log plot of latency by percentile. Each round is a faint line, and their median a strong one. */
 final class PercentilePlot {
 
-    private static final double WIDTH = 480;
-    private static final double HEIGHT = 330;
-    private static final double LEFT = 60;
-    private static final double RIGHT = 324;
-    private static final double TOP = 14;
-    private static final double BOTTOM = 270;
-    private static final double LABEL = 18;
+    static final double WIDTH = 480;
+    static final double HEIGHT = 330;
+    static final double LEFT = 60;
+    static final double RIGHT = 324;
+    static final double TOP = 14;
+    static final double BOTTOM = 270;
+    static final double LABEL = 18;
     private static final int FEWEST = 10;
 
     private final Results results;
@@ -66,12 +66,12 @@ final class PercentilePlot {
     }
 
     /** The picture as an SVG file. */
-    static String document(Results results, String scenario) {
+    static String document(Markup picture) {
         Markup svg = new Markup();
         svg.open("svg", "xmlns", "http://www.w3.org/2000/svg", "width", WIDTH, "height", HEIGHT);
         svg.element("style", Page.style());
         svg.empty("rect", "width", WIDTH, "height", HEIGHT, "style", "fill: var(--ground)");
-        return svg.add(of(results, scenario)).close().toString();
+        return svg.add(picture).close().toString();
     }
 
     private static double least(List<Percentiles.Point> all) {
@@ -112,11 +112,15 @@ final class PercentilePlot {
         return reversed;
     }
 
-    private void grid(Markup svg) {
+    static void latencyGrid(Markup svg, LogAxis y) {
         for (double tick : y.ticks()) {
             svg.empty("line", "class", "grid", "x1", LEFT, "x2", RIGHT, "y1", y.at(tick), "y2", y.at(tick));
             svg.element("text", tickText(tick), "x", LEFT - 8, "y", y.at(tick) + 5, "class", "end");
         }
+    }
+
+    private void grid(Markup svg) {
+        latencyGrid(svg, y);
         tick(svg, 1, "0");
         tick(svg, 2, "50");
         for (double inverse = 10; inverse <= x.to() * 1.001; inverse *= 10) {
@@ -183,7 +187,7 @@ final class PercentilePlot {
         return 1 / (1 - point.quantile());
     }
 
-    private static String path(List<Double> places) {
+    static String path(List<Double> places) {
         List<String> points = new ArrayList<>();
         for (int i = 0; i < places.size(); i += 2) {
             points.add(Markup.number(places.get(i)) + " " + Markup.number(places.get(i + 1)));

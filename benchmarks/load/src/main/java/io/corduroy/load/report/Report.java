@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -99,13 +100,18 @@ public final class Report implements Callable<Integer> {
             Path page = out.toString().isEmpty() ? files.get(0).resolveSibling("report.html") : out;
             Files.writeString(page, new Page(results, about(), notes).html());
             console.println(page);
+            Optional<Markup> byLoad = LoadPlot.of(results);
+            if (byLoad.isPresent()) {
+                console.println(
+                        Files.writeString(page.resolveSibling("offered.svg"), PercentilePlot.document(byLoad.get())));
+            }
         }
         for (String scenario : plots) {
             if (!results.scenarios().contains(scenario)) {
                 throw new IOException(scenario + " was not measured, only " + results.scenarios());
             }
             Path file = files.get(0).resolveSibling(scenario + ".svg");
-            Files.writeString(file, PercentilePlot.document(results, scenario));
+            Files.writeString(file, PercentilePlot.document(PercentilePlot.of(results, scenario)));
             console.println(file);
         }
         return 0;

@@ -1,6 +1,7 @@
 package io.corduroy.load.report;
 
 import io.corduroy.load.CallPattern;
+import io.corduroy.load.Neighbour;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -15,6 +16,13 @@ final class ScenarioDescriptions {
         for (CallPattern pattern : CallPattern.values()) {
             say(pattern.scenario(), pattern.description());
         }
+        for (Neighbour neighbour : Neighbour.values()) {
+            say(
+                    neighbour.scenario(),
+                    "500 messages a second, while another application " + neighbour.description() + ".");
+        }
+        say("beside-nothing", "500 messages a second, without a neighbour.");
+        say("offered-(\\d+)", "$1 messages a second from 32 producers with synchronous sends.");
         say("blocking-(\\d+)", "$1 × one producer with synchronous sends, confirmed after the fsync.");
         say("blocking-(\\d+)-os", "$1 × one producer with synchronous sends, confirmed without fsync.");
         say("blocking-(\\d+)-fresh", "$1 × one producer with synchronous sends, on new JVMs after a warm-up of 6 s.");

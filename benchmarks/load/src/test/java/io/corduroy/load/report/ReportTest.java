@@ -69,6 +69,18 @@ class ReportTest {
         assertThat(pathsOf(page, "round")).isEqualTo(8);
     }
 
+    @Test
+    void severalOfferedRatesGiveAPlotWithALineForEachProvider() throws Exception {
+        for (String scenario : List.of("offered-2000", "offered-500")) {
+            written.right(scenario, "corduroy", 1, 500).right(scenario, "your-broker", 1, 500);
+        }
+
+        assertThat(page()).contains("2000 messages a second");
+
+        assertThat(pathsOf(parsed(Files.readString(directory.resolve("offered.svg"))), "median"))
+                .isEqualTo(2);
+    }
+
     private static long pathsOf(Document page, String kind) {
         NodeList paths = page.getElementsByTagName("path");
         return IntStream.range(0, paths.getLength())
