@@ -88,7 +88,7 @@ final class BatchCache {
         return found;
     }
 
-    private void pass(long position) {
+    void pass(long position) {
         RecordBatch batch = read.remove(position);
         if (batch != null) {
             passed.add(batch);

@@ -362,6 +362,11 @@ public final class PartitionLog {
         return cache.get(batchPosition);
     }
 
+    /** The reader of a batch will not return to it, so the cache keeps it only briefly. */
+    public void pass(long batchPosition) {
+        cache.pass(batchPosition);
+    }
+
     /** Whether a batch is cached. Does not affect the eviction order. */
     public boolean isCached(long batchPosition) {
         return cache.has(batchPosition);

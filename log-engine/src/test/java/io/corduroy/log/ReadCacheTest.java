@@ -67,6 +67,21 @@ class ReadCacheTest {
     }
 
     @Test
+    void keepsLittleOfWhatAReaderWithGapsHasPassed() throws IOException {
+        PartitionLog log = logWithCache(64 << 10);
+        ReadTask.Result read = log.read(0, 32 << 10).run();
+        log.onRead(read);
+
+        for (int i = 0; i < read.batches().size(); i += 2) {
+            assertThat(log.cached(read.batches().get(i).position())).isNotNull();
+            log.pass(read.batches().get(i).position());
+        }
+
+        assertThat(log.isCached(0)).isFalse();
+        assertThat(log.isCached(read.batches().get(1).position())).isTrue();
+    }
+
+    @Test
     void keepsLittleOfWhatWasGoneThroughInSequence() throws IOException {
         PartitionLog log = logWithCache(64 << 10);
         log.onRead(log.read(0, 32 << 10).run());

@@ -30,6 +30,7 @@ public final class DeferredCommands {
     private final PartitionLog log;
     private final PartitionLog transientLog;
     private final Journal journal;
+    private final FlushShares flushShares;
     private final long maxPendingBytes;
 
     /** In the order of their turns. */
@@ -66,6 +67,7 @@ public final class DeferredCommands {
         this.log = log;
         this.transientLog = transientLog;
         this.journal = journal;
+        this.flushShares = new FlushShares(log, journal, TURN_BYTES);
         this.maxPendingBytes = maxPendingBytes;
     }
 
@@ -133,6 +135,7 @@ public final class DeferredCommands {
         return !isBusy()
                 && (urgent
                         || (journal.pendingBytes() <= maxPendingBytes
+                                && flushShares.admits(client, command)
                                 && (rationed == null
                                         || rationed.merge(client, CommandSizes.heapBytes(command), Long::sum)
                                                 <= TURN_BYTES)));

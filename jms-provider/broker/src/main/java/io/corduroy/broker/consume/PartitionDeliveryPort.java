@@ -77,6 +77,11 @@ public final class PartitionDeliveryPort implements DeliveryPort {
     }
 
     @Override
+    public void pass(int lane, long batchPosition) {
+        logs.of(Logs.nameOf(lane)).pass(batchPosition);
+    }
+
+    @Override
     public @Nullable RecordBatch cached(int lane, long batchPosition) {
         RecordBatch batch = MessageLog.cached(logs.of(Logs.nameOf(lane)), batchPosition);
         if (batch != null) {

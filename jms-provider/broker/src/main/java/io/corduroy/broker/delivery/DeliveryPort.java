@@ -22,6 +22,9 @@ public interface DeliveryPort {
     @Nullable
     RecordBatch cached(int lane, long batchPosition);
 
+    /** Lets the cache drop a batch early. */
+    default void pass(int lane, long batchPosition) {}
+
     /** Whether a batch is cached; for read-ahead. */
     boolean isCached(int lane, long batchPosition);
 

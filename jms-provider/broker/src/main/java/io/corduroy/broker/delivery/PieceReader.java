@@ -103,7 +103,7 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
         RecordBatch batch = dispatcher.port.cached(command.lane(), position);
         if (batch == null) {
             reading = true;
-            dispatcher.awaitRead(this, command.lane(), position);
+            dispatcher.awaitRead(this, command.lane(), position, hasSmallChunks(message));
             readAhead();
             return false;
         }
@@ -113,7 +113,16 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
             return false;
         }
         link.send(new ServerFrame.Piece(dispatcher.port.partition(), command.requestId(), chunk.bytes()));
+        if (command.piece() + 1 < message.pieces() && message.positionOf(command.piece() + 1) != position) {
+            dispatcher.port.pass(
+                    command.lane(), position); // or each young collection would copy a cache full of chunks
+        }
         return true;
+    }
+
+    /** Others are read one batch at a time, because the reads ahead would overlap. */
+    private boolean hasSmallChunks(LargeMessage message) {
+        return message.bodyBytes() / message.pieces() < dispatcher.port.readAheadBytes() / 16;
     }
 
     /** Reads the chunks of the next queued requests. */
@@ -125,7 +134,7 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
             if (message != null && number >= 0 && number < message.pieces()) {
                 long position = message.positionOf(number);
                 if (dispatcher.port.cached(each.command().lane(), position) == null) {
-                    dispatcher.awaitRead(NO_WAITER, each.command().lane(), position);
+                    dispatcher.awaitRead(NO_WAITER, each.command().lane(), position, hasSmallChunks(message));
                 }
             }
             if (--left < 0) {
