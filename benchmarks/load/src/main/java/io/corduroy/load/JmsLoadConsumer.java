@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Listeners on one connection and one session. */
+/** Listeners on one connection, with one session or one each. */
 final class JmsLoadConsumer implements Provider.LoadConsumer, MessageListener {
 
     private final Workload workload;
@@ -30,9 +30,12 @@ final class JmsLoadConsumer implements Provider.LoadConsumer, MessageListener {
         if (workload.destination() == Workload.Kind.DURABLE) {
             connection.setClientID("load-" + number);
         }
-        Session session = connection.createSession(
-                false, workload.acknowledgeEvery() == 0 ? Session.AUTO_ACKNOWLEDGE : Session.CLIENT_ACKNOWLEDGE);
+        int mode = workload.acknowledgeEvery() == 0 ? Session.AUTO_ACKNOWLEDGE : Session.CLIENT_ACKNOWLEDGE;
+        Session session = null;
         for (int destination : workload.destinationsOfConsumer(number)) {
+            if (session == null || workload.sessionEach()) {
+                session = connection.createSession(false, mode);
+            }
             consumer(session, workload.destinationName(destination), number).setMessageListener(this);
         }
     }
@@ -64,7 +67,10 @@ final class JmsLoadConsumer implements Provider.LoadConsumer, MessageListener {
             if (workload.workMs() > 0) {
                 Thread.sleep(workload.workMs());
             }
-            arrivals.arrived(JmsProvider.letter(received), received.getJMSRedelivered());
+            Letter letter = JmsProvider.letter(received);
+            synchronized (this) { // sessions run concurrently
+                arrivals.arrived(letter, received.getJMSRedelivered());
+            }
             if (workload.acknowledgeEvery() > 0) {
                 last = ++unacknowledged == workload.acknowledgeEvery() ? null : received;
                 if (last == null) {

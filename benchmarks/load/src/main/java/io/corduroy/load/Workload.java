@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
  * @param destinations their number; producers and consumers are distributed over them
  * @param producers each with its own connection, session and thread
  * @param consumers likewise; on a topic each receives every message. With none, confirmed sends are counted
+ * @param sessionEach whether a consumer has a session for each of its destinations
  * @param style how producers send
  * @param window messages per transaction, or the limit on unconfirmed ones with {@link Style#WINDOW}
  * @param largeEvery if not 0, one in this many bodies has 256 times {@code bodyBytes}
@@ -39,6 +40,7 @@ public record Workload(
         int destinations,
         int producers,
         int consumers,
+        boolean sessionEach,
         Style style,
         int window,
         boolean persistent,
@@ -117,6 +119,7 @@ public record Workload(
                 1,
                 1,
                 1,
+                false,
                 Style.BLOCKING,
                 1,
                 true,
@@ -143,6 +146,9 @@ public record Workload(
         if (destinations < 1 || producers < 1 || consumers < 0 || window < 1 || measureMs < 1) {
             throw new IllegalArgumentException("a workload needs at least one of each: " + destinations
                     + " destinations, " + producers + " producers, window " + window + ", " + measureMs + " ms");
+        }
+        if (sessionEach && acknowledgeEvery > 0) {
+            throw new IllegalArgumentException("session-each cannot be combined with acknowledge-every");
         }
         if (bodyBytes < Letter.HEADER_BYTES) {
             throw new IllegalArgumentException(
@@ -198,6 +204,7 @@ public record Workload(
         options.put("destinations", Integer.toString(destinations));
         options.put("producers", Integer.toString(producers));
         options.put("consumers", Integer.toString(consumers));
+        options.put("session-each", Boolean.toString(sessionEach));
         options.put("style", style.name());
         options.put("window", Integer.toString(window));
         options.put("persistent", Boolean.toString(persistent));
@@ -235,6 +242,7 @@ public record Workload(
                 Integer.parseInt(all.get("destinations")),
                 Integer.parseInt(all.get("producers")),
                 Integer.parseInt(all.get("consumers")),
+                Boolean.parseBoolean(all.get("session-each")),
                 Style.valueOf(Objects.requireNonNull(all.get("style"))),
                 Integer.parseInt(all.get("window")),
                 Boolean.parseBoolean(all.get("persistent")),

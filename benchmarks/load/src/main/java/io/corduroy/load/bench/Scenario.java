@@ -138,6 +138,14 @@ record Scenario(String name, Durability durability, List<String> options) {
         add("first-message", Durability.FSYNC, "shape=FIRST");
         add("killed", Durability.FSYNC, "producers=4", "rate=500", "kill-after-ms=3000");
         add("large-1-gib", Durability.FSYNC, "shape=LARGE", "body-bytes=1073741824");
+        add(
+                "sessions-8000",
+                Durability.FSYNC,
+                "destinations=8000",
+                "session-each=true",
+                "producers=4",
+                "consumers=8",
+                "rate=1000");
         add("queues-10000", Durability.FSYNC, "destinations=10000", "producers=4", "consumers=4");
         add("queues-1000", Durability.FSYNC, "destinations=1000", "producers=4", "consumers=4");
     }
@@ -229,7 +237,7 @@ record Scenario(String name, Durability durability, List<String> options) {
                 || options.stream()
                         .anyMatch(
                                 option -> option.matches(
-                                        "(shape=(REQUESTS|LARGE|CORRELATION)|pattern=.*|shares=.*|acknowledge-every=.*|persistent=false)"));
+                                        "(shape=(REQUESTS|LARGE|CORRELATION)|pattern=.*|session-each=true|shares=.*|acknowledge-every=.*|persistent=false)"));
     }
 
     /** Whether the server is killed during the run. */

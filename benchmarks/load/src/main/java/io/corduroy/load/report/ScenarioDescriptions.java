@@ -41,6 +41,7 @@ final class ScenarioDescriptions {
         say("slow-consumers", "The rate at which eight listeners that sleep 2 ms per message drain a backlog.");
         say("fan-out-(\\d+)", "A topic with $1 subscribers; each delivery is counted.");
         say("fan-out-(\\d+)-durable", "A topic with $1 durable subscribers; each delivery is counted.");
+        say("sessions-(\\d+)", "1,000 messages a second to $1 queues, each with a listener in its own session.");
         say("queues-(\\d+)", "Round-robin sends to $1 queues.");
         say("client-acknowledge-(\\d+)", "A consumer that acknowledges synchronously after every $1 messages.");
         say("size-(\\d+)", "Bodies of $1 bytes, sent synchronously.");
