@@ -21,6 +21,7 @@ public final class ConsumerQueue implements DeliveryTarget {
 
     private final Object lock;
     private final Runnable onChange;
+    private final Runnable onWakeUp;
     private final ArrayDeque<Delivery> waiting = new ArrayDeque<>();
     private final LaneRangeSet returnedAsExpired = new LaneRangeSet();
     private long bytes;
@@ -43,8 +44,14 @@ public final class ConsumerQueue implements DeliveryTarget {
      *     consumer
      */
     public ConsumerQueue(Object lock, Runnable onChange) {
+        this(lock, onChange, () -> {});
+    }
+
+    /** @param onWakeUp wakes a reader that does not wait on the lock; runs after changes, with or without the lock */
+    public ConsumerQueue(Object lock, Runnable onChange, Runnable onWakeUp) {
         this.lock = lock;
         this.onChange = onChange;
+        this.onWakeUp = onWakeUp;
     }
 
     // On the loop
@@ -71,6 +78,7 @@ public final class ConsumerQueue implements DeliveryTarget {
             wakeUpDue = false;
             lock.notifyAll();
         }
+        onWakeUp.run();
     }
 
     @Override
@@ -142,6 +150,7 @@ public final class ConsumerQueue implements DeliveryTarget {
     private void signal() {
         onChange.run();
         lock.notifyAll();
+        onWakeUp.run();
     }
 
     public @Nullable Delivery poll() {

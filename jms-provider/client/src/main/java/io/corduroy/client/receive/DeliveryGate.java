@@ -23,11 +23,19 @@ public final class DeliveryGate {
     private int waiters;
     private boolean overdue;
 
+    private volatile Runnable wakeListeners = () -> {};
+
+    /** Sets what wakes the session's listeners, which have no thread that waits on the lock. */
+    void onSignal(Runnable wake) {
+        wakeListeners = wake;
+    }
+
     public void start() {
         synchronized (lock) {
             started = true;
             lock.notifyAll();
         }
+        wakeListeners.run();
     }
 
     public void stop() {
@@ -42,6 +50,7 @@ public final class DeliveryGate {
             closed = true;
             lock.notifyAll();
         }
+        wakeListeners.run();
     }
 
     /** Holds delivery back until the released messages have been redelivered. */
@@ -57,6 +66,7 @@ public final class DeliveryGate {
             overdue = false;
             lock.notifyAll();
         }
+        wakeListeners.run();
     }
 
     /** The next message waits until an acknowledgment has been written to the socket. */
@@ -70,8 +80,9 @@ public final class DeliveryGate {
         synchronized (lock) {
             unwritten--;
             overdue = false;
-            signal();
+            notifyWaiters();
         }
+        wakeListeners.run();
     }
 
     public boolean isStarted() {
@@ -129,8 +140,13 @@ public final class DeliveryGate {
         }
     }
 
-    /** Wakes the waiting threads; cheap enough for every message if there are none. */
+    /** Wakes the waiting threads and the listeners; cheap enough for every message if there are none. */
     public void signal() {
+        notifyWaiters();
+        wakeListeners.run();
+    }
+
+    void notifyWaiters() {
         if (waiters > 0) {
             lock.notifyAll();
         }

@@ -10,8 +10,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes a session's listener calls (Jakarta Messaging 3.1, 6.2.7). They run on the session's thread, which starts
- * on demand, or on an application server's thread within {@link jakarta.jms.Session#run}.
+ * Serializes a session's listener calls (Jakarta Messaging 3.1, 6.2.7). They run on the session's thread, which it
+ * borrows while it has work, or on an application server's thread within {@link jakarta.jms.Session#run}.
  */
 public final class ListenerExecutor {
 
@@ -23,11 +23,17 @@ public final class ListenerExecutor {
     private final DeliveryGate gate;
     private final Source source;
     private final String threadName;
+    private final SerialTask task;
 
     // Guarded by the gate's lock
     private final ArrayDeque<Runnable> callbacks = new ArrayDeque<>();
     private @Nullable Thread thread;
     private @Nullable Thread listening;
+    /** Whether a message listener was ever set. */
+    private boolean listens;
+    /** Whether the current thread was borrowed before that, and may have the wrong class loader. */
+    private boolean changesThread;
+
     private long turnCount;
     private boolean inCallback;
     /** A stop or close no longer waits for the current turn. */
@@ -42,10 +48,15 @@ public final class ListenerExecutor {
         @Nullable
         Runnable next();
 
-        /** Called before the thread waits for work. */
+        /** False if neither {@link #next} nor {@link #onIdle} would do anything. */
+        default boolean hasWork() {
+            return true;
+        }
+
+        /** Called when the thread has run out of work. */
         void onIdle();
 
-        /** An error has cut the session's own work short. Called without the lock, and must not allocate. */
+        /** An error has cut the session's own work short. Must not block or allocate. */
         void onError(Error error);
     }
 
@@ -53,6 +64,8 @@ public final class ListenerExecutor {
         this.gate = gate;
         this.source = source;
         this.threadName = threadName;
+        this.task = new SerialTask(gate.lock, this::hasWork, this::serve, source::onError);
+        gate.onSignal(task::wake);
     }
 
     /** Whether the caller is within a message listener of this session. */
@@ -77,7 +90,7 @@ public final class ListenerExecutor {
 
     /** False inside a message listener of this session, because the callbacks run after it. */
     private boolean hasCallbacksElsewhere() {
-        return thread != null
+        return !task.hasFailed()
                 && thread != Thread.currentThread()
                 && listening != Thread.currentThread()
                 && (inCallback || !callbacks.isEmpty());
@@ -198,22 +211,21 @@ public final class ListenerExecutor {
         synchronized (gate.lock) {
             listening = null;
             abandoned = false;
-            gate.lock.notifyAll();
+            gate.signal();
         }
     }
 
     // The session's thread
 
-    /** Starts the thread if there is none. */
+    /** A message listener was set. The first caller's context class loader becomes that of the session's listeners. */
     public void ensureThread() {
         synchronized (gate.lock) {
-            if (thread == null) {
-                Thread newThread = new Thread(this::serve, threadName);
-                newThread.setDaemon(true);
-                newThread.start(); // first, since it can fail; the thread waits for the lock
-                thread = newThread;
+            if (!listens) {
+                task.useLoader(Thread.currentThread().getContextClassLoader());
+                listens = true;
+                changesThread = task.isScheduled();
             }
-            gate.lock.notifyAll();
+            gate.signal();
         }
     }
 
@@ -221,17 +233,32 @@ public final class ListenerExecutor {
     public void callBack(Runnable callback) {
         synchronized (gate.lock) {
             callbacks.add(callback);
-            ensureThread();
+            gate.notifyWaiters();
         }
+        task.wake();
+    }
+
+    /** Borrows a thread if the session has work and no thread. */
+    public void wake() {
+        task.wake();
+    }
+
+    /** The session is closed. Callbacks still run. */
+    public void close() {
+        task.close();
+    }
+
+    private boolean hasWork() {
+        return !callbacks.isEmpty() || (listens && listening == null && !gate.isClosed() && source.hasWork());
     }
 
     private void serve() {
         while (true) {
             try {
-                serveUntilClosed();
+                serveUntilIdle();
                 return;
-            } catch (Error e) {
-                source.onError(e);
+            } catch (RuntimeException | Error e) {
+                source.onError(e instanceof Error error ? error : new AssertionError(e));
                 synchronized (gate.lock) {
                     if (listening == Thread.currentThread() || inCallback) {
                         endCall();
@@ -242,7 +269,7 @@ public final class ListenerExecutor {
         }
     }
 
-    private void serveUntilClosed() {
+    private void serveUntilIdle() {
         Runnable next = awaitNext(false);
         while (next != null) {
             boolean returned = false;
@@ -258,6 +285,11 @@ public final class ListenerExecutor {
         }
     }
 
+    private void leaveThread() {
+        thread = null;
+        task.onIdle();
+    }
+
     private void endCall() {
         synchronized (gate.lock) {
             inCallback = false;
@@ -268,7 +300,7 @@ public final class ListenerExecutor {
     }
 
     /**
-     * Waits for the next task; null when the session is closed and no callback is queued.
+     * Returns the next call, or null after giving the thread up.
      *
      * @param returned whether to end this thread's call first, which saves taking the lock twice
      */
@@ -277,7 +309,14 @@ public final class ListenerExecutor {
             if (returned) {
                 endCall();
             }
+            thread = Thread.currentThread();
             while (true) {
+                if (changesThread) {
+                    changesThread = false;
+                    leaveThread();
+                    task.wake();
+                    return null;
+                }
                 if (listening == null) {
                     Runnable callback = callbacks.poll();
                     if (callback != null) {
@@ -286,11 +325,10 @@ public final class ListenerExecutor {
                     }
                 }
                 if (gate.isClosed() && callbacks.isEmpty()) {
-                    thread = null;
-                    gate.lock.notifyAll();
+                    leaveThread();
                     return null;
                 }
-                if (listening == null) {
+                if (listens && listening == null) {
                     Runnable call = source.next();
                     if (call != null) {
                         listening = Thread.currentThread();
@@ -299,6 +337,11 @@ public final class ListenerExecutor {
                     }
                 }
                 source.onIdle();
+                // A global transaction that spans listener calls is bound to its thread.
+                if (callbacks.isEmpty() && !gate.fence.involvesCurrentThread()) {
+                    leaveThread();
+                    return null;
+                }
                 if (gate.waitOnce(0)) {
                     LOG.deferred().debug("the thread of session {} was interrupted and continues", threadName);
                 }

@@ -12,6 +12,7 @@ import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.DeliveryTarget;
 import io.corduroy.client.receive.ActiveGroups;
 import io.corduroy.client.receive.ConsumerQueue;
+import io.corduroy.client.receive.SerialTask;
 import io.corduroy.client.spi.ContainerServerSession;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Feeds the messages of a queue or subscription to an application server's sessions (Jakarta Messaging 3.1, 11.2.4). A
- * dedicated thread gets a ServerSession from the pool, which may block, loads it and starts it.
+ * borrowed thread gets a ServerSession from the pool, which may block, loads it and starts it.
  *
  * <p>An internal engine session consumes; the loaded sessions acknowledge. Every ServerSession is started, even with
  * nothing to load, because only that returns it to its pool.
@@ -56,8 +57,14 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
 
     private final Object lock = new Object();
 
+    /** Runs with this library's class loader, because server threads inherit it from the thread that submits their work. */
+    private final SerialTask task;
+
+    /** Used only by the task. */
+    private long nextPauseMs = FIRST_PAUSE_MS;
+
     // Guarded by the lock
-    private final ConsumerQueue queue = new ConsumerQueue(lock);
+    private final ConsumerQueue queue;
     /** Loaded, and neither acknowledged nor released. */
     private final LaneRangeSet loaded = new LaneRangeSet();
 
@@ -92,6 +99,8 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         this.sessionId = spec.sessionId();
         this.prefetch = spec.prefetch();
         this.closeTimeoutMs = options.closeTimeoutMs();
+        this.task = new SerialTask(lock, this::hasWork, this::serve, core::onError);
+        this.queue = new ConsumerQueue(lock, () -> {}, task::wake);
     }
 
     int id() {
@@ -114,23 +123,18 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
 
     // Start, pause, close
 
-    /** Starts the thread. */
     void open(boolean start) {
         synchronized (lock) {
             started = start;
         }
-        Thread thread = new Thread(this::serve, "corduroy-connection-consumer-" + connection.name() + "-" + id);
-        thread.setDaemon(true);
-        // Not the opening application's loader: server threads inherit it from the thread that submits their work.
-        thread.setContextClassLoader(CorduroyConnectionConsumer.class.getClassLoader());
-        thread.start();
+        task.wake();
     }
 
     void start() {
         synchronized (lock) {
             started = true;
-            lock.notifyAll();
         }
+        task.wake();
     }
 
     void stop() {
@@ -149,8 +153,8 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     void resume() {
         synchronized (lock) {
             pauses--;
-            lock.notifyAll();
         }
+        task.wake();
     }
 
     @Override
@@ -193,6 +197,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         synchronized (lock) {
             closedAtBroker = true;
         }
+        task.close();
         endIfSettled();
     }
 
@@ -299,8 +304,8 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     void onShown(LaneRange one) {
         synchronized (lock) {
             groups.remove(one);
-            lock.notifyAll();
         }
+        task.wake();
     }
 
     /** Removes acknowledged or released messages. */
@@ -308,41 +313,44 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         synchronized (lock) {
             loaded.removeAll(ranges);
             ranges.forEach(groups::remove);
-            lock.notifyAll();
         }
+        task.wake();
         endIfSettled();
     }
 
     // Serving
 
+    private boolean hasWork() {
+        return !closed && (!queue.isEmpty() || (started && (queue.isRecalled() || (prefetch == 0 && !pulled))));
+    }
+
     private void serve() {
         try {
-            serveUntilClosed();
-        } catch (Error e) {
-            core.onError(e);
+            serveUntilIdle();
+        } catch (RuntimeException | Error e) {
+            core.onError(e instanceof Error error ? error : new AssertionError(e));
         }
     }
 
-    private void serveUntilClosed() {
-        long pauseMs = FIRST_PAUSE_MS;
-        while (awaitMessages()) {
+    private void serveUntilIdle() {
+        while (findMessages()) {
             try {
                 serveOne(pool.getServerSession());
-                pauseMs = FIRST_PAUSE_MS;
+                nextPauseMs = FIRST_PAUSE_MS;
             } catch (JMSException e) {
-                fail(e, pauseMs);
-                pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+                fail(e);
             } catch (RuntimeException | Error e) {
                 JMSException reported = new JMSException("the application server failed to take messages of "
                         + destination + ": " + e + "; they are offered again");
                 reported.initCause(e);
-                fail(reported, pauseMs);
-                pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+                fail(reported);
             }
         }
     }
 
-    private void fail(JMSException why, long pauseMs) {
+    private void fail(JMSException why) {
+        long pauseMs = nextPauseMs;
+        nextPauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
         if (!isOpen()) {
             LOG.debug("the pool of a closed connection consumer has failed: destination={}", destination, why);
             return;
@@ -361,10 +369,10 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         }
     }
 
-    /** Waits for messages to load; returns false once the consumer is closed. */
-    private boolean awaitMessages() {
+    /** Whether there are messages to load. If not, asks for more and gives the thread up. */
+    private boolean findMessages() {
         synchronized (lock) {
-            while (!closed) {
+            if (!closed) {
                 releaseExpired();
                 if (maySend() && queue.hasAny(groups::isFree)) {
                     return true;
@@ -380,8 +388,8 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
                     pulled = true;
                     core.post(engine -> engine.pull(id));
                 }
-                waitOnce(0);
             }
+            task.onIdle();
             return false;
         }
     }
@@ -439,8 +447,8 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         return () -> {
             synchronized (lock) {
                 held.forEach(groups::free);
-                lock.notifyAll();
             }
+            task.wake();
         };
     }
 

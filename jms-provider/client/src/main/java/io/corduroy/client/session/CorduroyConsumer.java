@@ -69,7 +69,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         this.acknowledgmentWait =
                 deliveries.seen.waitFor(target.subscription().kind().isDurable()
                         && !destination.destinationName().kind().isTemporary());
-        this.queue = new ConsumerQueue(deliveries.lock, this::onChange);
+        this.queue = new ConsumerQueue(deliveries.lock, this::onChange, deliveries.listening::wake);
     }
 
     /**

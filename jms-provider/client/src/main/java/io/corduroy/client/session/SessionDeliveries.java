@@ -125,6 +125,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     /** Wakes receivers and the listener thread, and waits until the queued callbacks have run. */
     void close(CloseDeadline deadline) {
         gate.close();
+        listening.close();
         listening.awaitEnd(deadline);
     }
 
@@ -305,6 +306,15 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     }
 
     // Listening
+
+    @Override
+    public boolean hasWork() {
+        while (!ready.isEmpty()
+                && (ready.element().listener() == null || ready.element().queue.isEmpty())) {
+            ready.remove().ready = false;
+        }
+        return !deferred.isEmpty() || (!ready.isEmpty() && gate.isOpen());
+    }
 
     /** Serves the consumers round robin. */
     @Override

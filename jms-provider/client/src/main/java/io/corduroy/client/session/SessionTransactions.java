@@ -84,7 +84,7 @@ public final class SessionTransactions {
         synchronized (deliveries.lock) {
             deliveries.seen.setInBranch(true);
             deliveries.fence.onBegin(deliveries.listening.isInListener());
-            deliveries.lock.notifyAll();
+            deliveries.gate.signal();
         }
     }
 
@@ -100,7 +100,7 @@ public final class SessionTransactions {
             }
             deliveries.seen.setInBranch(false);
             seen = deliveries.seen.takeAll();
-            deliveries.lock.notifyAll(); // a blocked receive has to see the fence
+            deliveries.gate.signal(); // a blocked receive has to see the fence
         }
         sends.setTransacted(false); // after the fence is up, so that no send slips between the two
         name.setBranch("");
@@ -110,7 +110,7 @@ public final class SessionTransactions {
     public void onCommitting(String transaction) {
         synchronized (deliveries.lock) {
             deliveries.fence.onCommitting(transaction);
-            deliveries.lock.notifyAll();
+            deliveries.gate.signal();
         }
     }
 

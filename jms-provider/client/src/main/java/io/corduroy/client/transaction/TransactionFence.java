@@ -53,6 +53,11 @@ public final class TransactionFence {
         }
     }
 
+    /** Whether the calling thread has begun the open transaction, or was the last to work in it. */
+    public boolean involvesCurrentThread() {
+        return starter == Thread.currentThread() || worker == Thread.currentThread();
+    }
+
     public void lift() {
         ended = null;
     }
