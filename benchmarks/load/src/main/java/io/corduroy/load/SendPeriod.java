@@ -16,7 +16,11 @@ record SendPeriod(long startNs, long fromNs, long endNs) {
 
     /** A warm-up and a measurement as long as the workload says. */
     static SendPeriod of(Workload workload, long startNs) {
-        long fromNs = startNs + TimeUnit.MILLISECONDS.toNanos(workload.warmupMs());
+        // A producer's first send to a destination costs more, so the warm-up visits each and then lets the load
+        // settle.
+        long visitsMs =
+                workload.ratePerSecond() == 0 ? 0 : 1_500L * (workload.destinations() - 1) / workload.ratePerSecond();
+        long fromNs = startNs + TimeUnit.MILLISECONDS.toNanos(Math.max(workload.warmupMs(), visitsMs));
         return new SendPeriod(startNs, fromNs, fromNs + TimeUnit.MILLISECONDS.toNanos(workload.measureMs()));
     }
 
