@@ -93,6 +93,7 @@ final class ServerSplit extends Action {
                 print(split.log());
                 requirePossible(split.log(), roomBytes);
                 if (dryRun) {
+                    warnOf(split.log().predictLimits());
                     say("Nothing prevents the split. This was a dry run, so nothing was written.");
                 } else {
                     write(split, source);
@@ -147,7 +148,7 @@ final class ServerSplit extends Action {
                 + (plan.neededBytes() >> MIB_SHIFT) + " MiB of disk space.");
     }
 
-    private void requirePossible(LogSplit plan, long roomBytes) {
+    void requirePossible(LogSplit plan, long roomBytes) {
         List<String> obstacles = new ArrayList<>(plan.obstacles());
         for (TopicPattern pattern : plan.unmatched()) {
             obstacles.add("--gather " + pattern + " matches no topic; give a name or a pattern such as 'orders.>'");
@@ -178,15 +179,18 @@ final class ServerSplit extends Action {
             }
         }
         progress.end();
-        List<String> limits = split.log().reachedLimits();
+        warnOf(split.log().reachedLimits());
+        say(target + " has " + partitions + " verified log partitions. Start the server on it with node.partitions="
+                + partitions + ". Once it has served clients, never start " + source + " again.");
+    }
+
+    private void warnOf(List<String> limits) {
         if (!limits.isEmpty()) {
             PrintWriter err = spec.commandLine().getErr();
             err.println(
                     "warning: a server with this command's heap and settings will reject requests:" + lines(limits));
             err.flush();
         }
-        say(target + " has " + partitions + " verified log partitions. Start the server on it with node.partitions="
-                + partitions + ". Once it has served clients, never start " + source + " again.");
     }
 
     private static String lines(List<?> items) {

@@ -3,6 +3,7 @@ package io.corduroy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.broker.split.LogSplit;
 import io.corduroy.broker.storage.RestoredLog;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
@@ -315,8 +316,13 @@ class ServerSplitTest {
         Files.writeString(
                 directory.resolve("small.yaml"), "node:\n  partition-memory: 32MiB\n", StandardOpenOption.APPEND);
 
+        Map<Path, String> before = filesOf("old");
+        CommandRun dry = split("old", "new", "--dry-run");
         CommandRun run = split("old", "new");
 
+        assertThat(filesOf("old")).isEqualTo(before);
+        assertThat(dry.err()).containsOnlyOnce("memory limit");
+        assertThat(run.err()).contains(dry.err());
         start("new", "node.partition-memory=32MiB");
         try (JMSContext context = factory.createContext()) {
             assertThatThrownBy(() -> send(context, on(2, "q"))).hasMessageContaining("memory limit");
@@ -324,6 +330,27 @@ class ServerSplitTest {
         assertThat(run.err())
                 .containsOnlyOnce("memory limit")
                 .contains("partition 2 ", "destinations and subscriptions");
+    }
+
+    @Test
+    @Tag("full")
+    void pendingFencesAndTooLittleSpaceAreRefusedBeforeAnythingIsWritten() throws Exception {
+        start("old");
+        stop();
+        Path old = directory.resolve("old");
+        Path toFence = Files.createFile(old.resolve("source-to-fence"));
+        assertThat(split("old", "new").err()).contains("has not fenced its former source");
+        Files.delete(toFence);
+
+        LogSplit plan = DirectorySplit.plan(NodeConfig.defaults(), FileStorage.readOnly(old), LOGS, List.of(), 1)
+                .log();
+        new ServerSplit().requirePossible(plan, plan.neededBytes());
+        assertThatThrownBy(() -> new ServerSplit().requirePossible(plan, plan.neededBytes() - 1))
+                .hasMessageContaining("choose another disk");
+
+        succeeded(CommandRun.of("mirror", "fence", "--data=" + old));
+        assertThat(split("old", "new").err()).contains("is fenced");
+        assertThat(directory.resolve("new")).doesNotExist();
     }
 
     private static void publish(JMSContext context, List<String> topics) {

@@ -93,6 +93,7 @@ class SplitSimulationTest {
         }
         SimulatedDisk target = new SimulatedDisk(site.seed);
         split.write(target.storage(), bytes -> {});
+        assertThat(split.log().predictLimits()).hasSameSizeAs(split.log().reachedLimits());
         target.powerCut();
         requireSameByReplay(site, target.copy(0));
 

@@ -8,6 +8,7 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Footprint;
 import io.corduroy.broker.state.Footprint.Usage;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.kafka.ProducerStates;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import java.util.ArrayList;
@@ -93,6 +94,11 @@ public final class MemoryLimits {
             if (admits != Admits.ALL) {
                 reached.add(limits.textOf(limit, admits));
             }
+        }
+        long producerBytes = ProducerStates.limitBytesOf(memoryBytes);
+        if (state.batches().producers().isFilledByActive(producerBytes)) {
+            reached.add("partition " + partition + " has reached a user's share of " + (producerBytes >> 10)
+                    + " KiB for active idempotent producers; give the broker more heap (-Xmx, node.partition-memory)");
         }
         return reached;
     }

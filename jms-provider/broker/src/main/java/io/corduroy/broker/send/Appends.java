@@ -49,7 +49,6 @@ final class Appends {
     private static final int MESSAGE_OVERHEAD_BYTES = 40;
 
     private static final int MIN_PRODUCERS = 1_000;
-    private static final int MIN_PRODUCER_BYTES = 1 << 20;
 
     /** A transaction with fewer ranges in a stream partition may use the reserve of the memory limit. */
     private static final int FEW_RANGES = 100;
@@ -120,7 +119,7 @@ final class Appends {
         this.limits = limits;
         long fitting = config.memoryBytes() / 32 / ProducerStates.STATE_BYTES;
         this.maxProducers = (int) Math.min(Integer.MAX_VALUE, Math.max(MIN_PRODUCERS, fitting));
-        this.maxProducerBytes = Math.max(MIN_PRODUCER_BYTES, config.memoryBytes() / 16);
+        this.maxProducerBytes = ProducerStates.limitBytesOf(config.memoryBytes());
         state.batches().listen(this::onApplied);
     }
 

@@ -32,6 +32,7 @@ import java.util.function.LongConsumer;
 
 /** Plans the split of a stopped log, and writes and verifies each partition. Never changes its source. Blocks on the disk. */
 public final class LogSplit {
+    private final Storage original;
     private final LogConfig config;
     private final BrokerConfig settings;
     private final int count;
@@ -59,7 +60,8 @@ public final class LogSplit {
         this.settings = settings;
         this.nowMs = nowMs;
         count = layouts.count();
-        OpenedLog opened = PartitionLog.open(new UnchangedStorage(directory), config);
+        original = new UnchangedStorage(directory);
+        OpenedLog opened = PartitionLog.open(original, config);
         try {
             PartitionState state = read(1, opened);
             source = Objects.requireNonNull(opened.log().copy());
@@ -122,6 +124,22 @@ public final class LogSplit {
     /** The memory limits that the partitions written so far reach with their smaller share of the heap. */
     public List<String> reachedLimits() {
         return List.copyOf(reachedLimits);
+    }
+
+    /** Predicts {@link #reachedLimits} without writing. Reads the source's state once for each partition. */
+    public List<String> predictLimits() throws IOException {
+        List<String> limits = new ArrayList<>();
+        for (int partition = 1; partition <= count; partition++) {
+            SplitRecord split = recordOf(partition);
+            with(original, opened -> {
+                PartitionState state = read(split.partition(), opened);
+                RecordWriter write = new RecordWriter();
+                records.forEach(record -> state.preview(record.apply(write)));
+                state.preview(write.split(split));
+                limits.addAll(MemoryLimits.reachedBy(split.partition(), settings.memoryBytes(), state));
+            });
+        }
+        return limits;
     }
 
     public Inventory.Totals totalsOf(int partition) {

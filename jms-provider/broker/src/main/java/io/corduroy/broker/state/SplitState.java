@@ -84,13 +84,12 @@ public final class SplitState {
 
     private void dropKafkaProducers() {
         List<DestinationName> gone = new ArrayList<>();
-        List<DestinationName> kept = new ArrayList<>();
         state.destinations().forEach(each -> {
-            if (each.settings().stream()) {
-                (hasKept(each.id()) ? kept : gone).add(each.name());
+            if (each.settings().stream() && !hasKept(each.id())) {
+                gone.add(each.name());
             }
         });
-        state.batches().producers().onSplit(gone, kept);
+        state.batches().producers().onSplit(gone);
     }
 
     /** A later pattern may gather it, like a topic that was created here. */

@@ -2,6 +2,7 @@ package io.corduroy.broker.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.limit.MemoryLimits;
 import io.corduroy.broker.record.BatchRecord;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.RecordWriter;
@@ -29,6 +30,7 @@ class SplitStateTest {
     private static final String SPLIT = "5b0203ac02";
     private static final String ELSEWHERE = "5c01000161";
     private static final DestinationName QUEUE = new DestinationName(DestinationName.Kind.QUEUE, "a");
+    private static final DestinationName WIDE = new DestinationName(DestinationName.Kind.TOPIC, "wide");
     private static final SplitRecord SECOND = new SplitRecord(2, 3, 300);
     private static final SplitRecord HOME = new SplitRecord(MetadataImage.partitionOf(QUEUE, 3), 3, 300);
 
@@ -116,6 +118,63 @@ class SplitStateTest {
                 }
             }
         }
+    }
+
+    /** Has a stream with 60 partitions, which a split into three logs spreads evenly. */
+    private PartitionState withWideStream() {
+        PartitionState state = restored();
+        Map<String, String> settings = Map.of("stream", "true", "layout", "1,2,3,".repeat(19) + "1,2,3@1");
+        for (int share = 0; share < 60; share++) {
+            state.preview(write.destinationCreated(WIDE.withShare(share), 0, settings));
+        }
+        return state;
+    }
+
+    private static BatchRecord batchOf(long producer, long limitBytes) {
+        return new BatchRecord(2, 1, producer, 0, 0, 20, false, false, 0, limitBytes);
+    }
+
+    @Test
+    void kafkaProducersTakeNoRoomForStreamPartitionsOnOtherLogs() {
+        PartitionState state = withWideStream();
+        ProducerStates producers = state.batches().producers();
+        for (int share = 0; share < 60; share++) {
+            producers.onStored(WIDE.withShare(share), batchOf(100 + share, 90_000), 0, 0);
+            for (int id = 1; id <= 30; id++) {
+                producers.onStored(WIDE.withShare(share), batchOf(id, 90_000), id, 0);
+            }
+        }
+        assertThat(producers.hasRoomFor(WIDE, batchOf(99, 90_000), 0)).isTrue();
+
+        state.preview(write.split(SECOND));
+
+        assertThat(producers.hasRoomFor(WIDE.withShare(1), batchOf(99, 30_000), 0))
+                .isTrue();
+        assertThat(producers.size()).isEqualTo(30 + 20);
+        for (int share = 0; share < 60; share++) {
+            assertThat(producers.offsetOf(WIDE.withShare(share), batchOf(7, 30_000)))
+                    .isEqualTo(share % 3 == 1 ? 7 : -1);
+        }
+    }
+
+    @Test
+    void activeKafkaProducersBeyondTheSmallerLimitAreReported() {
+        PartitionState state = withWideStream();
+        ProducerStates producers = state.batches().producers();
+        for (int id = 1; id <= 7_000; id++) {
+            producers.onStored(WIDE, batchOf(id, 6 << 20), id, 0);
+        }
+
+        assertThat(MemoryLimits.reachedBy(1, 96 << 20, state)).isEmpty();
+        assertThat(MemoryLimits.reachedBy(1, 32 << 20, state))
+                .singleElement()
+                .asString()
+                .contains("idempotent producers");
+
+        producers.onStored(WIDE, batchOf(7_001, 6 << 20), 7_001, ProducerStates.PROTECTED_MS);
+        assertThat(MemoryLimits.reachedBy(1, 32 << 20, state))
+                .as("idle producers give way")
+                .isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.corduroy.broker.state.kafka;
 import io.corduroy.broker.record.BatchRecord;
 import io.corduroy.protocol.DestinationName;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,16 +79,27 @@ final class PackedProducers {
         }
     }
 
-    /** Forgets the producers of the streams that have a partition among the first names and none among the second. */
-    void onSplit(List<DestinationName> gone, List<DestinationName> kept) {
-        Set<Long> streams = new HashSet<>();
-        gone.forEach(each -> streams.add(hashOf(each)));
-        kept.forEach(each -> streams.remove(hashOf(each)));
+    /** Forgets the states in some stream partitions. Every row is added again, which keeps their order. */
+    void onSplit(List<DestinationName> gone) {
+        Map<Long, Set<Integer>> byStream = new HashMap<>();
+        gone.forEach(each ->
+                byStream.computeIfAbsent(hashOf(each), first -> new HashSet<>()).add(each.share()));
         for (ProducerRow row : List.copyOf(rows.values())) {
-            if (streams.contains(row.key.stream())) {
-                remove(row);
+            ProducerRow left = remove(row).without(byStream.getOrDefault(row.key.stream(), Set.of()));
+            if (left != null) {
+                add(left);
             }
         }
+    }
+
+    boolean isFilledByActive(long limitBytes) {
+        long lastMs = rows.values().stream().mapToLong(row -> row.usedMs).max().orElse(0);
+        List<ProducerRow> active = rows.values().stream()
+                .filter(row -> lastMs - row.usedMs < ProducerStates.PROTECTED_MS)
+                .toList();
+        UserShares used = new UserShares();
+        active.forEach(row -> used.add(row.owner, row.heapBytes()));
+        return active.stream().anyMatch(row -> !used.admits(row.owner, ProducerRow.FIXED_BYTES, true, limitBytes));
     }
 
     /** An open transaction counts as use. */

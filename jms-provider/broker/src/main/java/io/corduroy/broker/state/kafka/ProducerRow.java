@@ -5,7 +5,9 @@ import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +95,20 @@ public final class ProducerRow {
         byte[] changed = new byte[entries.length - (end - at) + entry.limit()];
         ByteBuffer.wrap(changed).put(entries, 0, at).put(entry).put(entries, end, entries.length - end);
         return new ProducerRow(key, owner, state.usedMs(), firstMs, changed);
+    }
+
+    /** This row without the entries of some stream partitions; null if none is left. */
+    @Nullable
+    ProducerRow without(Set<Integer> shares) {
+        ByteBuffer left = ByteBuffer.allocate(entries.length);
+        for (int at = 0; at < entries.length; at = next(at)) {
+            if (!shares.contains(Byte.toUnsignedInt(entries[at]))) {
+                left.put(entries, at, next(at) - at);
+            }
+        }
+        return left.position() == 0
+                ? null
+                : new ProducerRow(key, owner, usedMs, firstMs, Arrays.copyOf(left.array(), left.position()));
     }
 
     ProducerRow usedAt(long timeMs) {

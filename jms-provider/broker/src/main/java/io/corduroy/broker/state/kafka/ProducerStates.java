@@ -35,6 +35,7 @@ public final class ProducerStates {
     /** A producer may still retry within this time, so it is not evicted for another. */
     public static final long PROTECTED_MS = 15 * 60_000L;
 
+    private static final int MIN_LIMIT_BYTES = 1 << 20;
     private static final int MAX_DESCRIBED = 10_000;
     private static final long FNV_BASIS = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
@@ -146,10 +147,20 @@ public final class ProducerStates {
     }
 
     /** Forgets the producers of stream partitions that went to other logs. They would keep new producers out. */
-    public void onSplit(List<DestinationName> gone, List<DestinationName> kept) {
+    public void onSplit(List<DestinationName> gone) {
         Set<Long> shares = gone.stream().map(Key::hashOf).collect(Collectors.toSet());
         states.keySet().removeIf(key -> shares.contains(key.share));
-        packed.onSplit(gone, kept);
+        packed.onSplit(gone);
+    }
+
+    /** The limit for the packed states of a log partition with this share of the heap. */
+    public static long limitBytesOf(long memoryBytes) {
+        return Math.max(MIN_LIMIT_BYTES, memoryBytes / 16);
+    }
+
+    /** Whether the producers that were active at the last batch leave one of their users no room for another. */
+    public boolean isFilledByActive(long limitBytes) {
+        return packed.isFilledByActive(limitBytes);
     }
 
     /** An open transaction counts as use. */
