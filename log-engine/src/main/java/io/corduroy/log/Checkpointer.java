@@ -19,6 +19,10 @@ final class Checkpointer {
     private final CopyRegistry copies;
     private final KeptEntries kept;
     private boolean checkpointing;
+    private @Nullable Begun begun;
+
+    /** A checkpoint that has no task yet. */
+    private record Begun(CheckpointHeader header, CheckpointState state) {}
 
     Checkpointer(
             Storage storage,
@@ -41,22 +45,18 @@ final class Checkpointer {
         return checkpointing;
     }
 
-    /** See {@link PartitionLog#checkpoint}. */
-    @Nullable
-    CheckpointTask begin(CheckpointState state, long appliedPosition, long appliedEpoch, boolean replicated) {
+    /** See {@link PartitionLog#beginCheckpoint}. */
+    boolean begin(CheckpointState state, long appliedPosition, long appliedEpoch, boolean replicated) {
         if (config.isTransient()) {
             throw new IllegalStateException("a transient log has no checkpoints");
         }
-        if (appliedPosition > flushes.writtenPosition()) {
-            throw new IllegalStateException(
-                    "applied up to " + appliedPosition + ", but only written up to " + flushes.writtenPosition());
-        }
         if (checkpointing || flushes.isTruncationPending()) {
-            return null;
+            return false;
         }
         checkpointing = true;
         List<SegmentInfo> mustExist = segments.all().stream()
-                .filter(s -> s.placed && s.base <= appliedPosition && !s.isDead(appliedPosition))
+                .filter(s -> s.base < appliedPosition || (s.placed && s.base == appliedPosition))
+                .filter(s -> !s.isDead(appliedPosition))
                 .map(Segment::info)
                 .toList();
         long fsynced = replicated // uncommitted batches may still be truncated
@@ -64,11 +64,23 @@ final class Checkpointer {
                 : Math.max(flushes.fsyncedPosition(), appliedPosition);
         CheckpointHeader header = new CheckpointHeader(
                 checkpoints.nextGeneration(), appliedPosition, fsynced, appliedEpoch, mustExist, state.references());
+        begun = new Begun(header, state);
+        return true;
+    }
+
+    /** See {@link PartitionLog#takeCheckpoint}. */
+    @Nullable
+    CheckpointTask take() {
+        Begun next = begun;
+        if (next == null || next.header.appliedPosition() > flushes.writtenPosition()) {
+            return null;
+        }
+        begun = null;
         return new CheckpointTask(
                 storage,
-                header,
-                state,
-                flushes.dirtyBelow(appliedPosition),
+                next.header,
+                next.state,
+                flushes.dirtyBelow(next.header.appliedPosition()),
                 checkpoints.obsolete(copies),
                 CheckpointReserve.of(storage, config));
     }

@@ -21,7 +21,7 @@ final class CopyRegistry {
 
     /** Takes a copy up to a position. Returns null if too many are held. */
     @Nullable
-    LogCopy take(SegmentTable segments, Checkpoints checkpoints, long appliedPosition) {
+    LogCopy take(SegmentTable segments, Checkpoints checkpoints, long appliedPosition, UnwrittenBatches unwritten) {
         if (held.size() == MOST) {
             return null;
         }
@@ -33,14 +33,14 @@ final class CopyRegistry {
                 : newest.segments().stream().map(SegmentInfo::basePosition).collect(Collectors.toSet());
         List<CopiedFile> parts = new ArrayList<>();
         for (Segment segment : segments.all()) {
-            boolean readFromThere = segment.placed && segment.base >= from && segment.base < end;
+            boolean readFromThere = segment.base >= from && segment.base < end;
             if (readFromThere || listed.contains(segment.base)) { // the others are dead and await deletion
                 parts.add(new CopiedFile(segment.file.name(), Math.min(segment.end, end) - segment.base));
             }
         }
         List<String> states =
                 checkpoints.inUse().stream().map(FileNames::checkpoint).toList();
-        LogCopy copy = new LogCopy(storage, states, parts, end);
+        LogCopy copy = new LogCopy(storage, states, parts, unwritten, end);
         held.add(copy);
         return copy;
     }

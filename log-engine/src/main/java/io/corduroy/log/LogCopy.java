@@ -20,13 +20,20 @@ public final class LogCopy {
     private final Storage storage;
     private final List<String> checkpoints;
     private final List<CopiedFile> segments;
+    private final UnwrittenBatches unwritten;
     private final long endPosition;
     private final Set<String> names = new HashSet<>();
 
-    LogCopy(Storage storage, List<String> checkpoints, List<CopiedFile> segments, long endPosition) {
+    LogCopy(
+            Storage storage,
+            List<String> checkpoints,
+            List<CopiedFile> segments,
+            UnwrittenBatches unwritten,
+            long endPosition) {
         this.storage = storage;
         this.checkpoints = List.copyOf(checkpoints);
         this.segments = List.copyOf(segments);
+        this.unwritten = unwritten;
         this.endPosition = endPosition;
         names.addAll(checkpoints);
         segments.forEach(segment -> names.add(segment.name()));
@@ -62,13 +69,28 @@ public final class LogCopy {
      * @throws IndexOutOfBoundsException if there is no such file
      */
     public ByteBuffer read(int file, long offset, int lengthBytes) throws IOException {
-        int segment = file - checkpoints.size();
-        String name =
-                segment < 0 ? checkpoints.get(file) : segments.get(segment).name();
+        ByteBuffer bytes = ByteBuffer.allocate(lengthBytes);
+        if (file < checkpoints.size()) {
+            readFile(checkpoints.get(file), offset, bytes);
+        } else {
+            readSegment(segments.get(file - checkpoints.size()), offset, bytes);
+        }
+        return bytes.flip();
+    }
+
+    private void readSegment(CopiedFile segment, long offset, ByteBuffer bytes) throws IOException {
+        long position = FileNames.segmentBase(segment.name()) + offset;
+        int length = (int) Math.max(0, Math.min(bytes.capacity(), segment.lengthBytes() - offset));
+        int written = unwritten.writtenBytes(position, length);
+        if (written > 0) { // otherwise the file may not exist yet
+            readFile(segment.name(), offset, bytes.limit(written));
+        }
+        unwritten.complete(bytes.limit(length), position);
+    }
+
+    private void readFile(String name, long offset, ByteBuffer bytes) throws IOException {
         try (LogFile from = storage.open(name)) {
-            ByteBuffer bytes = ByteBuffer.allocate(lengthBytes);
             from.read(offset, bytes);
-            return bytes.flip();
         }
     }
 }

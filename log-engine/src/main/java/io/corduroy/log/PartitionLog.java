@@ -302,10 +302,22 @@ public final class PartitionLog {
 
     private @Nullable FlushTask takeFlush(boolean fsync) {
         requireUsable();
+        if (!flushes.isFlushing()) {
+            tail.seal();
+        }
+        return takeFlushOfSealed(fsync);
+    }
+
+    /**
+     * Like {@link #takeFlush()}, but the open batch goes on filling.
+     *
+     * @param fsync whether to fsync even if no record requires it
+     */
+    public @Nullable FlushTask takeFlushOfSealed(boolean fsync) {
+        requireUsable();
         if (flushes.isFlushing()) {
             return null;
         }
-        tail.seal();
         if (config.isTransient()) {
             flushes.skipDead(segment -> segment.isDead(live.appliedPosition()));
             if (space.isDiskFull() || flushes.unwrittenBytes() <= config.writeBehindBytes()) {
@@ -397,7 +409,7 @@ public final class PartitionLog {
         return reads.begin(stored, decoder);
     }
 
-    /** Seals the open batch, so that a transient log can read and apply it before it is written. */
+    /** Seals the open batch, so that it can be read, replicated and applied before it is written. */
     public void sealForRead() {
         requireUsable();
         tail.seal();
@@ -433,12 +445,16 @@ public final class PartitionLog {
     }
 
     /**
-     * A task that reads any range below {@link #writtenPosition()}.
+     * A task that reads any range below {@link #writtenPosition()} or {@link #appliedPosition()}.
      *
      * @throws DeletedPositionException if a part of it was deleted
      */
     public RangeRead readRange(long position, int lengthBytes) {
-        return reads.beginRange(position, lengthBytes);
+        return reads.beginRange(position, lengthBytes, unwritten());
+    }
+
+    private UnwrittenBatches unwritten() {
+        return UnwrittenBatches.of(cache, writtenPosition(), appliedPosition());
     }
 
     public void onRangeRead(RangeRead task) {
@@ -566,7 +582,32 @@ public final class PartitionLog {
      */
     public @Nullable CheckpointTask checkpoint(CheckpointState state) {
         requireUsable();
+        if (appliedPosition() > writtenPosition()) {
+            throw new IllegalStateException(
+                    "applied up to " + appliedPosition() + ", but only written up to " + writtenPosition());
+        }
+        return beginCheckpoint(state) ? takeCheckpoint() : null;
+    }
+
+    /**
+     * Like {@link #checkpoint}, for an owner that applies batches before they are written. {@link #takeCheckpoint} gives
+     * the task.
+     *
+     * @return false while another checkpoint or a truncation is pending
+     */
+    public boolean beginCheckpoint(CheckpointState state) {
+        requireUsable();
         return checkpointer.begin(state, live.appliedPosition(), live.appliedEpoch(), replicated);
+    }
+
+    /** Returns the task of the begun checkpoint once, when the log is written up to its position; otherwise null. */
+    public @Nullable CheckpointTask takeCheckpoint() {
+        return checkpointer.take();
+    }
+
+    /** Whether a checkpoint has begun and not ended. */
+    public boolean isCheckpointing() {
+        return checkpointer.isWriting();
     }
 
     public void onCheckpointed(CheckpointTask.Result result) {
@@ -635,11 +676,10 @@ public final class PartitionLog {
      */
     public @Nullable LogCopy copy() {
         requireUsable();
-        if (config.isTransient() || live.appliedPosition() > flushes.writtenPosition()) {
-            throw new IllegalStateException(
-                    "the log in " + storage.location() + " has not written all that was applied");
+        if (config.isTransient()) {
+            throw new IllegalStateException("the log in " + storage.location() + " is transient and cannot be copied");
         }
-        return copies.take(segments, checkpoints, live.appliedPosition());
+        return copies.take(segments, checkpoints, live.appliedPosition(), unwritten());
     }
 
     /** Releases a finished or abandoned copy. */

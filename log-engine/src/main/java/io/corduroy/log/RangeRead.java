@@ -12,10 +12,14 @@ import java.util.List;
 public final class RangeRead {
 
     final List<ReadTask> parts;
+    private final UnwrittenBatches unwritten;
+    private final long position;
     private final int lengthBytes;
 
-    RangeRead(List<ReadTask> parts, int lengthBytes) {
+    RangeRead(List<ReadTask> parts, UnwrittenBatches unwritten, long position, int lengthBytes) {
         this.parts = List.copyOf(parts);
+        this.unwritten = unwritten;
+        this.position = position;
         this.lengthBytes = lengthBytes;
     }
 
@@ -25,6 +29,7 @@ public final class RangeRead {
         for (ReadTask part : parts) {
             part.readInto(bytes);
         }
+        unwritten.complete(bytes, position);
         return bytes.flip();
     }
 }

@@ -26,22 +26,22 @@ final class SegmentReads {
         return new ReadTask(segment, batchPosition, end, readAheadBytes, truncations);
     }
 
-    RangeRead beginRange(long position, int lengthBytes) {
+    RangeRead beginRange(long position, int lengthBytes, UnwrittenBatches unwritten) {
         long end = position + lengthBytes;
-        if (position < 0 || lengthBytes < 0 || end < 0 || end > flushes.writtenPosition()) {
+        if (position < 0 || lengthBytes < 0 || end < 0 || end > unwritten.endPosition()) {
             throw new IllegalArgumentException(lengthBytes + " bytes at position " + position
-                    + " are not below the written position " + flushes.writtenPosition());
+                    + " are not below the written or applied position " + unwritten.endPosition());
         }
         if (!segments.hasAll(position, end)) {
             throw new DeletedPositionException(position);
         }
         List<ReadTask> parts = new ArrayList<>();
         for (long next = position;
-                next < end;
+                next < Math.min(end, flushes.writtenPosition());
                 next = parts.get(parts.size() - 1).endPosition()) {
             parts.add(begin(next, 0));
         }
-        return new RangeRead(parts, lengthBytes);
+        return new RangeRead(parts, unwritten, position, lengthBytes);
     }
 
     ReadTask begin(List<RecordBatch> stored, BatchDecoder decoder) {
