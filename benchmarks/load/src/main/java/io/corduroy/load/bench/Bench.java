@@ -83,6 +83,12 @@ public final class Bench implements Callable<Integer> {
     private int fsyncMs;
 
     @Option(
+            names = "--stall-ms",
+            paramLabel = "MS",
+            description = "Block the first server's fsyncs for this time in each second. Needs gcc.")
+    private int stallMs;
+
+    @Option(
             names = "--network-ms",
             paramLabel = "MS",
             description =
@@ -145,8 +151,9 @@ public final class Bench implements Callable<Integer> {
         List<Contender> all =
                 new ArrayList<>(contenders.stream().map(Contender::named).toList());
         if (broker != null) {
-            if (fsyncMs > 0 || networkMs > 0) {
-                throw new IllegalArgumentException("--fsync-ms and --network-ms cannot delay a running broker");
+            if (fsyncMs > 0 || stallMs > 0 || networkMs > 0) {
+                throw new IllegalArgumentException(
+                        "--fsync-ms, --stall-ms and --network-ms cannot delay a running broker");
             }
             all.add(Contender.external(broker.jars, broker.factory, broker.url));
         }
@@ -156,9 +163,10 @@ public final class Bench implements Callable<Integer> {
         if (!ChildProcess.canPin()) {
             out.println("server and client are not pinned to CPUs");
         }
-        Delays delays = new Delays(fsyncMs, networkMs, directory);
-        if (fsyncMs > 0 && contenders.contains("artemis-aio")) {
-            throw new IllegalArgumentException("--fsync-ms does not delay the writes of artemis-aio; use artemis-nio");
+        Delays delays = new Delays(fsyncMs, stallMs, networkMs, directory);
+        if ((fsyncMs > 0 || stallMs > 0) && contenders.contains("artemis-aio")) {
+            throw new IllegalArgumentException(
+                    "--fsync-ms and --stall-ms do not delay the writes of artemis-aio; use artemis-nio");
         }
         delays.prepare();
         BenchSettings round = new BenchSettings(classPaths, directory, vm, options, delays);

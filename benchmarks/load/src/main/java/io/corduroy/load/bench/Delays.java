@@ -15,15 +15,18 @@ import java.util.stream.Collectors;
  * The disk and network of a cloud, for any provider. A preloaded library delays each fsync, and sends connections to
  * the servers through a {@link DelayedNetwork}, whatever addresses the servers advertise. Needs Linux and {@code gcc}.
  */
-record Delays(int fsyncMs, int roundTripMs, Path directory) {
+record Delays(int fsyncMs, int stallMs, int roundTripMs, Path directory) {
     Delays {
         if (fsyncMs < 0 || roundTripMs < 0) {
             throw new IllegalArgumentException("--fsync-ms and --network-ms must not be negative");
         }
+        if (stallMs < 0 || stallMs > 999) {
+            throw new IllegalArgumentException("--stall-ms must be from 0 to 999");
+        }
     }
 
     private boolean isNone() {
-        return fsyncMs == 0 && roundTripMs == 0;
+        return fsyncMs == 0 && stallMs == 0 && roundTripMs == 0;
     }
 
     private Path library() {
@@ -67,6 +70,19 @@ record Delays(int fsyncMs, int roundTripMs, Path directory) {
         return line;
     }
 
+    /** The same for a contender's servers. Only the first one stalls, which is the leader or primary. */
+    List<List<String>> applyToServers(List<List<String>> commands, DelayedNetwork network) {
+        List<List<String>> lines = new ArrayList<>();
+        for (List<String> command : commands) {
+            List<String> line = new ArrayList<>(applyTo(command, network));
+            if (stallMs > 0 && lines.isEmpty()) {
+                line.add(line.size() - command.size(), "BENCH_STALL_MS=" + stallMs);
+            }
+            lines.add(line);
+        }
+        return lines;
+    }
+
     /** The start of a command line that loads the library. More variables may follow. */
     List<String> preloading(List<Integer> relayedPorts) {
         String ports = relayedPorts.stream().map(String::valueOf).collect(Collectors.joining(",", ",", ","));
@@ -77,6 +93,7 @@ record Delays(int fsyncMs, int roundTripMs, Path directory) {
     /** Ends the names of results, so that a report does not mix different delays. */
     String suffix() {
         return (fsyncMs == 0 ? "" : "-fsync-" + fsyncMs + "ms")
+                + (stallMs == 0 ? "" : "-stall-" + stallMs + "ms")
                 + (roundTripMs == 0 ? "" : "-network-" + roundTripMs + "ms");
     }
 }

@@ -35,7 +35,7 @@ final class LocalNodes implements AutoCloseable {
         this.directory = Files.createDirectory(directory);
         this.firstPort = firstPort;
         this.logs = logs;
-        delays = new Delays(fsyncMs, 0, directory);
+        delays = new Delays(fsyncMs, 0, 0, directory);
         delays.compile();
         ChildProcess.unbind();
     }

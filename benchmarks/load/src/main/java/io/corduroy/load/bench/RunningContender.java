@@ -48,9 +48,10 @@ record RunningContender(
         List<Path> classPath = contender.classPath(contenders);
         DelayedNetwork network = round.delays().network(Contender.dataPorts(ports));
         Server server = new Server(
-                contender.serverCommands(contenders, round.vm(), data, ports, scenario.durability()).stream()
-                        .map(command -> round.delays().applyTo(command, network))
-                        .toList(),
+                round.delays()
+                        .applyToServers(
+                                contender.serverCommands(contenders, round.vm(), data, ports, scenario.durability()),
+                                network),
                 ports.isEmpty() ? 0 : ports.get(0),
                 contender.announcements(),
                 log,

@@ -62,7 +62,7 @@ final class ScenarioDescriptions {
     private ScenarioDescriptions() {}
 
     private static void say(String name, String words) {
-        ALL.put(Pattern.compile(name + "(?:-fsync-\\d+ms)?(?:-network-\\d+ms)?"), words);
+        ALL.put(Pattern.compile(name + "(?:-fsync-\\d+ms)?(?:-stall-\\d+ms)?(?:-network-\\d+ms)?"), words);
     }
 
     /** The description; empty for an unknown scenario. */

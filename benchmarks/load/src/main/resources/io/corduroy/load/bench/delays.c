@@ -15,7 +15,7 @@
 static int (*next_fsync)(int), (*next_fdatasync)(int);
 static int (*next_connect)(int, const struct sockaddr *, socklen_t);
 static ssize_t (*next_pwrite)(int, const void *, size_t, off64_t);
-static long fsync_us;
+static long fsync_us, stall_ns;
 static const char *relayed_ports;
 
 /* Shared with the benchmark through a file; see DiskBudget. */
@@ -38,6 +38,7 @@ __attribute__((constructor)) static void load(void) {
     next_fdatasync = dlsym(RTLD_NEXT, "fdatasync");
     next_connect = dlsym(RTLD_NEXT, "connect");
     fsync_us = atol(getenv("BENCH_FSYNC_US"));
+    stall_ns = getenv("BENCH_STALL_MS") ? atol(getenv("BENCH_STALL_MS")) * 1000000 : 0;
     relayed_ports = getenv("BENCH_RELAYED_PORTS");
     next_pwrite = dlsym(RTLD_NEXT, "pwrite64");
     if (getenv("BENCH_DISK_BUDGET")) {
@@ -72,7 +73,19 @@ ssize_t pwrite64(int file, const void *buffer, size_t count, off64_t offset) {
     return next_pwrite(file, buffer, count, offset);
 }
 
+/* The disk stands still at the start of each second. */
+static void await_end_of_stall(void) {
+    struct timespec time;
+    clock_gettime(CLOCK_MONOTONIC, &time);
+    if (time.tv_nsec < stall_ns) {
+        time.tv_nsec = stall_ns;
+        while (clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &time, NULL) == EINTR) {
+        }
+    }
+}
+
 static int delayed(int (*call)(int), int file) {
+    await_end_of_stall();
     struct timespec left = {fsync_us / 1000000, fsync_us % 1000000 * 1000};
     while (fsync_us > 0 && nanosleep(&left, &left) != 0) {
     }
