@@ -90,7 +90,7 @@ public final class Replica {
 
     // Queries
 
-    /** Position below which a quorum has stored everything. The owner may apply it as far as it is written locally. */
+    /** Position below which a quorum has stored everything. That quorum need not include this replica. */
     public long commitPosition() {
         // Any send can advance the leader's commit position, which followers then learn.
         return leadership == null ? commitPosition : Math.max(commitPosition, leadership.commitPosition());

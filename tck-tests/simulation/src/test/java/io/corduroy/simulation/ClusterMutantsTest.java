@@ -42,9 +42,9 @@ class ClusterMutantsTest {
                 breaking("vouches for what it has not forced", ClusterMutants::acknowledgesWhatItHasNotFsynced),
                 breaking("announces what is not committed", ClusterMutants::announcesWhatIsNotCommitted),
                 breaking("votes for everybody", ClusterMutants::votesForEveryCandidate, 6),
-                breaking("keeps its clients when it resigns", ClusterMutants::keepsItsClientsWhenItResigns, 3),
-                breaking("forces nothing", ClusterMutants::fsyncsNothing, 5),
-                breaking("forces no promises", ClusterMutants::fsyncsNoVotes, 6));
+                breaking("keeps its clients when it resigns", ClusterMutants::keepsItsClientsWhenItResigns, 4),
+                breaking("forces nothing", ClusterMutants::fsyncsNothing, 6),
+                breaking("forces no promises", ClusterMutants::fsyncsNoVotes, 21));
     }
 
     private static Arguments breaking(String rule, Supplier<ClusterMutant> mutant) {

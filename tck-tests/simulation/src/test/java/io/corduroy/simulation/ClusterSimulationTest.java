@@ -56,6 +56,8 @@ class ClusterSimulationTest {
                 "cuts between nodes",
                 "frames lost between nodes",
                 "slow disks",
+                "stalled flushes",
+                "commits ahead of the leader's disk",
                 "full disks",
                 "failed forces",
                 "lost disks",

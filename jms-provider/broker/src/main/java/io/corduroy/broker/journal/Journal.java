@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class Journal {
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
 
-    /** More unwritten bytes than this end the linger. */
+    /** More bytes than this, neither written nor applied, end the linger. */
     private static final int MAX_LINGER_BYTES = 256 << 10;
 
     private static final long MS_PER_S = 1_000;
@@ -500,7 +500,8 @@ public final class Journal {
     }
 
     public boolean isFlushDue() {
-        return linger.isOver(nowMs) || log.endPosition() - log.writtenPosition() > MAX_LINGER_BYTES;
+        return linger.isOver(nowMs)
+                || log.endPosition() - Math.max(log.writtenPosition(), log.appliedPosition()) > MAX_LINGER_BYTES;
     }
 
     /** When the linger ends; {@link Long#MAX_VALUE} if nothing lingers or a flush is already due. */
@@ -521,14 +522,28 @@ public final class Journal {
         }
     }
 
-    /** Applies committed batches. The caller then confirms sends and calls {@link #completePending}. */
+    /** Seals the open batch for the followers, while the leader's own flush is still running. */
+    public void sealForFollowers() {
+        log.sealForRead();
+        linger.end();
+    }
+
+    /**
+     * Applies committed batches. The caller then confirms sends and calls {@link #completePending}.
+     *
+     * <p>A quorum need not include the leader. Batches stay in memory until they are written here, so the state runs ahead
+     * of the files by at most the size of the tail cache.
+     */
     public void applyCommitted() {
-        long commit = Math.min(replication.commitPosition(), log.writtenPosition());
+        long commit = Math.min(replication.commitPosition(), log.sealedPosition());
         long applied = log.appliedPosition();
         while (applied < commit) {
             RecordBatch batch = log.cached(applied);
             if (batch == null) {
                 throw new IllegalStateException("the committed batch at position " + applied + " is not in memory");
+            }
+            if (batch.endPosition() - log.writtenPosition() > log.config().tailCacheBytes()) {
+                break;
             }
             state.apply(batch);
             appliedRecords += PartitionState.isOfReplicas(batch) ? 0 : batch.recordCount();
@@ -607,9 +622,9 @@ public final class Journal {
         return appendedRecords == appliedRecords;
     }
 
-    /** Bytes that are appended and not yet applied. */
+    /** Bytes that are appended, and not yet both applied and written. */
     public long pendingBytes() {
-        return log.endPosition() - log.appliedPosition() + overflow.bytes();
+        return log.endPosition() - Math.min(log.appliedPosition(), log.writtenPosition()) + overflow.bytes();
     }
 
     public void drop() {

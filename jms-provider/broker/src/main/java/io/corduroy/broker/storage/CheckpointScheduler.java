@@ -121,10 +121,17 @@ final class CheckpointScheduler {
         }
         StateSnapshot snapshot =
                 state.checkpoint(!failedBefore && log.admission() == Admission.OPEN && !log.isShortOfSpace());
-        CheckpointTask task = log.checkpoint(withHistory(snapshot));
-        if (task != null) {
+        if (log.beginCheckpoint(withHistory(snapshot))) {
             running = snapshot;
             excessBytesAtBegin = excessBytes();
+            submitIfWritten();
+        }
+    }
+
+    /** A leader's state can be ahead of its files. Its checkpoint then waits for them, while the partition goes on. */
+    void submitIfWritten() {
+        CheckpointTask task = log.takeCheckpoint();
+        if (task != null) {
             shell.submitCheckpoint(task);
         }
     }

@@ -23,6 +23,9 @@ public final class FlushScheduler {
     private final boolean fsyncRequired;
     private boolean following;
 
+    /** The end of the last batch that was sealed because a quorum was faster than the local disk. */
+    private long sealedForFollowers;
+
     /**
      * Creates an idle scheduler.
      *
@@ -54,24 +57,41 @@ public final class FlushScheduler {
             }
             return;
         }
-        begin(LogKind.DURABLE);
-        begin(LogKind.TRANSIENT);
+        beginDurable();
+        FlushTask task = logs.transientLog().takeFlush();
+        if (task != null) {
+            shell.submitFlush(LogKind.TRANSIENT, task);
+        }
     }
 
-    private void begin(LogKind name) {
-        PartitionLog log = logs.of(name);
-        boolean fsyncDue = name == LogKind.DURABLE && isFsyncDue(log);
-        boolean dueAnyway = fsyncDue || mayEndInMembershipRecord(log);
-        if (name == LogKind.DURABLE && !dueAnyway && !journal.isFlushDue()) {
-            return;
+    private void beginDurable() {
+        PartitionLog log = logs.durable();
+        boolean fsyncDue = isFsyncDue(log);
+        boolean fsync = fsyncDue || fsyncRequired;
+        FlushTask task = null;
+        if (log.writtenPosition() < sealedForFollowers) {
+            // The disk catches up. That starts no new round, which would split the sends into more batches.
+            sealIfQuorumWaits(log);
+            task = log.takeFlushOfSealed(fsync);
+        } else if (fsyncDue || mayEndInMembershipRecord(log) || journal.isFlushDue()) {
+            task = fsync ? log.takeForcedFlush() : log.takeFlush();
+            sealIfQuorumWaits(log);
         }
-        FlushTask task = fsyncDue || fsyncRequired ? log.takeForcedFlush() : log.takeFlush();
         if (task != null) {
-            if (name == LogKind.DURABLE) {
-                journal.onFlushTaken(task.endPosition());
-            }
+            journal.onFlushTaken(task.endPosition());
             nextFsyncMs = fsyncDue ? journal.nowMs() + FSYNC_INTERVAL_MS : nextFsyncMs;
-            shell.submitFlush(name, task);
+            shell.submitFlush(LogKind.DURABLE, task);
+        }
+    }
+
+    /** Followers that have committed every sealed batch get the next one without waiting for the leader's disk. */
+    private void sealIfQuorumWaits(PartitionLog log) {
+        if (replicated
+                && log.appliedPosition() == log.sealedPosition()
+                && log.sealedPosition() < log.endPosition()
+                && journal.isFlushDue()) {
+            journal.sealForFollowers();
+            sealedForFollowers = log.sealedPosition();
         }
     }
 
@@ -92,9 +112,6 @@ public final class FlushScheduler {
      * cannot commit without it.
      */
     private boolean mayEndInMembershipRecord(PartitionLog log) {
-        return replicated
-                && log == logs.durable()
-                && journal.flushDueMs() == Long.MAX_VALUE
-                && log.writtenPosition() < log.endPosition();
+        return replicated && journal.flushDueMs() == Long.MAX_VALUE && log.writtenPosition() < log.endPosition();
     }
 }

@@ -71,6 +71,7 @@ public final class LogMaintenance {
 
     /** Starts maintenance if a round is due or a log is waiting for its next segment. */
     public void consider(boolean urgent) {
+        checkpointing.submitIfWritten();
         checkpointing.considerPaging(journal.nowMs());
         long bytes = logs.durable().endPosition() + logs.transientLog().endPosition();
         if (journal.nowMs() < nextRoundMs && bytes < nextRoundBytes && !urgent) {

@@ -485,7 +485,8 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     @Override
     public boolean owesResponses() {
-        return leading && log != null && log.appliedPosition() < log.endPosition();
+        // Unwritten batches count too, so that a node which stops in order has all that it has confirmed.
+        return leading && log != null && Math.min(log.appliedPosition(), log.writtenPosition()) < log.endPosition();
     }
 
     @Override

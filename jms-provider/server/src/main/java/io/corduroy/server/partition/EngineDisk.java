@@ -24,7 +24,6 @@ final class EngineDisk {
     private final EngineTurns turns;
     private final FlushMeter durableFlushes;
     private final MirrorBudget mirrors;
-    private boolean checkpointing;
     private Runnable whenCheckpointed = () -> {};
 
     EngineDisk(int partition, DiskThreads threads, EngineTurns turns, FlushMeter durableFlushes, MirrorBudget mirrors) {
@@ -112,7 +111,6 @@ final class EngineDisk {
     }
 
     void checkpoint(CheckpointTask task) {
-        checkpointing = true;
         inBackground(Stage.CHECKPOINT, () -> {
             CheckpointTask.Result result = task.run();
             return running -> {
@@ -141,7 +139,6 @@ final class EngineDisk {
 
     /** Ends the checkpoint in progress: it has completed, or its engine was dropped. */
     void endCheckpoint() {
-        checkpointing = false;
         Runnable next = whenCheckpointed;
         whenCheckpointed = () -> {};
         next.run();
@@ -153,15 +150,19 @@ final class EngineDisk {
      * @param begin starts a checkpoint, if there is an engine
      */
     void checkpointAll(Runnable begin, Runnable then) {
-        if (checkpointing) {
+        if (isCheckpointing()) {
             whenCheckpointed = () -> checkpointAll(begin, then); // the running one has older state
             return;
         }
         begin.run();
-        if (checkpointing) {
+        if (isCheckpointing()) {
             whenCheckpointed = then;
         } else {
             then.run();
         }
+    }
+
+    private boolean isCheckpointing() {
+        return turns.log != null && turns.log.isCheckpointing();
     }
 }

@@ -19,6 +19,7 @@ public final class ClusterFaults {
     private final World world;
     private final SimulatedCluster cluster;
     private final Chance chance;
+    private final Chance stalls;
     private boolean calm;
     private boolean lostADisk;
 
@@ -26,6 +27,7 @@ public final class ClusterFaults {
         this.world = world;
         this.cluster = cluster;
         chance = world.chance("storms");
+        stalls = world.chance("stalled flushes");
     }
 
     /** Starts injecting faults. */
@@ -65,6 +67,30 @@ public final class ClusterFaults {
             cluster.mayLoseAReplica = true;
             repeat(2_000, this::flipABit);
         }
+        if (stalls.oneIn(3)) {
+            stallFlushes();
+        }
+    }
+
+    /** A leader confirms what only its followers have stored, and sometimes loses power before its own disk has it. */
+    private void stallFlushes() {
+        if (calm) {
+            return;
+        }
+        Machine leader = cluster.leader(stalls);
+        long durationUs = stalls.between(10_000L, 1_000_000L);
+        if (leader != null) {
+            cluster.totals().count("stalled flushes");
+            world.note("stalled flushes", "node " + leader.number + " for " + durationUs / 1_000 + " ms", durationUs);
+            leader.delays.hang(true, false);
+            world.after(durationUs, () -> {
+                if (!calm && stalls.oneIn(6)) {
+                    leader.crash(true);
+                }
+                leader.delays.end();
+            });
+        }
+        world.after(durationUs + stalls.between(1L, 2_000_000L), this::stallFlushes);
     }
 
     private void repeat(long usualMs, Runnable mishap) {

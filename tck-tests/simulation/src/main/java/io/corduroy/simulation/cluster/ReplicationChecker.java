@@ -131,6 +131,12 @@ final class ReplicationChecker {
         if (applied > commit) {
             world.violated(partition + " has applied up to " + applied + ", and only " + commit + " is committed");
         }
+        long aheadBytes = applied - opening.log.writtenPosition();
+        if (aheadBytes > opening.log.config().tailCacheBytes()) {
+            world.violated(partition + " has applied " + aheadBytes + " bytes more than it has written");
+        } else if (aheadBytes > 0) {
+            totals.count("commits ahead of the leader's disk");
+        }
         opening.commitPosition = commit;
         opening.appliedPosition = applied;
         if (opening.replica.mayHandOut()) {

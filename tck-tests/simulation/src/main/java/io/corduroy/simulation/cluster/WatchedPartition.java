@@ -343,6 +343,9 @@ final class WatchedPartition implements PartitionDoor {
 
         @Override
         public void submitFlush(LogName log, FlushTask task) {
+            if (task.forces()) {
+                cluster.totals().count("fsyncs of logs");
+            }
             runner.submitFlush(log, task);
         }
 
