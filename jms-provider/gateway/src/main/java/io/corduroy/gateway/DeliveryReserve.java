@@ -2,15 +2,20 @@ package io.corduroy.gateway;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Room beyond their shares, which a node lends to a few receivers at a time. If it were divided among all, none might get enough to
  * complete a batch. Any thread.
  */
 final class DeliveryReserve {
+    private static final Logger LOG = LoggerFactory.getLogger(DeliveryReserve.class);
+
     private final Map<Object, Long> lentBySource = new HashMap<>();
     private final long capacity;
     private long lent;
+    private boolean warned;
 
     DeliveryReserve(long capacity) {
         this.capacity = capacity;
@@ -20,6 +25,11 @@ final class DeliveryReserve {
     synchronized long borrow(Object source) {
         long count = Math.min(Credit.MAX_IN_TRANSIT, capacity / 4);
         if (lent + count > (lentBySource.containsKey(source) ? capacity / 2 : capacity)) {
+            if (!warned && !lentBySource.containsKey(source)) {
+                warned = true;
+                LOG.warn(
+                        "the reserve for unacknowledged messages is used up, so consumers that acknowledge in batches may wait; close hung consumers, lower their prefetch, or raise the heap");
+            }
             return 0;
         }
         lent += count;
@@ -29,6 +39,7 @@ final class DeliveryReserve {
 
     synchronized void repay(Object source, long count) {
         lent -= count;
+        warned &= lent > capacity / 2;
         lentBySource.computeIfPresent(source, (key, owed) -> owed == count ? null : owed - count);
     }
 }
