@@ -15,7 +15,12 @@ final class FlushQueue {
     private final Deque<Entry> waiting = new ArrayDeque<>();
     private final List<Entry> inFlight = new ArrayList<>();
     private final List<Segment> dirty = new ArrayList<>();
-    private @Nullable FlushTask flushing;
+    private final SegmentWriter writer;
+private final SegmentSpace space;
+/** The sparse file as of the last completed flush. */
+private @Nullable SegmentFile sparse;
+
+private @Nullable FlushTask flushing;
     private @Nullable Erasure erasure;
     private boolean erasing;
     private long waitingBytes;
@@ -35,7 +40,9 @@ final class FlushQueue {
         }
     }
 
-    FlushQueue(long durablePosition) {
+    FlushQueue(Storage storage, SegmentSpace space, long durablePosition) {
+this.space = space;
+writer = new SegmentWriter(storage);
         writtenPosition = durablePosition;
         fsyncedPosition = durablePosition;
     }
@@ -98,7 +105,7 @@ final class FlushQueue {
                 : new Truncation(storage, first.position, first.last, first.writtenEnd, first.behind);
         erasing = first != null;
         erasure = null;
-        flushing = new FlushTask(truncation, parts, fsyncs, end, lengthBytes, inFlight.size(), recordCount);
+        flushing = new FlushTask(writer, truncation, parts, fsyncs, end, lengthBytes, inFlight.size(), recordCount);
         return flushing;
     }
 
@@ -133,7 +140,7 @@ final class FlushQueue {
                 dirty.add(segment);
             }
             long offset = batches.get(0).position() - segment.base;
-            parts.add(new FlushTask.Part(segment.file, segment.spareName, offset, segment.sizeBytes, batches));
+            parts.add(new FlushTask.Part(segment.file, segment.spareName, segment.mayBeSparse, offset, segment.sizeBytes, batches));
             from = to;
         }
         return parts;
@@ -146,6 +153,8 @@ final class FlushQueue {
         }
         flushing = null;
         erasing = false;
+sparse = writer.sparseFile();
+writer.returnSpares(space);
         for (Entry entry : inFlight) {
             if (!entry.segment.placed && (erasure == null || !erasure.behind.contains(entry.segment))) {
                 onCreated.accept(entry.segment);
@@ -180,13 +189,18 @@ final class FlushQueue {
         }
     }
 
-    /** Whether the flush in flight fsyncs the segment, whose file must then remain even if a checkpoint fsynced it. */
-    boolean isFsyncing(Segment segment) {
-        FlushTask task = flushing;
-        return task != null && task.fsyncs(segment.file);
-    }
+    /** Whether a flush is fsyncing the segment or has yet to complete it. Its file must then remain open. */
+boolean needs(Segment segment) {
+FlushTask task = flushing;
+return segment.file == sparse || (task != null && task.fsyncs(segment.file));
+}
 
-    /** Whether the segment's file exists or the flush in flight creates it. */
+/** Whether a spare stands by until the next segment's file is created. */
+boolean holdsSpare() {
+return sparse != null;
+}
+
+/** Whether the segment's file exists or the flush in flight creates it. */
     boolean hasReached(Segment segment) {
         return segment.placed || inFlight.stream().anyMatch(entry -> entry.segment == segment);
     }

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * {@link PartitionLog#onFlushed} or {@link PartitionLog#onFlushFailed} on the owner's thread.
  */
 public final class FlushTask {
-    private final @Nullable Truncation truncation;
+    private final SegmentWriter writer;
+private final @Nullable Truncation truncation;
     private final List<Part> parts;
     private final List<SegmentFile> fsyncs;
     private final long endPosition;
@@ -20,7 +21,12 @@ public final class FlushTask {
     private final int recordCount;
 
     /** Consecutive batches of one segment, written with one gathering write. */
-    record Part(SegmentFile file, String placeFrom, long offset, long limitOffset, List<RecordBatch> batches) {
+    record Part(SegmentFile file, String placeFrom, boolean mayBeSparse, long offset, long limitOffset, List<RecordBatch> batches) {
+
+long lengthBytes() {
+return batches.get(batches.size() - 1).endPosition() - batches.get(0).position();
+}
+
 
         /** The batches, then an {@link EndMark}. */
         List<ByteBuffer> sources() {
@@ -43,15 +49,15 @@ public final class FlushTask {
      */
     public record Result(long endPosition, boolean forced) {}
 
-    FlushTask(
-            @Nullable Truncation truncation,
+    FlushTask(SegmentWriter writer, @Nullable Truncation truncation,
             List<Part> parts,
             List<SegmentFile> fsyncs,
             long endPosition,
             int lengthBytes,
             int batchCount,
             int recordCount) {
-        this.truncation = truncation;
+        this.writer = writer;
+this.truncation = truncation;
         this.parts = parts;
         this.fsyncs = fsyncs;
         this.endPosition = endPosition;
@@ -96,11 +102,11 @@ public final class FlushTask {
      */
     public Result run() throws IOException {
         if (truncation != null) {
-            truncation.run();
+            writer.completeSparse();
+truncation.run();
         }
         for (Part part : parts) {
-            part.file.place(part.placeFrom);
-            part.file.open().write(part.offset, part.sources());
+            writer.write(part, forces());
         }
         for (SegmentFile file : fsyncs) { // in order of position, so that a crash in between leaves no gap
             file.open().force();

@@ -116,7 +116,8 @@ final class LogTail {
         }
         SegmentFile file = new SegmentFile(storage, FileNames.segment(sealedEnd, spare.sizeBytes()), false);
         Segment next = new Segment(sealedEnd, spare.sizeBytes(), file, spare.name());
-        segments.add(next);
+        next.mayBeSparse = space.wantsBack(spare);
+segments.add(next);
         active = next;
         return next;
     }

@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class MaintenanceTask {
     /** Larger writes create equally large page cache pages, which slows a later fsync of a few bytes. */
-    private static final int ZEROS_BYTES = 64 << 10;
+    static final int ZEROS_BYTES = 64 << 10;
 
     private final Storage storage;
     private final List<Condemned> condemned;

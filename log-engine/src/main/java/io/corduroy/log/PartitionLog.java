@@ -55,7 +55,7 @@ public final class PartitionLog {
         copies = new CopyRegistry(storage);
         segments = recovered.segments();
         space = recovered.space();
-        flushes = new FlushQueue(recovered.endPosition());
+        flushes = new FlushQueue(storage, space, recovered.endPosition());
         cache = new BatchCache(config.tailCacheBytes(), config.readCacheBytes());
         decoded = new BatchCache(0, config.decodedCacheBytes());
         checkpoints = recovered.checkpoints();

@@ -34,7 +34,7 @@ final class ReadHandles {
             if (segment.sealed
                     && segment.end <= flushes.writtenPosition()
                     && !segment.dirty
-                    && !flushes.isFsyncing(segment)
+                    && !flushes.needs(segment)
                     && segment.pendingReads == 0) {
                 i.remove();
                 close(segment);

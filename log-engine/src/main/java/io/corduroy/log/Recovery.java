@@ -77,7 +77,8 @@ final class Recovery {
 
     private OpenedLog recover() throws IOException {
         ReceivedCopy.resume(storage);
-        deleteTemporaries();
+        SparseSegment.recover(storage);
+deleteTemporaries();
         storage.forceDirectory(); // a killed process may have left names that are visible but not durable
         findCheckpoint();
         listSegments();

@@ -11,7 +11,10 @@ final class SegmentFile {
     private final Storage storage;
     private final String name;
     private final AtomicReference<@Nullable LogFile> opened = new AtomicReference<>();
-    private volatile boolean placed;
+    /** The handle from before {@link #reopen}, which tasks may still be using. */
+private final AtomicReference<@Nullable LogFile> replaced = new AtomicReference<>();
+
+private volatile boolean placed;
 
     /** @param placed whether the file already exists */
     SegmentFile(Storage storage, String name, boolean placed) {
@@ -55,8 +58,21 @@ final class SegmentFile {
         placed = true;
     }
 
-    void close() throws IOException {
-        LogFile file = opened.getAndSet(null);
+    boolean isPlaced() {
+return placed;
+}
+
+/** Switches to a copy that has taken the file's name. At most once. */
+void reopen() throws IOException {
+replaced.set(opened.getAndSet(storage.open(name)));
+}
+
+void close() throws IOException {
+close(replaced.getAndSet(null));
+close(opened.getAndSet(null));
+}
+
+private static void close(@Nullable LogFile file) throws IOException {
         if (file != null) {
             file.close();
         }

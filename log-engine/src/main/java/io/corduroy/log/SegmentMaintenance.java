@@ -67,7 +67,7 @@ final class SegmentMaintenance {
         List<Segment> dead = removeDead(appliedPosition, keptFrom);
         List<String> surplus = space.takeSurplus();
         if (dead.isEmpty() && surplus.isEmpty()) { // otherwise recycling may make preparing unnecessary
-            List<MaintenanceTask.Spare> toPrepare = space.toPrepare(nowMs);
+            List<MaintenanceTask.Spare> toPrepare = isSpareReturning() ? List.of() : space.toPrepare(nowMs);
             if (toPrepare.isEmpty()) {
                 return null;
             }
@@ -80,10 +80,14 @@ final class SegmentMaintenance {
         return maintenance;
     }
 
-    /** An eighth of the space, so that the task is at full speed before {@link #isBehind} holds up writers. */
-    private void hurryIfNeeded(long usableBytes) {
-        if (maintenance != null && 8 * usableBytes <= 7 * usableAtStartBytes) {
-            maintenance.hurry();
+    private boolean isSpareReturning() {
+return flushes.holdsSpare() && !segments.last().placed && !space.isDiskFull();
+}
+
+/** An eighth of the space ahead of {@link #isBehind}, so that the task is at full speed before writers are held up. */
+private void hurryIfNeeded(long usableBytes) {
+if (maintenance != null && usableBytes <= usableAtStartBytes * (0.875 - 0.5 * maintenance.progress())) {
+maintenance.hurry();
         }
     }
 
@@ -129,7 +133,7 @@ final class SegmentMaintenance {
             if (!segment.isDead(appliedPosition)
                     || !checkpoints.coverDeletionOf(segment)
                     || segment.pendingReads > 0
-                    || flushes.isFsyncing(segment)
+                    || flushes.needs(segment)
                     || copies.need(segment.file.name())
                     || segment.end > keptFrom) {
                 continue;

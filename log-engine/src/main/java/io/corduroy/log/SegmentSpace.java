@@ -106,7 +106,12 @@ final class SegmentSpace {
         return hasInReserve(neededBytes) ? reserve.remove() : null;
     }
 
-    String nextSpareName() {
+    /** Whether a spare that was just taken would have to be replaced by zeroing, on a disk that has room to keep it. */
+boolean wantsBack(MaintenanceTask.Spare taken) {
+return taken.sizeBytes() == config.segmentBytes() && !hasEnough() && !diskFull && !scarce && !isShort();
+}
+
+String nextSpareName() {
         return FileNames.spare(nextSpareNumber++);
     }
 

@@ -11,7 +11,7 @@
  *   <li>Entry point: {@code PartitionLog}, {@code LogConfig} and the exceptions.
  *   <li>Batch format: {@code RecordBatch}, {@code BatchFormat}, {@code EndMark}, {@code BadBatch}.
  *   <li>Appending: {@code LogTail}, {@code OpenBatch}, {@code BatchBuffer}, {@code Admission}, {@code Durability}.
- *   <li>Flushing: {@code FlushQueue}, {@code FlushTask}, {@code Truncation}.
+ *   <li>Flushing: {@code FlushQueue}, {@code FlushTask}, {@code SegmentWriter}, {@code SparseSegment}, {@code Truncation}.
  *   <li>Reading: {@code SegmentReads}, {@code ReadTask}, {@code ReadHandles}, {@code SegmentScanner}, {@code BatchCache}.
  *   <li>Segments: {@code SegmentTable}, {@code Segment}, {@code SegmentFile}, {@code SegmentInfo}, {@code FileNames}.
  *   <li>Deletion and preallocation: {@code LiveRecords}, {@code SegmentMaintenance}, {@code MaintenanceTask},
@@ -67,11 +67,12 @@
  * cut-4711                                    a replica has truncated batches that it may have acknowledged, see CutMarker
  * end-marks                                   this replica's log ends in a mark, so a missing one is damage
  * *.copy, replacing, replaced                 see ReceivedCopy
+ * *.log.standby.tmp                           a spare that reserves the space of a sparse segment, see SparseSegment
  * *.tmp                                       was being prepared when the process died; deleted at the next open
  * </pre>
  *
  * <p>A position is a byte address. A segment begins where the previous one ended, and a batch never spans two. Segments
- * are preallocated before they are named, so a file shorter than the size in its name was truncated.
+ * have their full length before they are named, so a file shorter than the size in its name was truncated.
  *
  * <p>Internal; not a supported API.
  */

@@ -22,6 +22,11 @@ final class SimulatedStorage implements Storage {
     }
 
     @Override
+public boolean hasSparseFiles() {
+return disk.hasSparseFiles;
+}
+
+@Override
     public String location() {
         return "simulated:" + directory.path;
     }

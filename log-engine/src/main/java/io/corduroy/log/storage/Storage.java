@@ -57,6 +57,11 @@ public interface Storage extends AutoCloseable {
         return Long.MAX_VALUE;
     }
 
+/** Whether skipping a part of a file costs nothing, and a full disk fails the write into that part, not a later fsync. */
+default boolean hasSparseFiles() {
+return false;
+}
+
     /**
      * Creates or replaces a small file atomically and durably. On a full disk, a file that keeps its length and fits into
      * one sector of 512 bytes is overwritten in place.

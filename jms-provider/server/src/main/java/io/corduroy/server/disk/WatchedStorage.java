@@ -91,6 +91,11 @@ final class WatchedStorage implements Storage {
     }
 
     @Override
+public boolean hasSparseFiles() {
+return storage.hasSparseFiles();
+}
+
+@Override
     public long freeBytes() {
         DiskWatch.Call call = watch.begin();
         try {
