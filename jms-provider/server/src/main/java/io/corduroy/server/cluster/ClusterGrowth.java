@@ -61,7 +61,7 @@ final class ClusterGrowth {
      * Must succeed before an added partition gets files: the check for power loss and the offline commands use the
      * stored count.
      */
-    void store() throws IOException {
+    synchronized void store() throws IOException {
         if (host.isPresent()) {
             host.get().store(neighbours.counts());
         }

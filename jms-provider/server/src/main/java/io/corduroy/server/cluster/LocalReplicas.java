@@ -113,7 +113,7 @@ final class LocalReplicas {
 
     /** Opens a replica in the background. Retries on I/O errors, so that a full disk does not require a restart. */
     private void openSoon(PartitionRunner runner, Partition known, int failures) {
-        disks.background().submit(() -> {
+        disks.background().forPartition(runner.number()).submit(() -> {
             try {
                 open(runner, known);
             } catch (IOException e) {

@@ -121,7 +121,7 @@ final class ReplicaDisk {
 
     /** Runs work on the thread that also deletes, recycles and reopens the log's files; reports on the loop. */
     <T> void inBackground(Work<T> work, Consumer<T> done, Consumer<IOException> failed) {
-        disks.background().submit(() -> {
+        disks.background().forPartition(partition).submit(() -> {
             try {
                 T result = work.run();
                 onLoop(() -> done.accept(result));
@@ -147,6 +147,6 @@ final class ReplicaDisk {
 
     /** Runs a task on a disk thread, after all pending disk work. */
     void whenIdle(Runnable task) {
-        disks.whenDone(task);
+        disks.whenDone(partition, task);
     }
 }

@@ -26,6 +26,7 @@ public final class Stalls {
     private final Map<Stage, Tally> tallies = new EnumMap<>(Stage.class); // guarded by this
     private volatile LongSupplier pausedMs = () -> UNKNOWN;
     private volatile Stage diskStage = Stage.FSYNC;
+    private int diskTasks; // guarded by this
 
     public Stalls() {
         for (Stage stage : Stage.values()) {
@@ -78,9 +79,12 @@ public final class Stalls {
         return diskStage;
     }
 
-    /** Sets what the node's background thread does on the disk; {@link Stage#FSYNC} for nothing. */
-    public void setDiskStage(Stage stage) {
-        diskStage = stage;
+    /** A background thread begins work on the disk, or ends it with {@link Stage#FSYNC}. The latest work names the stage. */
+    public synchronized void setDiskStage(Stage stage) {
+        diskTasks = Math.max(0, diskTasks + (stage == Stage.FSYNC ? -1 : 1));
+        if (stage != Stage.FSYNC || diskTasks == 0) {
+            diskStage = stage;
+        }
     }
 
     /** All stages, in their order. */

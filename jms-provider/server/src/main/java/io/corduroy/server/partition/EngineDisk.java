@@ -21,6 +21,7 @@ final class EngineDisk {
     private final Loop loop;
     private final DiskThreads threads;
     private final DiskTasks flusher;
+    private final DiskTasks background;
     private final EngineTurns turns;
     private final FlushMeter durableFlushes;
     private final MirrorBudget mirrors;
@@ -31,6 +32,7 @@ final class EngineDisk {
         this.loop = turns.loop;
         this.threads = threads;
         this.flusher = threads.flush().forPartition(partition);
+        this.background = threads.background().forPartition(partition);
         this.turns = turns;
         this.durableFlushes = durableFlushes;
     }
@@ -104,7 +106,7 @@ final class EngineDisk {
 
     void maintain(LogName name, MaintenanceTask task) {
         inBackground(Stage.SEGMENT_PREPARATION, () -> {
-            MaintenanceTask.Result result = task.run(threads::isBackgroundWanted);
+            MaintenanceTask.Result result = task.run(() -> DiskThreads.isWanted(background));
             mirrors.onMaintained(result.diskFull(), turns.clock.monotonicMs());
             return running -> running.onMaintained(name, result);
         });
@@ -122,7 +124,7 @@ final class EngineDisk {
 
     private void inBackground(Stage stage, Supplier<Step> task) {
         PartitionEngine asking = turns.engine;
-        threads.background().submit(() -> {
+        background.submit(() -> {
             Step outcome;
             turns.stalls.setDiskStage(stage);
             try {
