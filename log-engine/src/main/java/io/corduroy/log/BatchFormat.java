@@ -2,6 +2,7 @@ package io.corduroy.log;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
@@ -52,6 +53,10 @@ final class BatchFormat {
 
     static int recordCount(byte[] bytes, int offset) {
         return ((bytes[offset + 10] & 0xFF) << 8) | (bytes[offset + 11] & 0xFF);
+    }
+
+    static int recordCount(ByteBuffer batch) {
+        return batch.getChar(10);
     }
 
     static byte flags(byte[] bytes, int offset) {
@@ -114,6 +119,26 @@ final class BatchFormat {
         if ((flags(bytes, offset) & ~FLAG_FSYNCED) != 0) {
             throw BadBatch.ofLaterVersion("batch flags " + (flags(bytes, offset) & 0xFF), "0 or " + FLAG_FSYNCED);
         }
+    }
+
+    static void checkEpoch(byte[] bytes, int offset, long leastEpoch) throws BadBatch {
+        long epoch = epoch(bytes, offset);
+        if (epoch < leastEpoch) {
+            throw new BadBatch("a batch of epoch " + epoch, "epoch " + leastEpoch + " or later");
+        }
+    }
+
+    /** Whether a buffer begins with a whole, undamaged batch of this format and position. */
+    static boolean isIntact(ByteBuffer bytes, long position) {
+        int length = bytes.limit() < HEADER_BYTES ? 0 : bytes.getInt(LENGTH_OFFSET);
+        if (length < HEADER_BYTES || length > bytes.limit() || bytes.getLong(POSITION_OFFSET) != position) {
+            return false;
+        }
+        CRC32C crc = new CRC32C();
+        crc.update(bytes.slice(LENGTH_OFFSET, length - LENGTH_OFFSET));
+        return bytes.getInt(0) == (int) crc.getValue()
+                && bytes.get(8) == VERSION
+                && (bytes.get(9) & ~FLAG_FSYNCED) == 0;
     }
 
     /** Returns the offset of each record's length prefix within a validated batch. */

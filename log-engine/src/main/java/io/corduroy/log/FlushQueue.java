@@ -16,11 +16,11 @@ final class FlushQueue {
     private final List<Entry> inFlight = new ArrayList<>();
     private final List<Segment> dirty = new ArrayList<>();
     private final SegmentWriter writer;
-private final SegmentSpace space;
-/** The sparse file as of the last completed flush. */
-private @Nullable SegmentFile sparse;
+    private final SegmentSpace space;
+    /** The sparse file as of the last completed flush. */
+    private @Nullable SegmentFile sparse;
 
-private @Nullable FlushTask flushing;
+    private @Nullable FlushTask flushing;
     private @Nullable Erasure erasure;
     private boolean erasing;
     private long waitingBytes;
@@ -41,8 +41,8 @@ private @Nullable FlushTask flushing;
     }
 
     FlushQueue(Storage storage, SegmentSpace space, long durablePosition) {
-this.space = space;
-writer = new SegmentWriter(storage);
+        this.space = space;
+        writer = new SegmentWriter(storage);
         writtenPosition = durablePosition;
         fsyncedPosition = durablePosition;
     }
@@ -140,7 +140,8 @@ writer = new SegmentWriter(storage);
                 dirty.add(segment);
             }
             long offset = batches.get(0).position() - segment.base;
-            parts.add(new FlushTask.Part(segment.file, segment.spareName, segment.mayBeSparse, offset, segment.sizeBytes, batches));
+            parts.add(new FlushTask.Part(
+                    segment.file, segment.spareName, segment.mayBeSparse, offset, segment.sizeBytes, batches));
             from = to;
         }
         return parts;
@@ -153,8 +154,8 @@ writer = new SegmentWriter(storage);
         }
         flushing = null;
         erasing = false;
-sparse = writer.sparseFile();
-writer.returnSpares(space);
+        sparse = writer.sparseFile();
+        writer.returnSpares(space);
         for (Entry entry : inFlight) {
             if (!entry.segment.placed && (erasure == null || !erasure.behind.contains(entry.segment))) {
                 onCreated.accept(entry.segment);
@@ -190,17 +191,17 @@ writer.returnSpares(space);
     }
 
     /** Whether a flush is fsyncing the segment or has yet to complete it. Its file must then remain open. */
-boolean needs(Segment segment) {
-FlushTask task = flushing;
-return segment.file == sparse || (task != null && task.fsyncs(segment.file));
-}
+    boolean needs(Segment segment) {
+        FlushTask task = flushing;
+        return segment.file == sparse || (task != null && task.fsyncs(segment.file));
+    }
 
-/** Whether a spare stands by until the next segment's file is created. */
-boolean holdsSpare() {
-return sparse != null;
-}
+    /** Whether a spare stands by until the next segment's file is created. */
+    boolean holdsSpare() {
+        return sparse != null;
+    }
 
-/** Whether the segment's file exists or the flush in flight creates it. */
+    /** Whether the segment's file exists or the flush in flight creates it. */
     boolean hasReached(Segment segment) {
         return segment.placed || inFlight.stream().anyMatch(entry -> entry.segment == segment);
     }

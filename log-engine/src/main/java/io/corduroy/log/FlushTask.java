@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FlushTask {
     private final SegmentWriter writer;
-private final @Nullable Truncation truncation;
+    private final @Nullable Truncation truncation;
     private final List<Part> parts;
     private final List<SegmentFile> fsyncs;
     private final long endPosition;
@@ -21,12 +21,18 @@ private final @Nullable Truncation truncation;
     private final int recordCount;
 
     /** Consecutive batches of one segment, written with one gathering write. */
-    record Part(SegmentFile file, String placeFrom, boolean mayBeSparse, long offset, long limitOffset, List<RecordBatch> batches) {
+    record Part(
+            SegmentFile file,
+            String placeFrom,
+            boolean mayBeSparse,
+            long offset,
+            long limitOffset,
+            List<RecordBatch> batches) {
 
-long lengthBytes() {
-return batches.get(batches.size() - 1).endPosition() - batches.get(0).position();
-}
-
+        long lengthBytes() {
+            return batches.get(batches.size() - 1).endPosition()
+                    - batches.get(0).position();
+        }
 
         /** The batches, then an {@link EndMark}. */
         List<ByteBuffer> sources() {
@@ -49,7 +55,9 @@ return batches.get(batches.size() - 1).endPosition() - batches.get(0).position()
      */
     public record Result(long endPosition, boolean forced) {}
 
-    FlushTask(SegmentWriter writer, @Nullable Truncation truncation,
+    FlushTask(
+            SegmentWriter writer,
+            @Nullable Truncation truncation,
             List<Part> parts,
             List<SegmentFile> fsyncs,
             long endPosition,
@@ -57,7 +65,7 @@ return batches.get(batches.size() - 1).endPosition() - batches.get(0).position()
             int batchCount,
             int recordCount) {
         this.writer = writer;
-this.truncation = truncation;
+        this.truncation = truncation;
         this.parts = parts;
         this.fsyncs = fsyncs;
         this.endPosition = endPosition;
@@ -103,7 +111,7 @@ this.truncation = truncation;
     public Result run() throws IOException {
         if (truncation != null) {
             writer.completeSparse();
-truncation.run();
+            truncation.run();
         }
         for (Part part : parts) {
             writer.write(part, forces());

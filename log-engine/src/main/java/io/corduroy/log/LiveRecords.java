@@ -66,8 +66,8 @@ final class LiveRecords {
         cache.trimTail(Math.min(evictsUnapplied ? Long.MAX_VALUE : appliedPosition, flushes.writtenPosition()));
     }
 
-    void add(long batchPosition) {
-        segments.get(batchPosition).live++;
+    void add(long batchPosition, int count) {
+        segments.get(batchPosition).live += count;
     }
 
     /** See {@link PartitionLog#removeLive(long, long, long)}. */

@@ -67,6 +67,12 @@ final class LogTail {
         return index;
     }
 
+    void appendEmpty(int count) {
+        if (open == null || !open.addEmpty(count)) {
+            throw new IllegalStateException("no room was reserved for " + count + " empty records");
+        }
+    }
+
     OpenBatch batchFor(long nowMs, int recordBytes) {
         if (recordBytes > config.maxRecordBytes()) {
             throw new IllegalArgumentException(
@@ -117,7 +123,7 @@ final class LogTail {
         SegmentFile file = new SegmentFile(storage, FileNames.segment(sealedEnd, spare.sizeBytes()), false);
         Segment next = new Segment(sealedEnd, spare.sizeBytes(), file, spare.name());
         next.mayBeSparse = space.wantsBack(spare);
-segments.add(next);
+        segments.add(next);
         active = next;
         return next;
     }

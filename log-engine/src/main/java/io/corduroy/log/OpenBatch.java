@@ -51,6 +51,22 @@ final class OpenBatch {
         return recordCount++;
     }
 
+    /** Adds empty records, or returns false if they do not all fit. */
+    boolean addEmpty(int count) {
+        if (count > BatchFormat.MAX_RECORDS - recordCount || count > limitBytes - lengthBytes) {
+            return false;
+        }
+        draft.ensureBytes(lengthBytes + count, limitBytes);
+        draft.ensureOffsets(recordCount + count);
+        Arrays.fill(draft.bytes, lengthBytes, lengthBytes + count, (byte) 0);
+        for (int i = 0; i < count; i++) {
+            draft.offsets[recordCount + i] = lengthBytes + i;
+        }
+        recordCount += count;
+        lengthBytes += count;
+        return true;
+    }
+
     int recordCount() {
         return recordCount;
     }

@@ -183,6 +183,12 @@ public final class PartitionLog {
         return tail.reserve(nowMs, recordCount, totalBytes);
     }
 
+    /** Appends empty records to the open batch, for which {@link #reserve} has made room. */
+    public void appendEmpty(int count) {
+        requireAppendable();
+        tail.appendEmpty(count);
+    }
+
     private void requireAppendable() {
         requireUsable();
         if (!tail.hasBegunEpoch() || !isCaughtUp()) {
@@ -432,6 +438,14 @@ public final class PartitionLog {
         return reads.begin(batchPosition, readAheadBytes);
     }
 
+    /**
+     * A task that passes written batches on, to be run like a {@link #read}. It stops before a batch that is in another segment,
+     * is longer than expected or is damaged. A {@link #read} of that batch reports the damage.
+     */
+    public ReadTask transfer(BatchTransfer to) {
+        return new ReadTask(reads.begin(to.nextPosition(), config.alignmentBytes()), to);
+    }
+
     public void onRead(ReadTask.Result result) {
         reads.end(result.task(), checkpointer.isWriting());
         if (reads.isCurrent(result.task())) {
@@ -499,7 +513,12 @@ public final class PartitionLog {
      * @throws DeletedPositionException if the segment was deleted
      */
     public void addLive(long batchPosition) {
-        live.add(batchPosition);
+        live.add(batchPosition, 1);
+    }
+
+    /** The same for several records. */
+    public void addLive(long batchPosition, int count) {
+        live.add(batchPosition, count);
     }
 
     /** Releases one live record of the batch. */

@@ -3,12 +3,13 @@ package io.corduroy.log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads consecutive batches from one segment, or decodes batches. Immutable. Run it on a reader thread and pass the outcome to
+ * Reads consecutive batches from one segment, or transfers or decodes batches. Immutable. Run it on a reader thread and pass the outcome to
  * {@link PartitionLog#onRead} or {@link PartitionLog#onReadFailed} on the owner's thread. The segment is not deleted
  * until then.
  */
@@ -25,6 +26,7 @@ public final class ReadTask {
     private final int truncations;
     private final List<RecordBatch> stored;
     private final @Nullable BatchDecoder decoder;
+    private final @Nullable BatchTransfer transfer;
 
     /**
      * A completed read.
@@ -43,12 +45,25 @@ public final class ReadTask {
      * @param truncations the log's truncation count when the read began
      */
     ReadTask(Segment segment, long position, long endPosition, int readAheadBytes, int truncations) {
-        this(segment, position, endPosition, readAheadBytes, truncations, List.of(), null);
+        this(segment, position, endPosition, readAheadBytes, truncations, List.of(), null, null);
+    }
+
+    /** Turns a read into a transfer, which reads its read-ahead beyond the records of each batch. */
+    ReadTask(ReadTask read, BatchTransfer transfer) {
+        this(
+                read.segment,
+                read.position,
+                read.endPosition,
+                read.readAheadBytes,
+                read.truncations,
+                List.of(),
+                null,
+                transfer);
     }
 
     /** A task that decodes batches which are in memory. */
     ReadTask(Segment segment, int truncations, List<RecordBatch> stored, BatchDecoder decoder) {
-        this(segment, stored.get(0).position(), 0, 0, truncations, List.copyOf(stored), decoder);
+        this(segment, stored.get(0).position(), 0, 0, truncations, List.copyOf(stored), decoder, null);
     }
 
     private ReadTask(
@@ -58,7 +73,9 @@ public final class ReadTask {
             int readAheadBytes,
             int truncations,
             List<RecordBatch> stored,
-            @Nullable BatchDecoder decoder) {
+            @Nullable BatchDecoder decoder,
+            @Nullable BatchTransfer transfer) {
+        this.transfer = transfer;
         this.stored = stored;
         this.decoder = decoder;
         this.segment = segment;
@@ -78,6 +95,11 @@ public final class ReadTask {
     /** Whether it comes from {@link PartitionLog#decode}, so that its result has decoded batches. */
     public boolean decodes() {
         return decoder != null;
+    }
+
+    /** Whether it comes from {@link PartitionLog#transfer}, so that its result has no batches. */
+    public boolean transfers() {
+        return transfer != null;
     }
 
     /** For the owner's thread only. */
@@ -104,6 +126,10 @@ public final class ReadTask {
      * @param reserve receives the bytes that the read is about to allocate, and may block
      */
     public Result run(LongConsumer reserve) throws IOException {
+        if (transfer != null) {
+            transfer(transfer);
+            return new Result(this, List.of());
+        }
         return new Result(this, decoder == null ? read(reserve) : decode(decoder, reserve));
     }
 
@@ -121,6 +147,20 @@ public final class ReadTask {
         bytes.position(bytes.position() + length);
     }
 
+    private void transfer(BatchTransfer to) throws IOException {
+        for (long next = position; next >= base && next < endPosition; next = to.nextPosition()) {
+            int atMostBytes = BatchFormat.HEADER_BYTES + to.nextBytes() + readAheadBytes;
+            ByteBuffer batch = file.open().borrow(next - base, (int) Math.min(atMostBytes, endPosition - next));
+            if (!BatchFormat.isIntact(batch, next)) {
+                return;
+            }
+            batch.limit(batch.getInt(BatchFormat.LENGTH_OFFSET)).position(BatchFormat.HEADER_BYTES);
+            if (!to.accept(BatchFormat.recordCount(batch), batch.slice())) {
+                return;
+            }
+        }
+    }
+
     private List<RecordBatch> decode(BatchDecoder with, LongConsumer reserve) throws IOException {
         reserve.accept(3 * stored.stream().mapToLong(with::decodedBytes).sum()); // with the decoder's buffers
         List<RecordBatch> batches = new ArrayList<>();
@@ -133,16 +173,14 @@ public final class ReadTask {
     private List<RecordBatch> read(LongConsumer reserve) throws IOException {
         long limit = Math.min(endPosition, position + Math.max(readAheadBytes, 1));
         int window = (int) Math.min(Math.max(readAheadBytes, ONE_BATCH_BYTES), endPosition - position);
-        // The last batch crosses the limit. Do not read ahead of it: the next task reads those bytes.
-        SegmentScanner scanner =
-                new SegmentScanner(file.open(), base, endPosition - base, window, position + window - base);
-        scanner.beforeAllocating(bytes -> reserve.accept(2 * bytes)); // a window, and the batches copied from it
+        reserve.accept(window);
+        ByteBuffer ahead = file.open().borrow(position - base, window);
         List<RecordBatch> batches = new ArrayList<>();
         long next = position;
         long epoch = 0;
         while (batches.isEmpty() || next < limit) {
             try {
-                RecordBatch batch = scanner.batchAt(next, epoch);
+                RecordBatch batch = batchAt(next, epoch, ahead, reserve);
                 batches.add(batch);
                 next = batch.endPosition();
                 epoch = batch.epoch();
@@ -159,5 +197,33 @@ public final class ReadTask {
             }
         }
         return batches;
+    }
+
+    /** Copies the next batch out of the window. One that crosses the window's end uses it up, and reads the rest itself. */
+    private RecordBatch batchAt(long at, long leastEpoch, ByteBuffer window, LongConsumer reserve)
+            throws IOException, BadBatch {
+        byte[] header = new byte[BatchFormat.HEADER_BYTES];
+        if (endPosition - at < header.length || !fill(header, 0, at, window)) {
+            throw new BadBatch(BatchFormat.FOUND_END_OF_FILE, "a batch");
+        }
+        int length = BatchFormat.checkHeader(header, 0, endPosition - at, at);
+        if (length - header.length > window.remaining()) {
+            reserve.accept(length);
+        }
+        byte[] bytes = Arrays.copyOf(header, length);
+        if (!fill(bytes, header.length, at, window)) {
+            throw new BadBatch("a truncated file", "a batch of " + length + " bytes");
+        }
+        BatchFormat.checkBody(bytes, 0, length);
+        BatchFormat.checkEpoch(bytes, 0, leastEpoch);
+        return new RecordBatch(bytes, length, BatchFormat.recordOffsets(bytes, 0, length));
+    }
+
+    /** Fills the array of the batch at a position, from an index on. False if the file ends before. */
+    private boolean fill(byte[] bytes, int from, long at, ByteBuffer window) throws IOException {
+        int filled = Math.min(bytes.length, from + window.remaining());
+        window.get(bytes, from, filled - from);
+        int missing = bytes.length - filled;
+        return missing == 0 || file.open().read(at - base + filled, ByteBuffer.wrap(bytes, filled, missing)) == missing;
     }
 }

@@ -78,7 +78,7 @@ final class Recovery {
     private OpenedLog recover() throws IOException {
         ReceivedCopy.resume(storage);
         SparseSegment.recover(storage);
-deleteTemporaries();
+        deleteTemporaries();
         storage.forceDirectory(); // a killed process may have left names that are visible but not durable
         findCheckpoint();
         listSegments();

@@ -16,8 +16,8 @@ final class Segment {
     boolean placed;
     /** Whether it has unsynced writes. */
     boolean dirty;
-/** Whether the flush may create a {@link SparseSegment} for it. */
-boolean mayBeSparse;
+    /** Whether the flush may create a {@link SparseSegment} for it. */
+    boolean mayBeSparse;
 
     int pendingReads;
 

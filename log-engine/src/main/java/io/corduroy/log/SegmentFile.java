@@ -12,9 +12,9 @@ final class SegmentFile {
     private final String name;
     private final AtomicReference<@Nullable LogFile> opened = new AtomicReference<>();
     /** The handle from before {@link #reopen}, which tasks may still be using. */
-private final AtomicReference<@Nullable LogFile> replaced = new AtomicReference<>();
+    private final AtomicReference<@Nullable LogFile> replaced = new AtomicReference<>();
 
-private volatile boolean placed;
+    private volatile boolean placed;
 
     /** @param placed whether the file already exists */
     SegmentFile(Storage storage, String name, boolean placed) {
@@ -59,20 +59,20 @@ private volatile boolean placed;
     }
 
     boolean isPlaced() {
-return placed;
-}
+        return placed;
+    }
 
-/** Switches to a copy that has taken the file's name. At most once. */
-void reopen() throws IOException {
-replaced.set(opened.getAndSet(storage.open(name)));
-}
+    /** Switches to a copy that has taken the file's name. At most once. */
+    void reopen() throws IOException {
+        replaced.set(opened.getAndSet(storage.open(name)));
+    }
 
-void close() throws IOException {
-close(replaced.getAndSet(null));
-close(opened.getAndSet(null));
-}
+    void close() throws IOException {
+        close(replaced.getAndSet(null));
+        close(opened.getAndSet(null));
+    }
 
-private static void close(@Nullable LogFile file) throws IOException {
+    private static void close(@Nullable LogFile file) throws IOException {
         if (file != null) {
             file.close();
         }

@@ -81,13 +81,13 @@ final class SegmentMaintenance {
     }
 
     private boolean isSpareReturning() {
-return flushes.holdsSpare() && !segments.last().placed && !space.isDiskFull();
-}
+        return flushes.holdsSpare() && !segments.last().placed && !space.isDiskFull();
+    }
 
-/** An eighth of the space ahead of {@link #isBehind}, so that the task is at full speed before writers are held up. */
-private void hurryIfNeeded(long usableBytes) {
-if (maintenance != null && usableBytes <= usableAtStartBytes * (0.875 - 0.5 * maintenance.progress())) {
-maintenance.hurry();
+    /** An eighth of the space ahead of {@link #isBehind}, so that the task is at full speed before writers are held up. */
+    private void hurryIfNeeded(long usableBytes) {
+        if (maintenance != null && usableBytes <= usableAtStartBytes * (0.875 - 0.5 * maintenance.progress())) {
+            maintenance.hurry();
         }
     }
 

@@ -4,7 +4,6 @@ import io.corduroy.log.storage.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.function.LongConsumer;
 
 /** Reads and validates the batches of one segment file through a buffer. */
 final class SegmentScanner {
@@ -14,7 +13,6 @@ final class SegmentScanner {
     private final int windowBytes;
     private final long aheadEnd;
 
-    private LongConsumer beforeAllocating = bytes -> {};
     private byte[] window = new byte[0];
     private long windowStart;
     private int windowLength;
@@ -38,11 +36,6 @@ final class SegmentScanner {
         this.windowBytes = windowBytes;
     }
 
-    /** Sets a listener for the size of each new window. */
-    void beforeAllocating(LongConsumer listener) {
-        beforeAllocating = listener;
-    }
-
     /**
      * Reads the batch that begins at a position.
      *
@@ -60,10 +53,7 @@ final class SegmentScanner {
             throw new BadBatch("a truncated file", "a batch of " + length + " bytes");
         }
         BatchFormat.checkBody(window, at, length);
-        long epoch = BatchFormat.epoch(window, at);
-        if (epoch < leastEpoch) {
-            throw new BadBatch("a batch of epoch " + epoch, "epoch " + leastEpoch + " or later");
-        }
+        BatchFormat.checkEpoch(window, at, leastEpoch);
         int[] offsets = BatchFormat.recordOffsets(window, at, length);
         return new RecordBatch(take(at, length), length, offsets);
     }
@@ -133,7 +123,6 @@ final class SegmentScanner {
             long ahead = Math.min(windowBytes, aheadEnd - offset);
             int wanted = (int) Math.min(Math.max(length, ahead), fileBytes - offset);
             if (window.length < wanted) {
-                beforeAllocating.accept(wanted);
                 window = new byte[wanted];
             }
             windowStart = offset;

@@ -107,11 +107,11 @@ final class SegmentSpace {
     }
 
     /** Whether a spare that was just taken would have to be replaced by zeroing, on a disk that has room to keep it. */
-boolean wantsBack(MaintenanceTask.Spare taken) {
-return taken.sizeBytes() == config.segmentBytes() && !hasEnough() && !diskFull && !scarce && !isShort();
-}
+    boolean wantsBack(MaintenanceTask.Spare taken) {
+        return taken.sizeBytes() == config.segmentBytes() && !hasEnough() && !diskFull && !scarce && !isShort();
+    }
 
-String nextSpareName() {
+    String nextSpareName() {
         return FileNames.spare(nextSpareNumber++);
     }
 

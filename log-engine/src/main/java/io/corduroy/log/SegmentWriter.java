@@ -1,10 +1,10 @@
 package io.corduroy.log;
 
-import java.io.IOException;
-import java.util.List;
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
 import io.corduroy.log.storage.Storage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates and writes a log's segment files. A segment is {@linkplain SparseSegment sparse} if large, fsynced writes filled
@@ -12,56 +12,58 @@ import io.corduroy.log.storage.Storage;
  */
 final class SegmentWriter {
 
-private final Storage storage;
-private final List<MaintenanceTask.Spare> returned = new ArrayList<>();
-private @Nullable SparseSegment sparse;
-/** The bytes of such writes in the last segment. */
-private long bulkBytes;
+    private final Storage storage;
+    private final List<MaintenanceTask.Spare> returned = new ArrayList<>();
+    private @Nullable SparseSegment sparse;
+    /** The bytes of such writes in the last segment. */
+    private long bulkBytes;
 
-SegmentWriter(Storage storage) {
-this.storage = storage;
-}
+    SegmentWriter(Storage storage) {
+        this.storage = storage;
+    }
 
-void write(FlushTask.Part part, boolean fsynced) throws IOException {
-if (!part.file().isPlaced()) {
-place(part);
-}
-if (sparse == null) {
-part.file().open().write(part.offset(), part.sources());
-} else {
-sparse.write(part);
-}
-long lengthBytes = part.lengthBytes();
-bulkBytes += fsynced && SparseSegment.isBulk(lengthBytes, part.limitOffset()) ? lengthBytes : 0;
-}
+    void write(FlushTask.Part part, boolean fsynced) throws IOException {
+        if (!part.file().isPlaced()) {
+            place(part);
+        }
+        if (sparse == null) {
+            part.file().open().write(part.offset(), part.sources());
+        } else {
+            sparse.write(part);
+        }
+        long lengthBytes = part.lengthBytes();
+        bulkBytes += fsynced && SparseSegment.isBulk(lengthBytes, part.limitOffset()) ? lengthBytes : 0;
+    }
 
-private void place(FlushTask.Part part) throws IOException {
-completeSparse();
-if (part.mayBeSparse() && 2 * bulkBytes > part.limitOffset() && storage.hasSparseFiles()) {
-sparse = SparseSegment.create(storage, part.file(), new MaintenanceTask.Spare(part.placeFrom(), part.limitOffset()));
-}
-part.file().place(part.placeFrom());
-bulkBytes = 0;
-}
+    private void place(FlushTask.Part part) throws IOException {
+        completeSparse();
+        if (part.mayBeSparse() && 2 * bulkBytes > part.limitOffset() && storage.hasSparseFiles()) {
+            sparse = SparseSegment.create(
+                    storage, part.file(), new MaintenanceTask.Spare(part.placeFrom(), part.limitOffset()));
+        }
+        part.file().place(part.placeFrom());
+        bulkBytes = 0;
+    }
 
-/** Ensures that no segment has holes. */
-void completeSparse() throws IOException {
-MaintenanceTask.Spare unused = sparse == null ? null : sparse.complete();
-sparse = null;
-if (unused != null) {
-returned.add(unused);
-}
-}
+    /** Ensures that no segment has holes. */
+    void completeSparse() throws IOException {
+        MaintenanceTask.Spare unused = sparse == null ? null : sparse.complete();
+        sparse = null;
+        if (unused != null) {
+            returned.add(unused);
+        }
+    }
 
-/** The file that a later flush has to complete; null if there is none. */
-@Nullable SegmentFile sparseFile() {
-return sparse == null ? null : sparse.file;
-}
+    /** The file that a later flush has to complete; null if there is none. */
+    @Nullable
+    SegmentFile sparseFile() {
+        return sparse == null ? null : sparse.file;
+    }
 
-/** Hands over the spares that no longer stand by. */
-void returnSpares(SegmentSpace space) {
-while (!returned.isEmpty()) {
-space.add(returned.remove(0));
-}
-}
+    /** Hands over the spares that no longer stand by. */
+    void returnSpares(SegmentSpace space) {
+        while (!returned.isEmpty()) {
+            space.add(returned.remove(0));
+        }
+    }
 }

@@ -25,7 +25,7 @@ class PowerCutPropertyTest {
             throws IOException {
         Random random = new Random(seed);
         SimulatedDisk disk = new SimulatedDisk(seed);
-disk.setSparseFiles(seed % 2 == 0);
+        disk.setSparseFiles(seed % 2 == 0);
         LogConfig config = random.nextInt(4) == 0 ? CONFIG.withAlignmentBytes(512) : CONFIG;
         LogOwner owner = new LogOwner(disk, config, seed);
         int recoveries = 0;

@@ -45,7 +45,7 @@ class ReplicaLogPropertyTest {
     void holdsWhatWasFsyncedAndNotTakenBack(@ForAll @LongRange(min = 0, max = 1L << 40) long seed) throws IOException {
         random = new Random(seed);
         disk = new SimulatedDisk(seed);
-disk.setSparseFiles(seed % 2 == 0);
+        disk.setSparseFiles(seed % 2 == 0);
         long fsynced = 0;
         for (int life = 0; life < 25; life++) {
             try {

@@ -460,6 +460,10 @@ public final class PartitionEngine {
     /** Notifies every possible requester of a read, in every role: metrics read on followers too. */
     public void onRead(LogName name, ReadTask.Result result) {
         logs.of(name.kind()).onRead(result);
+        if (result.task().transfers()) {
+            parts.streams.onTransferred(result.task());
+            return;
+        }
         parts.followerApplier.onRead(result.task().position());
         maintenance.onRead(name.kind(), result);
         parts.dispatcher.onRead(name == LogName.TRANSIENT, result.task().position());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.log.CorruptLogException;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.SegmentInfo;
 import io.corduroy.protocol.DestinationName;
@@ -11,6 +12,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.KafkaBatchSink;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.StoredMessages;
 import io.corduroy.protocol.routing.TopicPattern;
@@ -24,6 +26,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.Deflater;
 import java.util.zip.InflaterInputStream;
@@ -75,8 +80,12 @@ class StoredKafkaBatchTest {
 
     /** Returns by how much the log has grown. */
     private long append() {
+        return append(() -> PADDING);
+    }
+
+    private long append(Supplier<String> padding) {
         List<String> texts = IntStream.range(sent.size(), sent.size() + COUNT)
-                .mapToObj(i -> i + PADDING)
+                .mapToObj(i -> i + padding.get())
                 .toList();
         ClientFrame.Append plain = appender.batch(-1, 0, 0, texts);
         ByteBuffer stored = deflate(plain.messages());
@@ -282,5 +291,64 @@ class StoredKafkaBatchTest {
         withDecoder(partition);
         restart();
         assertThat(appender.readAll()).isEqualTo(sent);
+    }
+
+    /** Eight batches of about 6 KB, in no cache. */
+    private void appendBacklog() {
+        Random random = new Random(1);
+        for (int i = 0; i < 8; i++) {
+            append(() -> random.longs(6).mapToObj(Long::toHexString).collect(Collectors.joining()));
+        }
+        restart();
+    }
+
+    /** The offsets of the batches that one read passes to its sink. */
+    private List<Long> transfer(long offset) {
+        List<Long> offsets = new ArrayList<>();
+        KafkaBatchSink sink = (at, count, batch) -> offsets.add(at);
+        appender.client.tell(new ClientFrame.Read(
+                1,
+                appender.client.nextRequest(),
+                appender.stream,
+                0,
+                offset,
+                20_000,
+                0,
+                "",
+                true,
+                false,
+                true,
+                Optional.of(sink)));
+        partition.settle();
+        return offsets;
+    }
+
+    @Test
+    void aSinkGetsOnlyWholeBatches() {
+        appendBacklog();
+
+        assertThat(transfer(0)).containsExactly(0L, 100L, 200L);
+        assertThat(transfer(1)).isEmpty();
+        for (long removed : List.of(499L, 350L, 200L)) {
+            long first = removed / COUNT * COUNT - 2 * COUNT;
+            partition.discard(appender.stream, new LaneRange(Streams.LANE, removed, removed));
+            assertThat(transfer(first)).containsExactly(first, first + COUNT);
+        }
+    }
+
+    @Test
+    void aSinkGetsNoDamagedBatch() {
+        appendBacklog();
+        partition.checking = false;
+        String segment = partition.disk.files().stream()
+                .filter(name -> name.endsWith(".log"))
+                .findFirst()
+                .orElseThrow();
+
+        partition.disk.flipBit(segment, 8 * 9_000);
+
+        assertThat(transfer(0)).containsExactly(0L);
+        assertThat(transfer(100)).isEmpty();
+        assertThat(partition.failure).isInstanceOf(CorruptLogException.class);
     }
 }

@@ -193,4 +193,65 @@ class StoredBatchTest extends SharedBroker {
             assertThat(client.send(request, 11).receive().errorCounts()).isEqualTo(Map.of(Errors.NONE, 60));
         }
     }
+
+    /** Records that need no conversion, with one given record in their middle. */
+    private static MemoryRecords plainAround(SimpleRecord middle) {
+        return MemoryRecords.withRecords(
+                Compression.NONE,
+                IntStream.range(0, COUNT)
+                        .mapToObj(i -> i == COUNT / 2
+                                ? middle
+                                : new SimpleRecord(System.currentTimeMillis(), utf8("key-" + i), new byte[500]))
+                        .toArray(SimpleRecord[]::new));
+    }
+
+    @Test
+    void aTopicsRulesApplyToEveryRecordOfAnUnconvertedBatch() throws Exception {
+        admin.createTopics(List.of(new NewTopic("strict", 1, (short) 1)
+                        .configs(
+                                Map.of("cleanup.policy", "compact", "message.timestamp.difference.max.ms", "3600000"))))
+                .all()
+                .get();
+        long nowMs = System.currentTimeMillis();
+        try (RawClient client = new RawClient(broker.bootstrap())) {
+            for (long timestampMs : List.of(nowMs - 7_200_000, nowMs + 7_200_000)) {
+                MemoryRecords untimely = plainAround(new SimpleRecord(timestampMs, utf8("k"), utf8("v")));
+                assertThat(client.send(RawClient.produce("strict", 0, untimely), 9)
+                                .produced()
+                                .errorCode())
+                        .isEqualTo(Errors.INVALID_TIMESTAMP.code());
+            }
+            MemoryRecords keyless = plainAround(new SimpleRecord(nowMs, utf8("v")));
+            assertThat(client.send(RawClient.produce("strict", 0, keyless), 9)
+                            .produced()
+                            .recordErrors())
+                    .map(error -> error.batchIndex())
+                    .containsExactly(COUNT / 2);
+        }
+        MemoryRecords valid = plainAround(new SimpleRecord(nowMs, utf8("k"), utf8("v")));
+        produce(broker, "strict", valid);
+
+        assertThat(fetch("strict", 0, 12).records()).containsExactlyElementsOf(valid.records());
+    }
+
+    @Test
+    void aConsumerGetsABacklogFromTheFiles(@TempDir Path directory) throws Exception {
+        try (TestBroker own = TestBroker.start(directory, Map.of("log.tail-cache", "1MiB"));
+                var creator = own.admin();
+                var consumer = own.consumer()) {
+            Clients.create(creator, "backlog", 1);
+            List<SimpleRecord> sent = new ArrayList<>();
+            for (int i = 0; i < 120; i++) {
+                SimpleRecord numbered = new SimpleRecord(System.currentTimeMillis(), utf8("batch " + i));
+                MemoryRecords each =
+                        i % 37 == 0 ? MemoryRecords.withRecords(Compression.NONE, numbered) : plainAround(numbered);
+                produce(own, "backlog", each);
+                each.records().forEach(record -> sent.add(new SimpleRecord(record)));
+            }
+
+            assertThat(Clients.read(consumer, "backlog", sent.size()))
+                    .map(record -> new SimpleRecord(record.timestamp(), record.key(), record.value()))
+                    .isEqualTo(sent);
+        }
+    }
 }

@@ -29,7 +29,7 @@ public final class SimulatedDisk {
     private int incarnation;
     private long fsyncCount;
     private long writtenBytes;
-boolean hasSparseFiles;
+    boolean hasSparseFiles;
 
     public SimulatedDisk(long seed) {
         this.random = new Random(seed);
@@ -89,10 +89,10 @@ boolean hasSparseFiles;
         this.fault = fault;
     }
 
-/** Sets {@link Storage#hasSparseFiles}. Holes still count as used space, so only a fault can fail a write into one. */
-public void setSparseFiles(boolean value) {
-hasSparseFiles = value;
-}
+    /** Sets {@link Storage#hasSparseFiles}. Holes still count as used space, so only a fault can fail a write into one. */
+    public void setSparseFiles(boolean value) {
+        hasSparseFiles = value;
+    }
 
     // Inspection and corruption by tests
 

@@ -22,11 +22,11 @@ final class SimulatedStorage implements Storage {
     }
 
     @Override
-public boolean hasSparseFiles() {
-return disk.hasSparseFiles;
-}
+    public boolean hasSparseFiles() {
+        return disk.hasSparseFiles;
+    }
 
-@Override
+    @Override
     public String location() {
         return "simulated:" + directory.path;
     }

@@ -13,6 +13,9 @@ import java.util.List;
  */
 final class FileLogFile implements LogFile {
     private static final int SCRATCH_BYTES = 1 << 20;
+    /** A piece of this size is still in the processor's cache when the kernel copies it. */
+    private static final int WRITE_BYTES = 256 << 10;
+
     private static final ThreadLocal<ByteBuffer> SCRATCH =
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(SCRATCH_BYTES));
 
@@ -37,7 +40,7 @@ final class FileLogFile implements LogFile {
     @Override
     public void write(long offset, List<ByteBuffer> sources) throws IOException {
         ByteBuffer scratch = SCRATCH.get();
-        scratch.clear();
+        scratch.clear().limit(WRITE_BYTES);
         long writeAt = offset;
         for (ByteBuffer source : sources) {
             int from = source.position();
@@ -64,7 +67,7 @@ final class FileLogFile implements LogFile {
         } catch (IOException e) {
             throw named(e, path, scratch.remaining());
         }
-        scratch.clear();
+        scratch.clear().limit(WRITE_BYTES);
         return writeAt;
     }
 
@@ -82,6 +85,19 @@ final class FileLogFile implements LogFile {
             total += count;
         }
         return total;
+    }
+
+    @Override
+    public ByteBuffer borrow(long offset, int lengthBytes) throws IOException {
+        if (lengthBytes > SCRATCH_BYTES) {
+            return LogFile.super.borrow(offset, lengthBytes);
+        }
+        ByteBuffer bytes = SCRATCH.get().clear().slice(0, lengthBytes);
+        int count = 1;
+        while (count > 0 && bytes.hasRemaining()) {
+            count = channel.read(bytes, offset + bytes.position());
+        }
+        return bytes.flip();
     }
 
     @Override

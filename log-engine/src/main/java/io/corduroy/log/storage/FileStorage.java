@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** A {@link Storage} on a real file system. */
 public final class FileStorage implements Storage {
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
-private static final Set<String> SPARSE_FILE_SYSTEMS = Set.of("ext4", "xfs");
+    private static final Set<String> SPARSE_FILE_SYSTEMS = Set.of("ext4", "xfs");
 
     private final Path directory;
     private final boolean writable;
@@ -80,15 +80,15 @@ private static final Set<String> SPARSE_FILE_SYSTEMS = Set.of("ext4", "xfs");
     }
 
     @Override
-public boolean hasSparseFiles() {
-try {
-return SPARSE_FILE_SYSTEMS.contains(Files.getFileStore(directory).type());
-} catch (IOException e) {
-return false; // some containers hide their mounts
-}
-}
+    public boolean hasSparseFiles() {
+        try {
+            return SPARSE_FILE_SYSTEMS.contains(Files.getFileStore(directory).type());
+        } catch (IOException e) {
+            return false; // some containers hide their mounts
+        }
+    }
 
-@Override
+    @Override
     public String location() {
         return directory.toString();
     }

@@ -28,6 +28,12 @@ public interface LogFile extends AutoCloseable {
      */
     int read(long offset, ByteBuffer target) throws IOException;
 
+    /** Like {@link #read}, into a buffer that is valid until this thread next reads or writes any file. */
+    default ByteBuffer borrow(long offset, int lengthBytes) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(lengthBytes);
+        return bytes.slice(0, read(offset, bytes));
+    }
+
     /**
      * Fsyncs the file, which makes everything written so far durable.
      *

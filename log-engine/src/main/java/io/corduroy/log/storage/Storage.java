@@ -57,10 +57,10 @@ public interface Storage extends AutoCloseable {
         return Long.MAX_VALUE;
     }
 
-/** Whether skipping a part of a file costs nothing, and a full disk fails the write into that part, not a later fsync. */
-default boolean hasSparseFiles() {
-return false;
-}
+    /** Whether skipping a part of a file costs nothing, and a full disk fails the write into that part, not a later fsync. */
+    default boolean hasSparseFiles() {
+        return false;
+    }
 
     /**
      * Creates or replaces a small file atomically and durably. On a full disk, a file that keeps its length and fits into

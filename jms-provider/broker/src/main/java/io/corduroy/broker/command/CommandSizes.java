@@ -50,7 +50,7 @@ public final class CommandSizes {
             return chunk.bytes().remaining();
         }
         return command instanceof ClientFrame.Append append
-                ? append.messages().remaining()
+                ? append.messageBytes()
                         + append.kafkaBatch().map(ByteBuffer::remaining).orElse(0)
                 : 0;
     }

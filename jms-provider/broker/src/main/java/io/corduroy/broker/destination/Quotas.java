@@ -167,9 +167,14 @@ public final class Quotas {
 
     /** A message was appended. Unless it is in a transaction, it counts as arriving until it is applied. */
     public void onAppended(Destination destination, int bytes, LogKind log, boolean inTransaction) {
+        onAppended(destination, 1, bytes, log, inTransaction);
+    }
+
+    /** The same for several messages of one length. */
+    public void onAppended(Destination destination, int count, int bytes, LogKind log, boolean inTransaction) {
         for (Destination wildcard : state.routes().wildcardsOf(destination)) {
             if (!wildcard.subscriptions().isEmpty()) {
-                onAppended(wildcard, bytes, log, inTransaction);
+                onAppended(wildcard, count, bytes, log, inTransaction);
             }
         }
         if (!isCounted(destination)) {
@@ -181,16 +186,18 @@ public final class Quotas {
             use = new Use();
             uses.put(destination.id(), use);
         }
-        use.learn(bytes);
+        for (int i = 0; i < count; i++) {
+            use.learn(bytes);
+        }
         if (inTransaction) {
             return;
         }
-        use.underWay++;
+        use.underWay += count;
         Use counted = use;
         if (log == LogKind.DURABLE) {
-            journal.onceApplied(() -> counted.underWay--);
+            journal.onceApplied(() -> counted.underWay -= count);
         } else {
-            journal.onceTransientApplied(() -> counted.underWay--);
+            journal.onceTransientApplied(() -> counted.underWay -= count);
         }
     }
 }

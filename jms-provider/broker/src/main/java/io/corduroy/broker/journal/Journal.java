@@ -47,7 +47,6 @@ public final class Journal {
     private static final int MAX_LINGER_BYTES = 256 << 10;
 
     private static final long MS_PER_S = 1_000;
-    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
     public final RecordWriter write = new RecordWriter(this::level);
     public final DiskReserve space;
@@ -342,9 +341,8 @@ public final class Journal {
         reserve(KafkaBatchRecord.INDEX + record.count(), record.logBytes());
         append(first, stream);
         appendReserved(record.head(), record.kafkaBatch());
-        for (int i = 1; i < record.count(); i++) {
-            appendReserved(EMPTY, EMPTY);
-        }
+        log.appendEmpty(record.count() - 1);
+        appendedRecords += record.count() - 1;
         log.sealForRead();
     }
 

@@ -226,7 +226,7 @@ final class Chunk extends ChunkSummary {
         onChange();
         int i = count;
         if (i == recordIndexes.length) {
-            grow();
+            grow(i + 1);
         }
         if (i == 0) {
             basePosition = position;
@@ -251,6 +251,62 @@ final class Chunk extends ChunkSummary {
             expirations[i] = expirationMs;
             lowestExpirationMs = Math.min(lowestExpirationMs, expirationMs);
         }
+    }
+
+    /** Whether runs can describe the entries: none has a sequence, expiration, move reason or wide position of its own. */
+    boolean isRegular() {
+        return offsets == null && expirations == null && moveReasons == null && widePositions == null;
+    }
+
+    /** Appends entries like the last one, for the records that follow it in its batch. The chunk must be regular. */
+    void repeatLast(int times) {
+        onChange();
+        int last = count - 1;
+        int end = count + times;
+        if (end > recordIndexes.length) {
+            grow(end);
+        }
+        Arrays.fill(positionDeltas, count, end, positionDeltas[last]);
+        Arrays.fill(references, count, end, references[last]);
+        int shift = recordIndexes[last] - last;
+        for (int i = count; i < end; i++) {
+            recordIndexes[i] = (char) (i + shift);
+        }
+        if (arrivals != null) {
+            arrivals.repeat(last, end);
+        }
+        live += references[last] > 0 ? times : 0;
+        endSequence += times;
+        count = end;
+    }
+
+    /** The end of the entries from an index on that {@link #repeatLast} could have added. */
+    int runEnd(int first) {
+        if (!isRegular()
+                || first + 1 == count
+                || recordIndexes[first + 1] != recordIndexes[first] + 1
+                || references[first + 1] != references[first]) {
+            return first + 1;
+        }
+        int shift = recordIndexes[first] - first;
+        short needers = references[first];
+        int end = arrivals == null ? batchEnd(first, count) : arrivals.sameUntil(first, batchEnd(first, count));
+        int i = first + 1;
+        while (i < end && recordIndexes[i] == i + shift && references[i] == needers) {
+            i++;
+        }
+        return i;
+    }
+
+    /** The first index after a given one that may have another position; at most {@code end}. */
+    int batchEnd(int first, int end) {
+        return widePositions == null ? sameUntil(positionDeltas, first, end) : first + 1;
+    }
+
+    /** The first index after a given one that has another value; at most {@code end}. */
+    static int sameUntil(int[] column, int first, int end) {
+        int equal = Arrays.mismatch(column, first, end - 1, column, first + 1, end);
+        return equal < 0 ? end : first + 1 + equal;
     }
 
     /** Sets the record length and arrival time of the last entry. */
@@ -321,8 +377,17 @@ final class Chunk extends ChunkSummary {
         positionDeltas = new int[0];
     }
 
-    private void grow() {
-        int length = Math.min(CAPACITY, 2 * recordIndexes.length);
+    /** Doubles the length of a column until it has the needed room. */
+    static int grownLength(int length, int needed) {
+        int grown = Math.max(1, length);
+        while (grown < needed) {
+            grown *= 2;
+        }
+        return Math.min(CAPACITY, grown);
+    }
+
+    private void grow(int needed) {
+        int length = grownLength(recordIndexes.length, needed);
         recordIndexes = Arrays.copyOf(recordIndexes, length);
         references = Arrays.copyOf(references, length);
         if (offsets != null) {
@@ -345,7 +410,7 @@ final class Chunk extends ChunkSummary {
     void tightenBounds() {
         lowestPosition = Long.MAX_VALUE;
         highestPosition = -1;
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < count; i = references[i] > 0 ? batchEnd(i, count) : i + 1) {
             if (references[i] > 0) {
                 lowestPosition = Math.min(lowestPosition, position(i));
                 highestPosition = Math.max(highestPosition, position(i));

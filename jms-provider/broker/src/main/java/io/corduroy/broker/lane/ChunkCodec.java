@@ -4,6 +4,7 @@ import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.Varints;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Encodes a chunk as run-length encoded columns, one per entry field. Regular backlogs compress to a few bytes.
@@ -46,29 +47,47 @@ final class ChunkCodec {
         Varints.put(out, chunk.count);
         Varints.put(out, features);
         Varints.put(out, chunk.slots());
+        BitSet changes = possibleChanges(chunk);
         int count = chunk.count;
         if (chunk.isSparse()) {
-            putColumn(out, count, i -> i == 0 ? 0 : chunk.sequenceAt(i) - chunk.sequenceAt(i - 1));
+            putColumn(out, count, changes, i -> i == 0 ? 0 : chunk.sequenceAt(i) - chunk.sequenceAt(i - 1));
         }
-        putColumn(out, count, i -> chunk.position(i) - (i == 0 ? 0 : chunk.position(i - 1)));
-        putColumn(out, count, i -> chunk.recordIndex(i) - (follows(chunk, i) ? chunk.recordIndex(i - 1) + 1 : 0));
-        putColumn(out, count, chunk::references);
+        putColumn(out, count, changes, i -> chunk.position(i) - (i == 0 ? 0 : chunk.position(i - 1)));
+        putColumn(
+                out,
+                count,
+                changes,
+                i -> chunk.recordIndex(i) - (follows(chunk, i) ? chunk.recordIndex(i - 1) + 1 : 0));
+        putColumn(out, count, changes, chunk::references);
         if (chunk.hasExpirations()) {
-            putColumn(out, count, i -> chunk.expirationMs(i) - (i == 0 ? 0 : chunk.expirationMs(i - 1)));
+            putColumn(out, count, changes, i -> chunk.expirationMs(i) - (i == 0 ? 0 : chunk.expirationMs(i - 1)));
         }
         if (chunk.hasMoveReasons()) {
-            putColumn(out, count, chunk::moveReason);
+            putColumn(out, count, changes, chunk::moveReason);
         }
         if (chunk.hasArrivals()) {
-            putColumn(out, count, chunk::lengthBytes);
-            putColumn(out, count, i -> (chunk.arrivalMs(i) - (i == 0 ? 0 : chunk.arrivalMs(i - 1))) / MS_PER_S);
+            putColumn(out, count, changes, chunk::lengthBytes);
+            putColumn(
+                    out, count, changes, i -> (chunk.arrivalMs(i) - (i == 0 ? 0 : chunk.arrivalMs(i - 1))) / MS_PER_S);
         }
         for (int slot = 0; slot < chunk.slots(); slot++) {
             SlotBitmaps marks = chunk.marks(slot);
             long[] words = marks == null ? new long[0] : marks.acknowledgedWords();
             Varints.put(out, words.length);
-            putColumn(out, words.length, i -> words[i]);
+            BitSet all = new BitSet();
+            all.set(0, words.length + 1);
+            putColumn(out, words.length, all, i -> words[i]);
         }
+    }
+
+    /** The indexes at which a cell may differ from the one before, and the count. In a run only the first two do. */
+    private static BitSet possibleChanges(Chunk chunk) {
+        BitSet changes = new BitSet(chunk.count + 1);
+        for (int i = 0; i < chunk.count; i = chunk.runEnd(i)) {
+            changes.set(i, i + 2);
+        }
+        changes.set(chunk.count);
+        return changes;
     }
 
     private static boolean follows(Chunk chunk, int i) {
@@ -84,35 +103,11 @@ final class ChunkCodec {
         if (count > Chunk.CAPACITY) {
             throw new MalformedRecordException("a chunk of " + count + " entries");
         }
-        long[] offsets = (features & IS_SPARSE) == 0 ? null : summedColumn(in, count);
-        long[] positions = summedColumn(in, count);
-        long[] indexes = column(in, count);
-        long[] references = column(in, count);
-        long[] expirations = (features & HAS_EXPIRATIONS) == 0 ? new long[count] : summedColumn(in, count);
         Chunk chunk = new Chunk(firstSequence, count);
-        if (offsets != null) {
+        if ((features & IS_SPARSE) != 0) {
             chunk.makeSparse();
         }
-        for (int i = 0; i < count; i++) {
-            if (i > 0 && positions[i] == positions[i - 1]) {
-                indexes[i] += indexes[i - 1] + 1;
-            }
-            long sequence = firstSequence + (offsets == null ? i : offsets[i]);
-            chunk.add(sequence, positions[i], (int) indexes[i], (int) references[i], expirations[i]);
-        }
-        if ((features & HAS_MOVE_REASONS) != 0) {
-            long[] reasons = column(in, count);
-            for (int i = 0; i < count; i++) {
-                chunk.setMoveReason(i, (int) reasons[i]);
-            }
-        }
-        if ((features & HAS_ARRIVALS) != 0) {
-            long[] lengths = column(in, count);
-            long[] seconds = summedColumn(in, count);
-            for (int i = 0; i < count; i++) {
-                chunk.setArrival(i, lengths[i], MS_PER_S * seconds[i]);
-            }
-        }
+        readEntries(in, count, features, chunk);
         for (int slot = 0; slot < slots; slot++) {
             int words = Varints.getInt(in);
             if (words > 0) {
@@ -123,19 +118,50 @@ final class ChunkCodec {
         return chunk;
     }
 
+    private static void readEntries(ByteBuffer in, int count, int features, Chunk chunk) {
+        ColumnCursor offsets = new ColumnCursor(in, count, (features & IS_SPARSE) != 0);
+        ColumnCursor positions = new ColumnCursor(in, count, true);
+        ColumnCursor indexes = new ColumnCursor(in, count, true);
+        ColumnCursor references = new ColumnCursor(in, count, true);
+        ColumnCursor expirations = new ColumnCursor(in, count, (features & HAS_EXPIRATIONS) != 0);
+        ColumnCursor reasons = new ColumnCursor(in, count, (features & HAS_MOVE_REASONS) != 0);
+        ColumnCursor lengths = new ColumnCursor(in, count, (features & HAS_ARRIVALS) != 0);
+        ColumnCursor seconds = new ColumnCursor(in, count, (features & HAS_ARRIVALS) != 0);
+        for (int i = 0; i < count; i = chunk.count) {
+            boolean follows = i > 0 && positions.at(i) == 0;
+            chunk.add(
+                    chunk.firstSequence + (chunk.isSparse() ? offsets.sumAt(i) : i),
+                    positions.sumAt(i),
+                    (int) indexes.at(i) + (follows ? chunk.recordIndex(i - 1) + 1 : 0),
+                    (int) references.at(i),
+                    expirations.sumAt(i));
+            if ((features & HAS_MOVE_REASONS) != 0) {
+                chunk.setMoveReason(i, (int) reasons.at(i));
+            }
+            if ((features & HAS_ARRIVALS) != 0) {
+                chunk.setArrival(i, lengths.at(i), MS_PER_S * seconds.sumAt(i));
+            }
+            if (follows && chunk.isRegular() && indexes.at(i) == 0 && expirations.at(i) == 0 && seconds.at(i) == 0) {
+                int end = Math.min(Math.min(positions.runEnd(), indexes.runEnd()), references.runEnd());
+                end = Math.min(Math.min(end, expirations.runEnd()), Math.min(lengths.runEnd(), seconds.runEnd()));
+                chunk.repeatLast(end - chunk.count);
+            }
+        }
+    }
+
     /** Supplies the values of a column. */
     @FunctionalInterface
     private interface Cells {
         long at(int i);
     }
 
-    private static void putColumn(ByteBuffer out, int count, Cells cells) {
+    private static void putColumn(ByteBuffer out, int count, BitSet changes, Cells cells) {
         int i = 0;
         while (i < count) {
             long value = cells.at(i);
-            int end = i + 1;
+            int end = changes.nextSetBit(i + 1);
             while (end < count && cells.at(end) == value) {
-                end++;
+                end = changes.nextSetBit(end + 1);
             }
             Varints.putZigzag(out, value);
             Varints.put(out, end - i);
@@ -144,25 +170,9 @@ final class ChunkCodec {
     }
 
     private static long[] column(ByteBuffer in, int count) {
+        ColumnCursor cursor = new ColumnCursor(in, count, true);
         long[] cells = new long[count];
-        int i = 0;
-        while (i < count) {
-            long value = Varints.getZigzag(in);
-            int length = Varints.getInt(in);
-            if (length == 0 || length > count - i) {
-                throw new MalformedRecordException("a run of " + length + " cells where " + (count - i) + " are left");
-            }
-            Arrays.fill(cells, i, i + length, value);
-            i += length;
-        }
-        return cells;
-    }
-
-    private static long[] summedColumn(ByteBuffer in, int count) {
-        long[] cells = column(in, count);
-        for (int i = 1; i < count; i++) {
-            cells[i] += cells[i - 1];
-        }
+        Arrays.setAll(cells, cursor::at);
         return cells;
     }
 }

@@ -150,6 +150,20 @@ final class ChunkTable {
         }
     }
 
+    /** Repeats the last entry as far as its chunk allows, and returns how often. See {@link Chunk#repeatLast}. */
+    int repeatLast(int atMost) {
+        Chunk chunk = open;
+        if (chunk == null || !chunk.isRegular()) {
+            return 0;
+        }
+        int times = Math.min(atMost, (int) (-chunk.endSequence & (memory.entriesPerChunk() - 1)));
+        chunk.repeatLast(times);
+        if (isAligned(chunk.endSequence)) {
+            close();
+        }
+        return times;
+    }
+
     private boolean isAligned(long sequence) {
         return (sequence & (memory.entriesPerChunk() - 1)) == 0;
     }
@@ -295,9 +309,9 @@ final class ChunkTable {
         return true;
     }
 
-    /** Whether the next checkpoint should page the full chunks: some are paged already, or memory is exceeded. */
-    boolean isToBePaged() {
-        paged |= memory.isExceeded() && size() > 1;
+    /** See {@link Lane#isToBePaged}. */
+    boolean isToBePaged(boolean isLong) {
+        paged |= isLong || (memory.isExceeded() && size() > 1);
         return paged;
     }
 

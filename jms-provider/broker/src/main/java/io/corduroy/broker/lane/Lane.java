@@ -23,6 +23,9 @@ public final class Lane {
     /** The {@link #retainedFrom} of a lane without retention. */
     public static final long NEVER = Long.MAX_VALUE;
 
+    /** Retained entries rarely change, so from this many on checkpoints write them once instead of each time. */
+    private static final int PAGED_FROM_RETAINED = 1 << 16;
+
     final ChunkTable chunks;
     private final RetainedTotals totals = new RetainedTotals();
     private long nextSequence;
@@ -73,9 +76,29 @@ public final class Lane {
         Chunk chunk = chunkWith(sequence);
         if (chunk != null) {
             chunk.setArrival(lengthBytes, cameMs);
-            totals.onAppended(chunk.lengthBytes(chunk.indexOf(sequence)), needers);
+            totals.onAppended(chunk.lengthBytes(chunk.indexOf(sequence)), needers, 1);
         }
         return sequence;
+    }
+
+    /**
+     * Appends entries that never expire for neighbouring records of one batch, as {@code count} calls of {@link #append} would.
+     *
+     * @return the sequence of the first
+     */
+    public long appendRun(long position, int firstIndex, int count, int needers, int lengthBytes, long cameMs) {
+        long first = nextSequence;
+        while (nextSequence < first + count) {
+            long sequence =
+                    append(position, firstIndex + (int) (nextSequence - first), needers, 0, lengthBytes, cameMs);
+            if (sequence >= retainedFrom) {
+                int repeated = chunks.repeatLast((int) (first + count - nextSequence));
+                nextSequence += repeated;
+                liveCount += repeated;
+                totals.onAppended(lengthBytes, needers, repeated);
+            }
+        }
+        return first;
     }
 
     private long appendUnretained(long position, int recordIndex, int needers, long expirationMs) {
@@ -308,9 +331,9 @@ public final class Lane {
         return chunks.summary(sequence) instanceof Page;
     }
 
-    /** Whether the next checkpoint should page the full chunks: some are paged already, or memory is exceeded. */
+    /** Whether the next checkpoint should page the full chunks: some are paged already, memory is exceeded, or much is retained. */
     public boolean isToBePaged() {
-        return chunks.isToBePaged();
+        return chunks.isToBePaged(totals.retainedCount >= PAGED_FROM_RETAINED);
     }
 
     /**

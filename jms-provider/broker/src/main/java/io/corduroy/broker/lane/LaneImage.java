@@ -22,6 +22,9 @@ public final class LaneImage {
     /** Generous estimate for a regular backlog on a page. */
     private static final int BYTES_PER_ENTRY = 4;
 
+    /** The same for a run of like entries, such as those of a Kafka batch. */
+    private static final int BYTES_PER_RUN = 16;
+
     private final Lane lane;
     private final List<LaneProgress> volatileNeeds;
     /** In order: a page for each chunk in an older checkpoint, a frozen copy for the others. */
@@ -102,11 +105,13 @@ public final class LaneImage {
 
     /** Estimated size of the new pages. */
     public long freshBytes() {
-        long count = 0;
+        long bytes = 0;
         for (UnpagedChunk each : fresh) {
-            count += each.original.count;
+            int count = each.original.count;
+            int sampledRun = each.original.runEnd(count / 2) - count / 2;
+            bytes += Math.min(BYTES_PER_ENTRY * count, BYTES_PER_RUN * count / sampledRun);
         }
-        return BYTES_PER_ENTRY * count;
+        return bytes;
     }
 
     /**

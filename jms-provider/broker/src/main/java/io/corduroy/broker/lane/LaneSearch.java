@@ -12,7 +12,7 @@ final class LaneSearch {
 
     static int runLength(Chunk chunk, long sequence) {
         int first = chunk.indexOf(sequence);
-        int i = first + 1;
+        int i = chunk.references(first) > 0 ? chunk.runEnd(first) : first + 1;
         while (i < chunk.count
                 && chunk.references(i) > 0
                 && chunk.sequenceAt(i) == sequence + i - first
@@ -27,8 +27,13 @@ final class LaneSearch {
         ChunkTable chunks = lane.chunks;
         for (ChunkSummary each = chunks.ceiling(from); each != null; each = chunks.ceiling(each.endSequence)) {
             Chunk chunk = chunks.load(each);
-            for (int i = chunk.ceilingIndex(from); i < chunk.count; i++) {
-                if (chunk.references(i) > 0 && chunk.position(i) != position) {
+            int i = chunk.ceilingIndex(from);
+            while (i < chunk.count) {
+                if (chunk.references(i) == 0) {
+                    i++;
+                } else if (chunk.position(i) == position) {
+                    i = chunk.batchEnd(i, chunk.count);
+                } else {
                     return chunk.sequenceAt(i);
                 }
             }

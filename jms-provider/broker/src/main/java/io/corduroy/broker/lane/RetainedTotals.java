@@ -8,10 +8,11 @@ final class RetainedTotals {
     /** No retained entry below is unmeasured. */
     private long unmeasuredFrom;
 
-    void onAppended(long lengthBytes, int needers) {
-        unmeasuredCount += lengthBytes == 0 ? 1 : 0;
+    void onAppended(long lengthBytes, int needers, int count) {
+        unmeasuredCount += lengthBytes == 0 ? count : 0;
         if (needers == 0) {
-            onRetained(lengthBytes);
+            retainedCount += count;
+            retainedBytes += count * lengthBytes;
         }
     }
 

@@ -33,13 +33,30 @@ final class RetentionColumns {
     /** Adds an entry. Frozen copies end before it, so they are unaffected. */
     void put(int i, long lengthBytes, long cameMs) {
         if (i >= lengths.length) {
-            int length = Math.min(Chunk.CAPACITY, Math.max(i + 1, 2 * lengths.length));
-            lengths = Arrays.copyOf(lengths, length);
-            seconds = Arrays.copyOf(seconds, length);
-            lengthsAreShared = false;
+            resize(Math.min(Chunk.CAPACITY, Math.max(i + 1, 2 * lengths.length)));
         }
         lengths[i] = (int) Math.min(LONGEST_BYTES, lengthBytes);
         seconds[i] = (int) ((cameMs + MS_PER_S - 1) / MS_PER_S);
+    }
+
+    /** Adds copies of the last entry, up to an end index. */
+    void repeat(int last, int end) {
+        if (end > lengths.length) {
+            resize(Chunk.grownLength(lengths.length, end));
+        }
+        Arrays.fill(lengths, last + 1, end, lengths[last]);
+        Arrays.fill(seconds, last + 1, end, seconds[last]);
+    }
+
+    private void resize(int length) {
+        lengths = Arrays.copyOf(lengths, length);
+        seconds = Arrays.copyOf(seconds, length);
+        lengthsAreShared = false;
+    }
+
+    /** The first index after a given one whose entry may differ; at most {@code end}. */
+    int sameUntil(int first, int end) {
+        return end > lengths.length ? first + 1 : Chunk.sameUntil(seconds, first, Chunk.sameUntil(lengths, first, end));
     }
 
     /** Sets a length that was unknown when the entry was added. */

@@ -2,6 +2,7 @@ package io.corduroy.broker.record;
 
 import io.corduroy.log.RecordBatch;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * A KAFKA_BATCH record. It has a log batch of its own: after a BATCH_APPENDED or KAFKA_BATCH_RELOCATED record, and before one
@@ -32,6 +33,9 @@ public record KafkaBatchRecord(
 
     private static final int MAX_HEAD_BYTES = 2 + 7 * Varints.MAX_BYTES;
 
+    /** The records of a log batch exceed the {@link #bytesPerMessage} of its messages by at most this much. */
+    public static final int OVERHEAD_BYTES = BatchRecord.MAX_BYTES + MAX_HEAD_BYTES + 2 * Integer.BYTES;
+
     /** Whether a log batch holds such a record. False for the decoded form of one that does. */
     public static boolean isIn(RecordBatch batch) {
         return batch.recordCount() > INDEX
@@ -41,7 +45,22 @@ public record KafkaBatchRecord(
 
     /** Reads the record of a log batch that {@linkplain #isIn has one}. */
     public static KafkaBatchRecord of(RecordBatch batch) {
-        ByteBuffer in = batch.record(INDEX).position(1);
+        return read(batch.record(INDEX).position(1), batch.recordCount());
+    }
+
+    /** Finds the record among those of a log batch, each of which follows its length. */
+    public static Optional<KafkaBatchRecord> among(int recordCount, ByteBuffer records) {
+        if (recordCount <= INDEX) {
+            return Optional.empty();
+        }
+        ByteBuffer in = records.slice();
+        int firstBytes = Varints.getInt(in);
+        int length = Varints.getInt(in.position(in.position() + firstBytes));
+        in.limit(in.position() + length);
+        return length > 0 && in.get() == RecordType.KAFKA_BATCH ? Optional.of(read(in, recordCount)) : Optional.empty();
+    }
+
+    private static KafkaBatchRecord read(ByteBuffer in, int recordCount) {
         KafkaBatchRecord record = new KafkaBatchRecord(
                 Varints.getInt(in),
                 Varints.getInt(in),
@@ -52,7 +71,7 @@ public record KafkaBatchRecord(
                 Varints.get(in) != 0,
                 Varints.getInt(in),
                 in.slice());
-        if (INDEX + record.count != batch.recordCount()) {
+        if (INDEX + record.count != recordCount) {
             throw new MalformedRecordException(
                     "a Kafka batch of " + record.count + " messages does not fill its log batch");
         }
@@ -75,7 +94,7 @@ public record KafkaBatchRecord(
 
     /** An upper bound of the bytes that all records of its log batch take. */
     public int logBytes() {
-        return BatchRecord.MAX_BYTES + MAX_HEAD_BYTES + 2 * Integer.BYTES + kafkaBatch.remaining() + count;
+        return OVERHEAD_BYTES + kafkaBatch.remaining() + count;
     }
 
     /** What each message counts for in size limits. */

@@ -27,6 +27,7 @@ import io.corduroy.protocol.KafkaConfigs;
 import io.corduroy.protocol.frame.ClientFrame.Append;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.BatchSummary;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.protocol.message.MessageBatch;
@@ -69,7 +70,10 @@ final class Appends {
 
     /** What a pass over a batch's messages found. */
     private static final class Contents {
+        /** Empty if the contents come from a summary. */
         final List<String> groupIds = new ArrayList<>();
+
+        int count;
         long logBytes = BatchRecord.MAX_BYTES;
         int longestBytes;
         long highestTimestampMs = Long.MIN_VALUE;
@@ -85,7 +89,7 @@ final class Appends {
 
         /** Checks the next message. Returns false if there is none, or the batch is already refused. */
         boolean addNext(MessageBatch messages, ClientIdentity client) {
-            if (invalid != null || groupIds.size() > MAX_MESSAGES || !messages.next()) {
+            if (invalid != null || count > MAX_MESSAGES || !messages.next()) {
                 return false;
             }
             ByteBuffer message = messages.message();
@@ -95,8 +99,9 @@ final class Appends {
             String groupId = isPlain && plain.groupIdBytes() < 0
                     ? ""
                     : view.wrap(message).groupId().orElse("");
-            int bytes = message.remaining() + 3 * groupId.length();
+            int bytes = BatchSummary.chargedBytes(message.remaining(), groupId.length());
             groupIds.add(groupId);
+            count++;
             hasGroups |= !groupId.isEmpty();
             highestTimestampMs = Math.max(highestTimestampMs, messages.timestampMs());
             lacksKey = lacksKey
@@ -133,10 +138,12 @@ final class Appends {
         KafkaConfigs configs = stream.settings().kafkaConfigs();
         Request request = new Request(
                 client.link, append.requestId(), stream, configs.logAppendTime() ? journal.wallClockMs() : -1);
-        Contents contents = inspect(client, append, configs);
+        Contents contents = append.summary().isPresent() && !client.info.mustNameUser()
+                ? contentsOf(append.summary().get(), configs)
+                : inspect(client, messagesOf(append), configs);
         BatchRecord batch = new BatchRecord(
                 stream.id(),
-                contents.groupIds.size(),
+                contents.count,
                 append.producerId(),
                 append.producerEpoch(),
                 append.baseSequence(),
@@ -168,14 +175,19 @@ final class Appends {
             refuse(request, batch, () -> respond(request, AppendStatus.INVALID_TIMESTAMP, -1));
             return;
         }
-        String full = admit(stream, batch, append.messages().remaining());
+        String full = admit(stream, batch, append.messageBytes());
         if (full != null) {
             refuse(request, batch, new Refusal(ErrorCode.RESOURCE_EXHAUSTED, full));
             return;
         }
         try {
             if (!writeKafkaBatch(stream, batch, append, contents)) {
-                write(request, batch, append, contents);
+                ByteBuffer messages = messagesOf(append);
+                write(
+                        request,
+                        batch,
+                        messages,
+                        contents.groupIds.isEmpty() ? inspect(client, messages, configs) : contents);
             }
             unapplied.add(request);
             traffic.onSent(client, stream.id(), batch.count());
@@ -184,15 +196,33 @@ final class Appends {
         }
     }
 
-    private Contents inspect(AttachedClient client, Append append, KafkaConfigs configs) {
+    private static ByteBuffer messagesOf(Append append) {
+        return append.summary().map(summary -> summary.messages().get()).orElse(append.messages());
+    }
+
+    private Contents contentsOf(BatchSummary summary, KafkaConfigs configs) {
         Contents contents = new Contents();
-        MessageBatch messages = new MessageBatch(append.messages());
+        contents.count = summary.count();
+        contents.logBytes += BatchSummary.chargedBytes(summary.messageBytes(), summary.keyBytes())
+                + (long) summary.count() * (MESSAGE_OVERHEAD_BYTES - MessageBatch.ENTRY_HEAD_BYTES);
+        contents.longestBytes = summary.longestBytes();
+        contents.highestTimestampMs = summary.highestTimestampMs();
+        contents.hasGroups = summary.keyedCount() > 0;
+        contents.lacksKey = summary.keyedCount() < summary.count();
+        contents.hasInvalidTimestamp = !configs.allowsTimestamp(summary.lowestTimestampMs(), journal.wallClockMs())
+                || !configs.allowsTimestamp(summary.highestTimestampMs(), journal.wallClockMs());
+        return contents;
+    }
+
+    private Contents inspect(AttachedClient client, ByteBuffer entries, KafkaConfigs configs) {
+        Contents contents = new Contents();
+        MessageBatch messages = new MessageBatch(entries);
         try {
             while (contents.addNext(messages, client.info)) {
                 contents.hasInvalidTimestamp |= !configs.allowsTimestamp(messages.timestampMs(), journal.wallClockMs());
             }
         } catch (MalformedMessageException e) {
-            contents.invalid = "message " + contents.groupIds.size() + " of the batch is malformed: " + e.getMessage();
+            contents.invalid = "message " + contents.count + " of the batch is malformed: " + e.getMessage();
         }
         return contents;
     }
@@ -278,25 +308,23 @@ final class Appends {
                 journal.wallClockMs(),
                 contents.highestTimestampMs,
                 contents.hasGroups,
-                append.messages().remaining(),
+                append.messageBytes(),
                 append.kafkaBatch().get());
         if (record.logBytes() > journal.maxRecordBytes()) {
             return false;
         }
         journal.appendKafkaBatch(batch.encode(), record, stream);
-        for (int i = 0; i < record.count(); i++) {
-            quotas.onAppended(stream, record.bytesPerMessage(), LogKind.DURABLE, false);
-        }
+        quotas.onAppended(stream, record.count(), record.bytesPerMessage(), LogKind.DURABLE, false);
         return true;
     }
 
-    private void write(Request request, BatchRecord batch, Append append, Contents contents) {
+    private void write(Request request, BatchRecord batch, ByteBuffer entries, Contents contents) {
         long baseMs = journal.reserve(1 + batch.count(), (int) contents.logBytes);
         // The batch producer and this number form the JMSMessageID. It is unique, since each record advances the
         // position.
         long sequence = journal.endPosition();
         journal.append(batch.encode(), request.stream);
-        MessageBatch messages = new MessageBatch(append.messages());
+        MessageBatch messages = new MessageBatch(entries);
         for (int i = 0; messages.next(); i++) {
             write(request, messages, sequence + i, contents.groupIds.get(i), baseMs);
         }

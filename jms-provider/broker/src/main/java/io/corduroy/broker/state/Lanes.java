@@ -128,7 +128,7 @@ final class Lanes {
             long sequence = progress.lane()
                     .append(sends.positions[next], sends.recordIndexes[next], 1, sends.expirations[next], 0, appliedMs);
             progress.onAppended(sequence, true);
-            queue.traffic().onSent();
+            queue.traffic().onSent(1);
         } while (++next < sends.count && isPlain(sends, next, queue.id(), number));
         queue.onUsed(uses);
         subscription.signal(number);
@@ -181,12 +181,16 @@ final class Lanes {
     void enqueueKafkaBatch(Destination topic, long position, KafkaBatchRecord batch, boolean undecided) {
         int needers = countWanting(topic, Streams.LANE, null, null, 0);
         int bytes = batch.bytesPerMessage();
-        StreamIndex times = topic.settings().stream() ? topic.streamIndex() : null;
-        for (int i = 0; i < batch.count(); i++) {
-            long offset = append(topic, Streams.LANE, position, KafkaBatchRecord.INDEX + i, bytes, 0, needers);
-            if (times != null) {
-                times.onAppended(offset, batch.highestTimestampMs(), bytes, topic.startOffset());
-            }
+        int count = batch.count();
+        onArrival(topic, count);
+        Lane lane = lane(topic, Streams.LANE);
+        long first = lane.appendRun(position, KafkaBatchRecord.INDEX, count, needers, bytes, appliedMs);
+        if (needers > 0 || lane.retainedFrom() != Lane.NEVER) {
+            durable.addPlainEntries(position, count);
+        }
+        offer(topic, Streams.LANE, first, count);
+        if (topic.settings().stream()) {
+            topic.streamIndex().onAppended(first, count, batch.highestTimestampMs(), bytes, topic.startOffset());
         }
         if (!undecided) {
             wildcardsEntered(topic, Streams.LANE).forEach(each -> enqueueKafkaBatch(each, position, batch, false));
@@ -272,8 +276,7 @@ final class Lanes {
         }
     }
 
-    /** Returns the sequence. */
-    private long append(
+    private void append(
             Destination destination,
             int laneNumber,
             long position,
@@ -281,13 +284,8 @@ final class Lanes {
             int recordBytes,
             long expirationMs,
             int needers) {
-        destination.traffic().onSent();
-        destination.onUsed(uses);
-        if (destination.dropsOldest()) {
-            overflowWatcher.accept(destination);
-        }
+        onArrival(destination, 1);
         Lane lane = lane(destination, laneNumber);
-        List<Subscription> subscriptions = destination.subscriptions();
         boolean retains = lane.retainedFrom() != Lane.NEVER;
         long bytes = retains && recordBytes > 0
                 ? recordBytes + records(laneNumber).large().bodyBytesAt(position, index)
@@ -296,15 +294,31 @@ final class Lanes {
         if (needers > 0 || retains) {
             records(laneNumber).addEntry(position, index, destination.id(), laneNumber, sequence);
         }
+        offer(destination, laneNumber, sequence, 1);
+    }
+
+    private void onArrival(Destination destination, int count) {
+        destination.traffic().onSent(count);
+        destination.onUsed(uses);
+        if (destination.dropsOldest()) {
+            overflowWatcher.accept(destination);
+        }
+    }
+
+    /** Makes new entries pending for the subscriptions that want them. */
+    private void offer(Destination destination, int laneNumber, long firstSequence, int count) {
+        List<Subscription> subscriptions = destination.subscriptions();
         for (int i = 0; i < subscriptions.size(); i++) {
             Subscription each = subscriptions.get(i);
             boolean wants = destination.isQueue() || wanted[i];
-            progress(each, laneNumber).onAppended(sequence, wants);
+            LaneProgress progress = progress(each, laneNumber);
+            for (int entry = 0; entry < count; entry++) {
+                progress.onAppended(firstSequence + entry, wants);
+            }
             if (wants) {
                 each.signal(laneNumber);
             }
         }
-        return sequence;
     }
 
     private int countWanting(

@@ -4,6 +4,13 @@ package io.corduroy.broker.state;
 public interface Liveness {
     void addLive(long batchPosition);
 
+    /** Counts several records of one batch. */
+    default void addLive(long batchPosition, int count) {
+        for (int i = 0; i < count; i++) {
+            addLive(batchPosition);
+        }
+    }
+
     void removeLive(long batchPosition);
 
     /** Releases {@code count} records between two batches, inclusive; false if they must be released per batch. */

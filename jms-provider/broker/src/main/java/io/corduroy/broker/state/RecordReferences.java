@@ -28,6 +28,11 @@ final class RecordReferences {
         large.onEntry(position, recordIndex, destination, lane, sequence);
     }
 
+    /** Adds the references of lane entries in one batch that has no large message. */
+    void addPlainEntries(long position, int count) {
+        liveness.addLive(position, count);
+    }
+
     /** Removes the reference of a lane entry. */
     void removeEntry(long position, int recordIndex, int destination, int lane, long sequence) {
         large.onEntryGone(position, recordIndex, destination, lane, sequence);

@@ -75,6 +75,20 @@ public final class StreamIndex {
         signal();
     }
 
+    /** The same for consecutive messages of one length. */
+    void onAppended(long firstOffset, int messages, long timestampBoundMs, int recordBytes, long startOffset) {
+        int each = Math.max(MIN_RECORD_BYTES, recordBytes);
+        long done = 0;
+        while (done < messages) {
+            onAppended(firstOffset + done++, timestampBoundMs, recordBytes, startOffset);
+            long inSameBlock = Math.min(messages - done, (blockBytes - lastBlockBytes + each - 1) / each);
+            if (inSameBlock > 0) {
+                lastBlockBytes += inSameBlock * each;
+                done += inSameBlock;
+            }
+        }
+    }
+
     /** The first offsets of a range that may have a timestamp of at least the given one. */
     public Optional<Range> candidates(long timestampMs, long fromOffset, long endOffset) {
         for (int i = blockOf(fromOffset); i < count; i++) {

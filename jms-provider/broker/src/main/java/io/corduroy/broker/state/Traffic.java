@@ -31,10 +31,10 @@ public final class Traffic {
         compacted = 0;
     }
 
-    void onSent() {
-        sent++;
+    void onSent(int count) {
+        sent += count;
         if (total != null) {
-            total.sent++;
+            total.sent += count;
         }
     }
 

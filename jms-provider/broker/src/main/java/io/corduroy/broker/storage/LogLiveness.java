@@ -11,6 +11,11 @@ public record LogLiveness(PartitionLog log) implements Liveness {
     }
 
     @Override
+    public void addLive(long batchPosition, int count) {
+        log.addLive(batchPosition, count);
+    }
+
+    @Override
     public void removeLive(long batchPosition) {
         log.removeLive(batchPosition);
     }

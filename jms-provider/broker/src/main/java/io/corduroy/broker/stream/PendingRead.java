@@ -28,6 +28,10 @@ final class PendingRead {
 
     final SelectorProgress evaluation = new SelectorProgress();
 
+    /** A read tries at most one. */
+    @Nullable
+    KafkaTransfer transfer;
+
     boolean prefetched;
 
     /** The awaited batch, from its arrival to the next step: the loads of other readers may evict it meanwhile. */

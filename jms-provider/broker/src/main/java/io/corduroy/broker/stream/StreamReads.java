@@ -5,6 +5,8 @@ import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Footprint;
 import io.corduroy.broker.state.PartitionState;
@@ -12,6 +14,7 @@ import io.corduroy.broker.state.SelectorBudget;
 import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.log.PartitionLog;
+import io.corduroy.log.ReadTask;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
@@ -42,6 +45,7 @@ public final class StreamReads {
     private static final int MAX_WAIT_MS = 60_000;
     private static final int UNWRITABLE_RETRY_MS = 50;
     private static final int STEPS_PER_RUN = 8;
+    private static final int MAX_TRANSFERS = 64;
     private static final int SELECTED_PER_READ = 8_192;
 
     /** A response counts its offsets in an int, and gaps can be longer. */
@@ -55,6 +59,8 @@ public final class StreamReads {
     private final int partition;
     private final PartitionState state;
     private final Journal journal;
+    private final PartitionLog log;
+    private final Effects shell;
     private final BatchLoader loader;
     private final Access access;
     private final int maxResponseBytes;
@@ -66,6 +72,7 @@ public final class StreamReads {
     private final Set<PendingRead> unwritable = new LinkedHashSet<>();
     private final Map<PendingRead.Key, PendingRead> reads = new HashMap<>();
     private final Map<ClientInstanceId, Integer> requestsByClient = new HashMap<>();
+    private final Map<ReadTask, PendingRead> transfers = new HashMap<>();
     private final SelectorView view = new SelectorView();
     private final SelectorBudget budget = new SelectorBudget();
     private int requests;
@@ -88,6 +95,8 @@ public final class StreamReads {
         this.state = context.state();
         this.journal = context.journal();
         this.access = access;
+        this.log = log;
+        this.shell = context.shell();
         this.loader = new BatchLoader(log, dispatcher, context.config().readAheadBytes());
         this.maxResponseBytes = Math.min(MAX_RESPONSE_BYTES, context.config().maxMessageBytes());
         resize(context.config().memoryBytes());
@@ -270,14 +279,51 @@ public final class StreamReads {
         } else if (lane == null
                 || offset < stream.startOffset()
                 || offset >= read.endOffset()
-                || read.command.maxBytes() <= 0) {
+                || read.command.maxBytes() <= 0
+                || (read.transfer != null && read.transfer.hasCopied())) {
             respondEmpty(read);
         } else if (!read.link.isWritable()) {
             awaitWritable(read);
-        } else {
+        } else if (!beginTransfer(read, lane)) {
             fill(read, lane);
         }
         read.loaded = null;
+    }
+
+    /** Lets a reader thread fill the read's sink, if the batches are too old for the tail cache. */
+    private boolean beginTransfer(PendingRead read, Lane lane) {
+        ClientFrame.Read command = read.command;
+        if (command.sink().isEmpty()
+                || read.transfer != null
+                || read.selector != null
+                || !takesKafkaBatches(read)
+                || transfers.size() >= MAX_TRANSFERS) {
+            return false;
+        }
+        long endPosition = log.writtenPosition() - log.config().tailCacheBytes();
+        int maxBytes = Math.min(maxResponseBytes, command.maxBytes());
+        read.transfer = KafkaTransfer.plan(
+                lane,
+                command.offset(),
+                read.endOffset(),
+                endPosition,
+                maxBytes,
+                command.sink().get());
+        if (read.transfer == null) {
+            return false;
+        }
+        ReadTask task = log.transfer(read.transfer);
+        transfers.put(task, read);
+        shell.submitRead(LogKind.DURABLE, task);
+        return true;
+    }
+
+    /** A transfer has ended. If it has copied nothing, its read goes through the cache, which also reports damage. */
+    public void onTransferred(ReadTask task) {
+        PendingRead read = transfers.remove(task);
+        if (read != null) {
+            schedule(read);
+        }
     }
 
     private void awaitWritable(PendingRead read) {

@@ -161,4 +161,51 @@ class LaneImageTest {
 
         assertThat(kept.reads).isEqualTo(before);
     }
+
+    @Test
+    void runsEqualSingleAppendsBeforeAndAfterPaging() {
+        Random random = new Random(11);
+        Lane runs = new Lane(memory);
+        Lane singles = new Lane();
+        long position = 0;
+        int index = 0;
+        for (int run = 0; run < 600; run++) {
+            if (run == 10) {
+                runs.retain();
+                singles.retain();
+            }
+            position += random.nextInt(30) == 0 ? 1L << 33 : random.nextInt(2);
+            index = random.nextBoolean() ? index : 1;
+            int count = 1 + random.nextInt(random.nextInt(8) == 0 ? 3 * PER_CHUNK : 8);
+            int needers = random.nextInt(2);
+            int bytes = random.nextInt(2);
+            long cameMs = 1_000L * (run / 3);
+            assertThat(runs.appendRun(position, index, count, needers, bytes, cameMs))
+                    .isEqualTo(singles.nextSequence());
+            for (int i = 0; i < count; i++) {
+                singles.append(position, index++, needers, 0, bytes, cameMs);
+            }
+            if (random.nextInt(20) == 0) {
+                runs.append(position, index, 1, 77, bytes, cameMs);
+                singles.append(position, index++, 1, 77, bytes, cameMs);
+            }
+        }
+
+        assertThat(entriesOf(runs)).isEqualTo(entriesOf(singles));
+        runs.assertInvariants();
+        assertThat(runs.liveCount()).isEqualTo(singles.liveCount());
+        assertThat(entriesOf(kept.restored(checkpoint(runs), memory))).isEqualTo(entriesOf(singles));
+    }
+
+    @Test
+    void aLongStreamIsPagedEvenIfItFitsIntoMemory() {
+        Lane lane = new Lane();
+        lane.retain();
+
+        lane.appendRun(0, 1, 50_000, 0, 100, 0);
+        assertThat(lane.isToBePaged()).isFalse();
+        lane.appendRun(1 << 23, 1, 50_000, 0, 100, 0);
+
+        assertThat(lane.isToBePaged()).isTrue();
+    }
 }

@@ -7,6 +7,7 @@ import io.corduroy.broker.state.checkpoint.ItemWriter;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class StreamIndexTest {
@@ -53,5 +54,28 @@ class StreamIndexTest {
 
         assertThat(writer.takeEntries())
                 .containsExactly(ByteBuffer.wrap(HexFormat.of().parseHex("420709808040800201030a")));
+    }
+
+    @Test
+    void indexesABatchAsItsSingleMessages() {
+        Random random = new Random(3);
+        StreamIndex singles = new StreamIndex();
+        long offset = 0;
+        for (int batch = 0; batch < 200; batch++) {
+            int count = 1 + random.nextInt(batch % 2 == 0 ? 10 : 3_000);
+            int bytes = 1 + random.nextInt(1 << random.nextInt(22));
+            long timestampMs = random.nextInt(1_000);
+            index.onAppended(offset, count, timestampMs, bytes, 0);
+            for (int i = 0; i < count; i++) {
+                singles.onAppended(offset++, timestampMs, bytes, 0);
+            }
+        }
+        ItemWriter found = new ItemWriter(2) {};
+        ItemWriter expected = new ItemWriter(2) {};
+
+        index.write(found, 7);
+        singles.write(expected, 7);
+
+        assertThat(found.takeEntries()).isEqualTo(expected.takeEntries());
     }
 }

@@ -72,7 +72,7 @@ final class Conversion {
                     continueAfter(MEMORY_RETRY_MS);
                     return;
                 }
-                Optional<ProducedBatch> batch = reader.convert(this::isSliceOver);
+                Optional<ProducedBatch> batch = reader.summarize().or(() -> reader.convert(this::isSliceOver));
                 batch.ifPresent(converted -> finish(part).complete(converted));
             } catch (RuntimeException e) {
                 finish(part).completeExceptionally(e);

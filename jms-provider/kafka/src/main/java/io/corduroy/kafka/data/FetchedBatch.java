@@ -1,6 +1,7 @@
 package io.corduroy.kafka.data;
 
 import io.corduroy.kafka.record.BatchWriter;
+import io.corduroy.protocol.frame.KafkaBatchSink;
 import io.corduroy.protocol.frame.ServerFrame.Fetched;
 import io.corduroy.protocol.frame.StoredMessages;
 import io.corduroy.protocol.stream.StreamCursor;
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The records of one partition for a Fetch response, and the buffer that holds them until {@link #release}. An empty batch has no buffer, because
  * budgets count only records, and a request can name thousands of partitions.
+ *
+ * <p>It belongs to its connection's loop, but a reader thread may fill it until the first {@link #add} or {@link #release}.
  */
 final class FetchedBatch {
     private static final int MIN_POOLED_BYTES = BufferPool.BUFFER_BYTES / 8;
@@ -30,6 +33,7 @@ final class FetchedBatch {
     private @Nullable ByteBuffer pooled;
     private @Nullable MemoryRecords built;
     private boolean released;
+    private boolean takesOffers = true;
 
     /** Whether a record of the latest read did not fit. */
     private boolean full;
@@ -52,8 +56,10 @@ final class FetchedBatch {
      *
      * @param atLeastOne an empty batch takes its first record whatever the size
      */
-    void add(Fetched fetched, int limitBytes, boolean atLeastOne) {
-        if (released || fetched.count() == 0) {
+    synchronized void add(Fetched fetched, int limitBytes, boolean atLeastOne) {
+        boolean isFilled = takesOffers && sizeBytes() > 0; // a repeated read would return the same records
+        takesOffers = false;
+        if (released || isFilled || fetched.count() == 0) {
             return;
         }
         built = null;
@@ -64,6 +70,24 @@ final class FetchedBatch {
         if (sizeBytes() == 0) {
             dropBuffer();
         }
+    }
+
+    /** Takes stored batches, as far as this batch stays within a limit. */
+    KafkaBatchSink sink(int limitBytes) {
+        return (offset, count, stored) -> offer(offset, count, stored, limitBytes);
+    }
+
+    private synchronized boolean offer(long offset, int count, ByteBuffer stored, int limitBytes) {
+        if (!takesOffers || offset != nextOffset() || stored.remaining() > limitBytes - sizeBytes()) {
+            return false;
+        }
+        BatchWriter into = writer;
+        if (into == null) {
+            into = new BatchWriter(emptyOffset, false);
+            writer = into;
+            allocate(into, limitBytes);
+        }
+        return into.addStored(offset, count, stored, limitBytes);
     }
 
     private void write(BatchWriter into, Fetched fetched, int limitBytes, boolean atLeastOne) {
@@ -115,7 +139,10 @@ final class FetchedBatch {
         if (pooled != null || (fetched.count() == 1 && expectedBytes > roomBytes)) {
             return;
         }
-        int bytes = Math.min(expectedBytes, roomBytes);
+        allocate(into, Math.min(expectedBytes, roomBytes));
+    }
+
+    private void allocate(BatchWriter into, int bytes) {
         pooled = bytes >= MIN_POOLED_BYTES ? pool.take().orElse(null) : null;
         if (pooled == null) {
             into.reserve(bytes);
@@ -133,7 +160,8 @@ final class FetchedBatch {
     }
 
     /** Drops the records. The batch stays empty, even if a read that was in progress is added. */
-    void release() {
+    synchronized void release() {
+        takesOffers = false;
         released = true;
         built = null;
         dropBuffer();

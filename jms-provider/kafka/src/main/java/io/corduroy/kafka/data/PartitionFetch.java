@@ -3,9 +3,11 @@ package io.corduroy.kafka.data;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.KafkaBatchSink;
 import io.corduroy.protocol.frame.ServerFrame.Fetched;
 import io.corduroy.server.listener.RequestFailure;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -83,7 +85,7 @@ final class PartitionFetch {
         opened = share;
         discardPrepared(); // of a deleted share
         if (bytes == 0 || batch.sizeBytes() > 0) {
-            return request(FETCH_READER, bytes, 0);
+            return request(bytes, 0);
         }
         // Even with a prepared batch, the broker checks leadership, rights and retention.
         return ahead.take(share, batch.nextOffset(), uncommitted).thenCompose(ready -> {
@@ -91,7 +93,7 @@ final class PartitionFetch {
             if (released || ready.sizeBytes() == 0 || ready.sizeBytes() > bytes) {
                 discardPrepared();
             }
-            return request(FETCH_READER, prepared == null ? bytes : 0, 0);
+            return request(prepared == null ? bytes : 0, 0);
         });
     }
 
@@ -102,11 +104,14 @@ final class PartitionFetch {
     /** Completes with false after the wait, or earlier with true if another read would find records or an error. */
     CompletableFuture<Boolean> await(int waitMs) {
         long offset = batch.nextOffset();
-        return request(FETCH_READER, 0, waitMs)
-                .handle((fetched, failure) -> failure != null || fetched.endOffset() > offset);
+        return request(0, waitMs).handle((fetched, failure) -> failure != null || fetched.endOffset() > offset);
     }
 
-    private CompletableFuture<Fetched> request(int reader, int bytes, int waitMs) {
+    private CompletableFuture<Fetched> request(int bytes, int waitMs) {
+        return request(FETCH_READER, bytes, waitMs, Optional.empty());
+    }
+
+    private CompletableFuture<Fetched> request(int reader, int bytes, int waitMs, Optional<KafkaBatchSink> sink) {
         Share share = Objects.requireNonNull(opened);
         return call.session()
                 .request(
@@ -123,7 +128,8 @@ final class PartitionFetch {
                                 "",
                                 true,
                                 uncommitted,
-                                call.version() >= FIRST_COMPRESSED_VERSION));
+                                call.version() >= FIRST_COMPRESSED_VERSION,
+                                sink));
     }
 
     /**
@@ -201,7 +207,12 @@ final class PartitionFetch {
         batch.release();
         result.setRecords(null); // a read that still waits refers to the response
         if (readsAhead && opened != null) {
-            ahead.prepare(opened, batch.nextOffset(), uncommitted, maxBytes, () -> request(AHEAD_READER, maxBytes, 0));
+            ahead.prepare(
+                    opened,
+                    batch.nextOffset(),
+                    uncommitted,
+                    maxBytes,
+                    sink -> request(AHEAD_READER, maxBytes, 0, Optional.of(sink)));
         }
     }
 }

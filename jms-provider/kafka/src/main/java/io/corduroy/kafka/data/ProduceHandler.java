@@ -85,7 +85,7 @@ record ProduceHandler(int maxRequestBytes) implements ApiHandler<ProduceRequestD
                     call.connection().hold(-bytes);
                     call.memory().holdConverted(-weightBytes);
                     if (appended != null && appended.status() == AppendStatus.KEY_MISSING) {
-                        throw new KeylessRecords(topic, partition, batch.messages());
+                        throw new KeylessRecords(topic, partition, batch.converted());
                     }
                     if (appended != null
                             && appended.status() == AppendStatus.UNKNOWN_PRODUCER
@@ -116,7 +116,8 @@ record ProduceHandler(int maxRequestBytes) implements ApiHandler<ProduceRequestD
                                 resumes,
                                 batch.transactional(),
                                 producedBytes,
-                                batch.stored()));
+                                batch.stored(),
+                                batch.summary()));
     }
 
     /** UNKNOWN_PRODUCER_ID aborts a transaction, and for librdkafka it is fatal after any other error. */

@@ -1,6 +1,7 @@
 package io.corduroy.kafka.data;
 
 import io.corduroy.kafka.api.Futures;
+import io.corduroy.protocol.frame.KafkaBatchSink;
 import io.corduroy.protocol.frame.ServerFrame.Fetched;
 import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.Loop;
@@ -8,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * The batches that one connection's client will probably fetch next. A client fetches a partition again only when it has
@@ -40,14 +41,19 @@ final class ReadAhead {
 
     /** Starts a read, unless a limit is reached. */
     void prepare(
-            Share share, long offset, boolean uncommitted, int maxBytes, Supplier<CompletableFuture<Fetched>> read) {
+            Share share,
+            long offset,
+            boolean uncommitted,
+            int maxBytes,
+            Function<KafkaBatchSink, CompletableFuture<Fetched>> read) {
         discard(share);
         if (prepared.size() < MAX_BATCHES && permits.tryAcquire()) {
             FetchedBatch batch = emptyBatch(offset);
-            CompletableFuture<?> filled = Futures.attempt(read).thenAccept(fetched -> {
-                batch.add(fetched, maxBytes, false);
-                batch.build(); // computes the checksum before the client waits for it
-            });
+            CompletableFuture<?> filled = Futures.attempt(() -> read.apply(batch.sink(maxBytes)))
+                    .thenAccept(fetched -> {
+                        batch.add(fetched, maxBytes, false);
+                        batch.build(); // computes the checksum before the client waits for it
+                    });
             prepared.put(
                     share,
                     new Prepared(offset, uncommitted, batch, filled, loop.schedule(KEEP_MS, () -> discard(share))));

@@ -1,5 +1,6 @@
 package io.corduroy.kafka.record;
 
+import io.corduroy.protocol.message.BatchSummary;
 import io.corduroy.protocol.message.MessageBatch;
 import io.corduroy.protocol.message.MessageEncoder;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.header.Header;
@@ -44,6 +46,8 @@ public final class BatchReader {
 
     /** Its records as they came; empty if it cannot be stored so. */
     private ByteBuffer produced = NOTHING;
+    /** Holds those records after room for a header, unless the input is shared. */
+    private ByteBuffer copy = NOTHING;
 
     private CompressionType compression = CompressionType.NONE;
     private long maxTimestampMs;
@@ -55,6 +59,7 @@ public final class BatchReader {
     private boolean transactional;
     private int recordCount;
     private int recordsLeft;
+    private int expectedBytes;
 
     /**
      * A reader for one request.
@@ -99,9 +104,10 @@ public final class BatchReader {
                             && count <= plain.remaining() / MIN_RECORD_BYTES
                             && batch.lastOffset() - batch.baseOffset() + 1 == count,
                     "its record count is wrong");
-            long expectedBytes = plain.remaining() + (long) count * MessageBatch.ENTRY_HEAD_BYTES;
+            expectedBytes =
+                    (int) Math.min(maxBatchBytes, plain.remaining() + (long) count * MessageBatch.ENTRY_HEAD_BYTES);
             in = plain;
-            out = ByteBuffer.allocate((int) Math.min(maxBatchBytes, expectedBytes));
+            out = NOTHING;
             // Kafka's header cannot be written with a lower base timestamp.
             boolean storable = stores
                     && StoredBatch.mayHold(plain.remaining())
@@ -124,6 +130,53 @@ public final class BatchReader {
     }
 
     /**
+     * Ends the batch that has begun without converting it, if it has only {@link PlainRecords} and is worth storing whole.
+     *
+     * @return empty if it has to be {@linkplain #convert converted}; the batch shares no bytes with the request
+     */
+    public Optional<ProducedBatch> summarize() {
+        if (!produced.hasRemaining()
+                || recordsLeft < recordCount
+                || (compression == CompressionType.NONE && recordCount < StoredBatch.MANY_RECORDS)) {
+            return Optional.empty();
+        }
+        copyInput();
+        PlainRecords plain = new PlainRecords(in, baseTimestampMs, maxRecordBytes);
+        if (!plain.scan(recordCount)
+                || plain.messageBytes() > maxBatchBytes
+                || !StoredBatch.isWorthwhile(recordCount, produced.remaining(), plain.messageBytes())) {
+            return Optional.empty();
+        }
+        ByteBuffer stored =
+                StoredBatch.seal(copy, compression, recordCount, baseTimestampMs, plain.highestTimestampMs());
+        BatchSummary summary = plain.summary(converter(in, recordCount, baseTimestampMs, plain.messageBytes()));
+        dropBuffers();
+        return Optional.of(new ProducedBatch(
+                producerId,
+                producerEpoch,
+                baseSequence,
+                recordCount,
+                transactional,
+                NOTHING,
+                Optional.of(stored),
+                Optional.of(summary)));
+    }
+
+    /** Converts validated records later, without decompressing them again. */
+    private static Supplier<ByteBuffer> converter(
+            ByteBuffer records, int count, long baseTimestampMs, int messageBytes) {
+        return () -> {
+            BatchReader reader = new BatchReader(messageBytes, messageBytes, Integer.MAX_VALUE, "", false);
+            reader.in = records.slice();
+            reader.baseTimestampMs = baseTimestampMs;
+            reader.recordCount = count;
+            reader.recordsLeft = count;
+            reader.expectedBytes = messageBytes + MAX_PLAIN_HEAD_BYTES;
+            return reader.convert(() -> false).orElseThrow().messages();
+        };
+    }
+
+    /**
      * Converts records of the batch that has begun, until it ends or it is time to stop.
      *
      * @return empty if records are left; the batch shares no bytes with the request
@@ -131,6 +184,9 @@ public final class BatchReader {
      */
     public Optional<ProducedBatch> convert(BooleanSupplier mustStop) {
         try {
+            if (recordsLeft == recordCount) {
+                out = ByteBuffer.allocate(expectedBytes);
+            }
             while (recordsLeft > 0) {
                 boolean plain = readRecord();
                 recordsLeft--;
@@ -152,13 +208,18 @@ public final class BatchReader {
 
     private Optional<ByteBuffer> stored() {
         return produced.hasRemaining() && StoredBatch.isWorthwhile(recordCount, produced.remaining(), out.limit())
-                ? Optional.of(StoredBatch.of(produced, compression, recordCount, baseTimestampMs, maxTimestampMs))
+                ? Optional.of(StoredBatch.seal(
+                        sharesInput ? StoredBatch.copyOf(produced) : copy,
+                        compression,
+                        recordCount,
+                        baseTimestampMs,
+                        maxTimestampMs))
                 : Optional.empty();
     }
 
     /** The memory that the batch which has begun takes. */
     public long bufferBytes() {
-        return (long) in.capacity() + out.capacity() + produced.capacity();
+        return (long) in.capacity() + Math.max(expectedBytes, out.capacity()) + produced.capacity();
     }
 
     /** The number of records in the batch that has begun. */
@@ -170,8 +231,13 @@ public final class BatchReader {
     public void copyInput() {
         if (sharesInput) {
             sharesInput = false;
-            produced = ByteBuffer.wrap(Buffers.toArray(produced));
-            in = compression == CompressionType.NONE ? ByteBuffer.wrap(Buffers.toArray(in)) : in;
+            copy = StoredBatch.copyOf(produced);
+            produced = copy.slice(DefaultRecordBatch.RECORD_BATCH_OVERHEAD, produced.remaining());
+            if (compression == CompressionType.NONE) {
+                in = produced.hasRemaining()
+                        ? produced.slice().position(in.position())
+                        : ByteBuffer.wrap(Buffers.toArray(in));
+            }
         }
     }
 
@@ -183,6 +249,7 @@ public final class BatchReader {
     }
 
     private void dropBuffers() {
+        copy = NOTHING;
         in = NOTHING;
         out = NOTHING;
         produced = NOTHING;

@@ -1,5 +1,6 @@
 package io.corduroy.kafka.record;
 
+import io.corduroy.protocol.message.BatchSummary;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -8,6 +9,7 @@ import java.util.Optional;
  *
  * @param producerId -1 unless the producer is idempotent
  * @param stored the {@link StoredBatch} that the broker may keep instead of the messages
+ * @param summary stands for the messages, which are then empty
  */
 public record ProducedBatch(
         long producerId,
@@ -16,10 +18,29 @@ public record ProducedBatch(
         int count,
         boolean transactional,
         ByteBuffer messages,
-        Optional<ByteBuffer> stored) {
+        Optional<ByteBuffer> stored,
+        Optional<BatchSummary> summary) {
 
-    /** The heap that its buffers take. */
+    /** A batch that has been converted. */
+    public ProducedBatch(
+            long producerId,
+            int producerEpoch,
+            int baseSequence,
+            int count,
+            boolean transactional,
+            ByteBuffer messages,
+            Optional<ByteBuffer> stored) {
+        this(producerId, producerEpoch, baseSequence, count, transactional, messages, stored, Optional.empty());
+    }
+
+    /** The messages, which are converted now if a summary stands for them. */
+    public ByteBuffer converted() {
+        return summary.map(each -> each.messages().get()).orElse(messages);
+    }
+
+    /** The heap that its buffers take once it is converted. */
     public int bufferBytes() {
-        return messages.capacity() + stored.map(ByteBuffer::capacity).orElse(0);
+        return summary.map(BatchSummary::messageBytes).orElse(messages.capacity())
+                + stored.map(ByteBuffer::capacity).orElse(0);
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class RecordToMessage {
 
     /** Subscriptions keep group IDs in memory. */
-    private static final int MAX_GROUP_ID_BYTES = 1_024;
+    static final int MAX_GROUP_ID_BYTES = 1_024;
 
     private RecordToMessage() {}
 

@@ -16,7 +16,7 @@ public final class StoredBatch implements KafkaBatchDecoder {
     private static final int MAX_MESSAGE_BYTES = 2 << 20;
 
     /** From this many records on, storing a batch whole saves work even if it saves no space. */
-    private static final int MANY_RECORDS = 32;
+    static final int MANY_RECORDS = 32;
 
     /** About what a log batch of its own costs. */
     private static final int OVERHEAD_BYTES = 256;
@@ -37,16 +37,18 @@ public final class StoredBatch implements KafkaBatchDecoder {
         return uncompressedBytes <= MAX_MESSAGE_BYTES;
     }
 
+    /** Copies what follows a batch's header, and leaves room for a new one. */
+    static ByteBuffer copyOf(ByteBuffer records) {
+        return ByteBuffer.allocate(HEADER_BYTES + records.remaining())
+                .put(HEADER_BYTES, records, records.position(), records.remaining());
+    }
+
     /**
-     * Copies a batch without its producer's identity, which fetches do not report: the broker itself removes duplicates and
+     * Gives a copy a header without the producer's identity, which fetches do not report: the broker itself removes duplicates and
      * aborted records.
-     *
-     * @param records what follows the header
      */
-    static ByteBuffer of(
-            ByteBuffer records, CompressionType compression, int count, long baseTimestampMs, long maxTimestampMs) {
-        ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + records.remaining());
-        out.put(HEADER_BYTES, records, records.position(), records.remaining());
+    static ByteBuffer seal(
+            ByteBuffer out, CompressionType compression, int count, long baseTimestampMs, long maxTimestampMs) {
         DefaultRecordBatch.writeHeader(
                 out,
                 0,

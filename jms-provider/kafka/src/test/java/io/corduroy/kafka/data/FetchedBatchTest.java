@@ -170,4 +170,20 @@ class FetchedBatchTest {
         batch.release();
         assertThat(pool.take()).isPresent();
     }
+
+    @Test
+    void aSinkTakesEachOffsetOnceAndNothingAfterItsReadHasEnded() {
+        ByteBuffer stored = ByteBuffer.allocate(100);
+        FetchedBatch batch = new FetchedBatch(pool, 5);
+        FetchedBatch released = new FetchedBatch(pool, 5);
+        released.release();
+
+        assertThat(batch.sink(LIMIT).offer(5, 10, stored)).isTrue();
+        assertThat(batch.sink(LIMIT).offer(5, 10, stored)).isFalse();
+        fill(batch, 10);
+
+        assertThat(batch.sink(LIMIT).offer(15, 10, stored)).isFalse();
+        assertThat(batch.sizeBytes()).isEqualTo(100);
+        assertThat(released.sink(LIMIT).offer(5, 10, stored)).isFalse();
+    }
 }

@@ -4,6 +4,7 @@ import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.BatchSummary;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,8 @@ final class FrameSize {
             return withPayload(chunk.bytes());
         }
         if (frame instanceof ClientFrame.Append append) {
-            return withPayload(append.messages());
+            return withPayload(append.messages())
+                    + append.summary().map(BatchSummary::messageBytes).orElse(0);
         }
         if (frame instanceof ClientFrame.GroupCall call) {
             return withPayload(call.request());

@@ -9,6 +9,8 @@ import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.WireFeature;
+import io.corduroy.protocol.message.BatchSummary;
+import io.corduroy.protocol.message.MessageBatch;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -1273,6 +1275,7 @@ public sealed interface ClientFrame extends Frame {
      * @param transactional from version 3: whether the batch belongs to the producer's open Kafka transaction
      * @param producedBytes the size of the Kafka record batch that the messages come from; not encoded, so 0 over a socket
      * @param kafkaBatch that batch, if the broker may store it instead of the messages; not encoded, so empty over a socket
+     * @param summary stands for the messages of that batch, and {@code messages} is then empty; not encoded either
      */
     record Append(
             int partition,
@@ -1285,10 +1288,39 @@ public sealed interface ClientFrame extends Frame {
             boolean resumes,
             boolean transactional,
             int producedBytes,
-            Optional<ByteBuffer> kafkaBatch)
+            Optional<ByteBuffer> kafkaBatch,
+            Optional<BatchSummary> summary)
             implements Command {
         /** The producer ID of a batch that is not idempotent. */
         public static final long NO_PRODUCER = -1;
+
+        /** A batch without a summary. */
+        public Append(
+                int partition,
+                long requestId,
+                int destinationId,
+                long producerId,
+                int producerEpoch,
+                int baseSequence,
+                ByteBuffer messages,
+                boolean resumes,
+                boolean transactional,
+                int producedBytes,
+                Optional<ByteBuffer> kafkaBatch) {
+            this(
+                    partition,
+                    requestId,
+                    destinationId,
+                    producerId,
+                    producerEpoch,
+                    baseSequence,
+                    messages,
+                    resumes,
+                    transactional,
+                    producedBytes,
+                    kafkaBatch,
+                    Optional.empty());
+        }
 
         /** A batch that does not come from a Kafka producer. */
         public Append(
@@ -1313,6 +1345,16 @@ public sealed interface ClientFrame extends Frame {
                     transactional,
                     0,
                     Optional.empty());
+        }
+
+        /** The length of the messages, even if a summary stands for them. */
+        public int messageBytes() {
+            return summary.isPresent() ? summary.get().messageBytes() : messages.remaining();
+        }
+
+        /** The number of messages; 0 if they are malformed. */
+        public int messageCount() {
+            return summary.isPresent() ? summary.get().count() : MessageBatch.count(messages);
         }
 
         @Override
@@ -1361,6 +1403,7 @@ public sealed interface ClientFrame extends Frame {
      * @param inPlace whether the response may refer to the broker's memory; not encoded, so false over a socket
      * @param uncommitted from version 3: whether to go beyond the stable offset, to records of undecided Kafka transactions
      * @param kafkaBatches whether a response in place may have stored Kafka batches; not encoded either
+     * @param sink may get such batches, and the response then has no messages; not encoded either
      */
     record Read(
             int partition,
@@ -1373,8 +1416,38 @@ public sealed interface ClientFrame extends Frame {
             String selector,
             boolean inPlace,
             boolean uncommitted,
-            boolean kafkaBatches)
+            boolean kafkaBatches,
+            Optional<KafkaBatchSink> sink)
             implements Command {
+
+        /** Reads into the response only. */
+        public Read(
+                int partition,
+                long requestId,
+                int destinationId,
+                int readerId,
+                long offset,
+                int maxBytes,
+                int waitMs,
+                String selector,
+                boolean inPlace,
+                boolean uncommitted,
+                boolean kafkaBatches) {
+            this(
+                    partition,
+                    requestId,
+                    destinationId,
+                    readerId,
+                    offset,
+                    maxBytes,
+                    waitMs,
+                    selector,
+                    inPlace,
+                    uncommitted,
+                    kafkaBatches,
+                    Optional.empty());
+        }
+
         /** Reads single messages. */
         public Read(
                 int partition,

@@ -52,7 +52,8 @@ public final class KeptCommand {
                     chunk.persistent(),
                     copyOf(chunk.bytes()));
         }
-        if (command instanceof ClientFrame.Append append) {
+        if (command instanceof ClientFrame.Append append
+                && append.summary().isEmpty()) { // a summarized batch owns its bytes
             return new ClientFrame.Append(
                     append.partition(),
                     append.requestId(),

@@ -47,6 +47,10 @@ final class ArbitraryFrames {
             Optional.empty(),
             "kafkaBatch",
             Optional.empty(),
+            "summary",
+            Optional.empty(),
+            "sink",
+            Optional.empty(),
             "kafkaBatches",
             false);
 

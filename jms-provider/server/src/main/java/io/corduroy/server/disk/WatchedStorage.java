@@ -91,11 +91,11 @@ final class WatchedStorage implements Storage {
     }
 
     @Override
-public boolean hasSparseFiles() {
-return storage.hasSparseFiles();
-}
+    public boolean hasSparseFiles() {
+        return storage.hasSparseFiles();
+    }
 
-@Override
+    @Override
     public long freeBytes() {
         DiskWatch.Call call = watch.begin();
         try {
@@ -135,6 +135,11 @@ return storage.hasSparseFiles();
         @Override
         public int read(long offset, ByteBuffer target) throws IOException {
             return timed(() -> file.read(offset, target));
+        }
+
+        @Override
+        public ByteBuffer borrow(long offset, int lengthBytes) throws IOException {
+            return timed(() -> file.borrow(offset, lengthBytes));
         }
 
         @Override

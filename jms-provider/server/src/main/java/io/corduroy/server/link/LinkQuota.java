@@ -1,7 +1,6 @@
 package io.corduroy.server.link;
 
 import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.protocol.message.MessageBatch;
 import io.corduroy.server.access.UserQuota;
 import io.corduroy.transport.Loop;
 
@@ -14,7 +13,7 @@ record LinkQuota(UserQuota quota, ReadingPauses pauses, Loop loop) {
         } else if (command instanceof ClientFrame.SendRun run) {
             onSend(run.sends().size());
         } else if (command instanceof ClientFrame.Append append && quota.isRateLimited()) {
-            onSend(MessageBatch.count(append.messages()));
+            onSend(append.messageCount());
         }
     }
 
