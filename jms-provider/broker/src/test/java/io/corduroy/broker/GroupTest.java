@@ -100,6 +100,23 @@ class GroupTest {
     }
 
     @Test
+    void aClosedGroupMovesOnlyWhenItsPrefetchIsBackWhileOtherMessagesGoOn() {
+        client.consume(1, queue, 2);
+        close("a", "last");
+        sendTo("a", "prefetched");
+        other.consume(1, queue, 10);
+        List<ServerFrame.Deliver> held = client.takeDeliveries();
+
+        client.release(1, true, held.subList(0, 1));
+        sendTo("a", "after the rollback");
+        sendTo("b", "latest");
+        assertThat(other.takeTexts()).containsExactly("latest");
+
+        client.release(1, false, held.subList(1, 2));
+        assertThat(other.takeTexts()).containsExactly("last", "prefetched", "after the rollback");
+    }
+
+    @Test
     void aGroupIsClosedByAMessageThatWasDeliveredBeforeARestart() {
         client.consume(1, queue, 1);
         close("a", "last");

@@ -81,6 +81,13 @@ final class Backlog {
 
         boolean endedLast;
 
+        /**
+         * The consumer that has begun to settle the group's end. The broker moves the group later, when that is stored and the
+         * prefetch is back. Only the next delivery shows that it has.
+         */
+        @Nullable
+        Consumer endedBy;
+
         /** When the message was sent that the owner received last. */
         long lastSentAt;
 
@@ -92,6 +99,7 @@ final class Backlog {
 
         void take(Consumer consumer, Copy copy) {
             owner = consumer;
+            endedBy = null;
             lastSentAt = copy.sentAt;
             held++;
             endedLast = copy.sent.closesGroup();
@@ -286,6 +294,9 @@ final class Backlog {
     }
 
     private void judgeGroup(Consumer consumer, Copy copy, Group group) {
+        if (group.endedBy != null && group.endedBy != consumer) {
+            group.movedAt = Math.max(group.movedAt, model.tick());
+        }
         Consumer owner = group.owner;
         if (owner != null && owner != consumer) {
             releaseIfClosing(owner.session, consumer.session);
@@ -487,6 +498,7 @@ final class Backlog {
         if (group != null) {
             group.held--;
             if ((copy.sent.closesGroup() || group.acknowledgedEnds > 0) && consumers.size() > 1) {
+                group.endedBy = copy.receiver;
                 group.movedAt = Math.max(group.movedAt, model.tick());
             }
         }

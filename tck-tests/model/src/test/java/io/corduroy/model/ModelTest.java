@@ -157,6 +157,47 @@ class ModelTest {
     }
 
     @Test
+    void anEndedGroupBringsAlongWhatWasSentWhileItsEndWasBeingSettled() {
+        for (boolean rollsBack : List.of(true, false)) {
+            model = modelWith(Redelivery.IMMEDIATE);
+            Consumer first = open();
+            Consumer second = open();
+            send(0, 4, "g", true, 0);
+            deliver(first, 0, 1);
+            if (rollsBack) {
+                model.rollBack(first.session, 0);
+            } else {
+                model.acknowledge(first.session);
+            }
+            send(1, 4, "g", false, 0);
+            send(2);
+            deliver(second, 2, 1);
+            if (rollsBack) {
+                deliver(second, 0, 2);
+            }
+            deliver(second, 1, 1);
+
+            send(3, 4, "g", false, 0);
+            send(4);
+            deliver(second, 4, 1);
+            assertRejected("order", second, 3, 1);
+        }
+    }
+
+    @Test
+    void anEndedGroupThatStaysWithItsConsumerIsNotLateThere() {
+        Consumer first = open();
+        open();
+        send(0, 4, "g", true, 0);
+        deliver(first, 0, 1);
+        model.acknowledge(first.session);
+        send(1, 4, "g", false, 0);
+        send(2);
+        deliver(first, 2, 1);
+        assertRejected("order", first, 1, 1);
+    }
+
+    @Test
     void aBacklogIsDeliveredByPriorityAndNotBeforeItsDelay() {
         send(0, 4, null, false, 0);
         send(1, 9, null, false, 0);
