@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A set of messages of one destination, stored as ranges per lane. Compact while the sequences are contiguous. */
@@ -134,6 +135,16 @@ public class LaneRangeSet {
         Lane found = lanes[lane];
         int at = found == null ? 0 : found.firstEndingAtOrAfter(fromSequence);
         return found == null || at == found.size ? -1 : Math.max(fromSequence, found.first(at));
+    }
+
+    /** The range of {@link #toList} that contains a message; empty if the set lacks it. */
+    public Optional<LaneRange> around(int lane, long sequence) {
+        Lane found = lanes[lane];
+        if (found == null || !found.contains(sequence, sequence)) {
+            return Optional.empty();
+        }
+        int at = found.firstEndingAtOrAfter(sequence);
+        return Optional.of(new LaneRange(lane, found.first(at), found.last(at)));
     }
 
     /** The parts of this set within a range, in order. */

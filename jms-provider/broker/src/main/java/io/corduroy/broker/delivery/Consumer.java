@@ -52,7 +52,10 @@ public final class Consumer implements Holder {
     private boolean registered = true;
 
     final SelectorProgress progress = new SelectorProgress();
-    final ConsumerOrder order = new ConsumerOrder();
+
+    /** Replaced when it joins the consumers of a subscription, whose index it then shares. */
+    ConsumerOrder order = new ConsumerOrder(new ReservationIndex());
+
     final RecallState recalls = new RecallState();
     final CrashEvidence evidence = new CrashEvidence(this);
     /** The blocking redelivery delay that it has taken over last. */
@@ -523,6 +526,9 @@ public final class Consumer implements Holder {
             Arrays.fill(skippedFrom, Long.MAX_VALUE);
         }
         skippedFrom[lane] = Math.min(skippedFrom[lane], sequence);
+        if (delivery != null) {
+            delivery.consumers().onSkipped();
+        }
         scanned(lane, sequence);
     }
 

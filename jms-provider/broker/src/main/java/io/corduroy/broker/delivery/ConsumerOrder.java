@@ -2,6 +2,7 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -22,16 +23,22 @@ final class ConsumerOrder {
     final LaneRangeSet kept = new LaneRangeSet();
 
     /** Reserved because it returned them unseen, or to the previous leader. Settling a later message, which it got before them, does not end that. */
-    private LaneRangeSet returned = new LaneRangeSet();
+    private final Reservations returned;
 
     /** Reserved because they were perhaps lost with a link or a leader. */
-    private LaneRangeSet reserved = new LaneRangeSet();
+    private final Reservations reserved;
     /** Emptied up to each message that it is sent, because dispatch has then offered it the earlier ones. */
-    private LaneRangeSet lapsed = new LaneRangeSet();
+    private final Reservations lapsed;
     /** The end of what it has acknowledged or rolled back. */
     private final LaneEnds seen = new LaneEnds();
     /** The end of its rejected claims and declined messages, and of what it has passed in a topic's other log. */
     private final LaneEnds passed = new LaneEnds();
+
+    ConsumerOrder(ReservationIndex index) {
+        returned = new Reservations(index);
+        reserved = new Reservations(index);
+        lapsed = new Reservations(index);
+    }
 
     boolean isLate(int lane, long sequence) {
         return endOf(lane) > sequence + 1;
@@ -75,8 +82,7 @@ final class ConsumerOrder {
     /** The first sequence from a given one on that it reserves or keeps, or that is not late for it. */
     long endOfForeign(int lane, long from) {
         long end = endOf(lane) - 1;
-        for (LaneRangeSet own : List.of(returned, reserved, kept)) {
-            long next = own.next(lane, from);
+        for (long next : new long[] {returned.next(lane, from), reserved.next(lane, from), kept.next(lane, from)}) {
             end = next < 0 ? end : Math.min(end, next);
         }
         return end;
@@ -94,7 +100,8 @@ final class ConsumerOrder {
 
     /** Its reservations, in order. */
     List<LaneRange> reserved() {
-        LaneRangeSet all = reserved.copy();
+        LaneRangeSet all = new LaneRangeSet();
+        all.addAll(reserved.toList());
         all.addAll(returned.toList());
         return all.toList();
     }
@@ -104,8 +111,9 @@ final class ConsumerOrder {
         return Math.max(returned.end(lane), Math.max(reserved.end(lane), lapsed.end(lane)));
     }
 
-    void reserve(List<LaneRange> ranges) {
-        reserved.addAll(ranges);
+    /** Reserves what the previous leader may have dispatched. */
+    void inherit(LaneRange range) {
+        reserved.inherit(range);
     }
 
     void onReturnedUnseen(List<LaneRange> ranges) {
@@ -116,21 +124,26 @@ final class ConsumerOrder {
         passed.cover(ranges);
     }
 
-    void endReservations(List<LaneRange> ranges) {
-        if (!returned.isEmpty()) {
-            returned.removeAll(ranges);
+    /** Returns an action that restores its present reservations of these messages. */
+    Runnable saveReservations(List<LaneRange> ranges) {
+        List<Runnable> restorers = new ArrayList<>();
+        for (Reservations set : List.of(returned, reserved, lapsed)) {
+            List<LaneRange> saved = new ArrayList<>();
+            ranges.forEach(range -> saved.addAll(set.within(range)));
+            restorers.add(() -> set.addAll(saved));
         }
-        if (!reserved.isEmpty()) {
-            reserved.removeAll(ranges);
-        }
-        if (!lapsed.isEmpty()) {
-            lapsed.removeAll(ranges);
-        }
+        return () -> restorers.forEach(Runnable::run);
+    }
+
+    void clearReservations() {
+        List.of(returned, reserved, lapsed).forEach(Reservations::clear);
     }
 
     /** A message leaves its redelivery delay, during which no consumer can have had it. */
     void onDelayEnded(int lane, long sequence) {
-        lapsed.remove(lane, sequence, sequence);
+        if (lapsed.contains(lane, sequence)) {
+            lapsed.remove(new LaneRange(lane, sequence, sequence));
+        }
     }
 
     /** Records a delivery. Returns whether that ends an earlier reservation, lapsed or not. */
@@ -138,28 +151,14 @@ final class ConsumerOrder {
         if (!kept.isEmpty()) {
             kept.remove(lane, sequence, sequence);
         }
-        boolean ended = removeUpTo(returned, lane, sequence);
-        ended |= removeUpTo(reserved, lane, sequence);
-        return removeUpTo(lapsed, lane, sequence) || ended;
+        boolean ended = returned.removeUpTo(lane, sequence);
+        ended |= reserved.removeUpTo(lane, sequence);
+        return lapsed.removeUpTo(lane, sequence) || ended;
     }
 
     /** Records a claimed or settled message. Returns whether an earlier reservation lapses. */
     boolean onReached(int lane, long sequence) {
-        if (!reserved.isEmpty()) {
-            lapsed.addAll(reserved.within(new LaneRange(lane, 0, sequence)));
-        }
-        return removeUpTo(reserved, lane, sequence);
-    }
-
-    /** Returns whether an earlier message was among those removed. */
-    private static boolean removeUpTo(LaneRangeSet messages, int lane, long sequence) {
-        if (messages.isEmpty()) {
-            return false;
-        }
-        messages.remove(lane, sequence, sequence);
-        long before = messages.count();
-        messages.remove(lane, 0, sequence);
-        return messages.count() < before;
+        return reserved.moveUpTo(lane, sequence, lapsed);
     }
 
     /** Returns whether a reservation has ended. */
@@ -197,12 +196,12 @@ final class ConsumerOrder {
 
     /** Continues from the same consumer on the previous link, whose deliveries may have been lost with that link. */
     void follow(ConsumerOrder before) {
-        lapsed = before.lapsed.copy();
+        lapsed.addAll(before.lapsed);
         kept.addAll(before.kept.toList());
         seen.cover(before.seen);
         passed.cover(before.passed);
-        reserved = before.held.copy(); // it has just been opened, and has no reservations of its own
-        reserve(before.reserved.toList());
-        returned = before.returned.copy();
+        reserved.addAll(before.held.toList());
+        reserved.addAll(before.reserved);
+        returned.addAll(before.returned);
     }
 }

@@ -4,7 +4,9 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,15 +14,22 @@ import org.jspecify.annotations.Nullable;
  * messages.
  */
 public final class Consumers {
+    private static final long[] NOT_SCANNED = {};
+
     private final List<Consumer> all = new ArrayList<>(1);
     private int turn;
     /** The cursor after the last message that was not bound to its consumer by a group. */
     private int freeTurn;
 
     /** Per lane, no consumer's scan is beyond this sequence; empty before the first scan. */
-    private long[] furthestScan = {};
+    private long[] furthestScan = NOT_SCANNED;
+
+    /** Null while there is no consumer. */
+    @Nullable
+    ReservationIndex reservations;
 
     private boolean anyKept;
+    private boolean anySkipped;
 
     Consumers() {}
 
@@ -30,6 +39,11 @@ public final class Consumers {
 
     /** Inserts a consumer at its predecessor's position, or at the end. */
     void add(Consumer consumer, @Nullable Consumer before) {
+        reservations = reservations == null ? new ReservationIndex() : reservations;
+        consumer.order = new ConsumerOrder(reservations);
+        if (before != null) {
+            consumer.follow(before);
+        }
         consumer.predecessors = predecessorsOf(consumer, before);
         int place = before == null ? -1 : all.indexOf(before);
         all.add(place < 0 ? all.size() : place, consumer);
@@ -68,11 +82,16 @@ public final class Consumers {
 
     /** Messages are released: their reservations end, except those of the holder and of its successor after a reconnect. */
     void endReservations(List<LaneRange> ranges, @Nullable Consumer holder) {
-        for (Consumer each : all) {
-            if (holder == null || each.owner != holder.owner) {
-                each.order.endReservations(ranges);
-            }
+        if (reservations == null) {
+            return;
         }
+        List<Runnable> restorers = Stream.of(holder, holder == null ? null : holder.owner.consumer)
+                .filter(Objects::nonNull)
+                .distinct()
+                .map(each -> each.order.saveReservations(ranges))
+                .toList();
+        ranges.forEach(reservations::release);
+        restorers.forEach(Runnable::run);
     }
 
     /** Lets only one consumer get these messages next, while it is open. Returns whether it is. */
@@ -114,6 +133,18 @@ public final class Consumers {
         }
     }
 
+    void onSkipped() {
+        anySkipped = true;
+    }
+
+    /** Rewinds the scans to the skipped messages. Of many groups that are freed at once, only the first visits the consumers. */
+    void rescanSkipped() {
+        if (anySkipped) {
+            anySkipped = false;
+            all.forEach(Consumer::rescanSkipped);
+        }
+    }
+
     void addIfForgotten(Consumer consumer) {
         if (!all.contains(consumer)) {
             all.add(consumer);
@@ -123,6 +154,8 @@ public final class Consumers {
     void forgetIfIdle(Consumer consumer) {
         if (consumer.isClosed() && consumer.heldCount() == 0) {
             all.remove(consumer);
+            consumer.order.clearReservations();
+            reservations = all.isEmpty() ? null : reservations;
         }
     }
 

@@ -69,9 +69,6 @@ public final class SubscriptionDelivery
         consumer.open(this);
         steps.index.onConsumerOpened(consumer.selector());
 
-        if (before != null) {
-            consumer.follow(before);
-        }
         consumers.add(consumer, before);
         redeliveries.onOpened(consumer);
         if (consumer.mode() == Mode.EXCLUSIVE) {
@@ -141,7 +138,7 @@ public final class SubscriptionDelivery
         for (int lane = 0; lane < FIRST_TRANSIENT && ofPreviousEpoch; lane++) {
             LaneProgress progress = subscription.lane(lane);
             if (progress != null && progress.redeliveredBelow() > 0) {
-                consumer.order.reserve(List.of(new LaneRange(lane, 0, progress.redeliveredBelow() - 1)));
+                consumer.order.inherit(new LaneRange(lane, 0, progress.redeliveredBelow() - 1));
             }
         }
     }
@@ -151,7 +148,9 @@ public final class SubscriptionDelivery
      * count as late for it, and wait for a competitor that may never have had them.
      */
     public void onReleasedBefore(Consumer consumer, int lane, long sequence) {
-        consumer.order.onReturnedUnseen(List.of(new LaneRange(lane, sequence, sequence)));
+        if (!consumer.isClosed()) {
+            consumer.order.onReturnedUnseen(List.of(new LaneRange(lane, sequence, sequence)));
+        }
     }
 
     /** Whether the memory allows a resuming consumer to hold one more message. */
@@ -190,7 +189,9 @@ public final class SubscriptionDelivery
 
     /** Makes a consumer, open or closed, the holder of a taken entry. */
     public void hold(Consumer consumer, int lane, long sequence) {
-        consumers.addIfForgotten(consumer);
+        if (consumer.isClosed() && consumer.heldCount() == 0) {
+            consumers.addIfForgotten(consumer);
+        }
         consumer.recalls.onDispatched(lane, consumer.heldCount() == 0, nowMs());
         if (consumer.order.onReached(lane, sequence)) {
             onReservationEnded();
@@ -269,14 +270,16 @@ public final class SubscriptionDelivery
             return Set.of();
         }
         Set<Consumer> ahead = new LinkedHashSet<>();
+        boolean searched = false;
         for (LaneRange range : ranges) {
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
-                if (subscription.destination().hasHadGroups() && holdings.isOfUnknownGroup(range.lane(), s)) {
+                if (!subscription.destination().hasHadGroups() || !holdings.isOfUnknownGroup(range.lane(), s)) {
+                    ahead.addAll(holdings.inGroupOf(range.lane(), s));
+                } else if (!searched) {
+                    searched = true;
                     consumers.all().stream()
                             .filter(each -> each.heldCount() > 0 && ifUnknown.test(each))
                             .forEach(ahead::add);
-                } else {
-                    ahead.addAll(holdings.inGroupOf(range.lane(), s));
                 }
             }
         }
@@ -436,7 +439,7 @@ public final class SubscriptionDelivery
     @Override
     public void onFreed() {
         steps.reservedRuns = null;
-        consumers.all().forEach(Consumer::rescanSkipped);
+        consumers.rescanSkipped();
         signal();
     }
 
