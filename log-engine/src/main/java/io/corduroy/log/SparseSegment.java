@@ -150,7 +150,7 @@ final class SparseSegment {
         ByteBuffer window = ByteBuffer.allocate(ZEROS.length);
         try {
             for (long at = 0; sparse.read(at, window.clear()) > 0; at += window.limit()) {
-                if (hasZeroSector(window.flip())) {
+                if (hasZeroSector(window.array(), window.flip().limit())) {
                     sparse.write(at, List.of(window));
                 }
             }
@@ -161,10 +161,10 @@ final class SparseSegment {
         sparse.force();
     }
 
-    private static boolean hasZeroSector(ByteBuffer window) {
-        for (int at = 0; at < window.limit(); at += SECTOR_BYTES) {
-            int end = Math.min(window.limit(), at + SECTOR_BYTES);
-            if (Arrays.equals(window.array(), at, end, ZEROS, at, end)) {
+    private static boolean hasZeroSector(byte[] bytes, int length) {
+        for (int at = 0; at < length; at += SECTOR_BYTES) {
+            int end = Math.min(length, at + SECTOR_BYTES);
+            if (Arrays.equals(bytes, at, end, ZEROS, at, end)) {
                 return true;
             }
         }
