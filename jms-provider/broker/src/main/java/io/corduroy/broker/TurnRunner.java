@@ -136,7 +136,7 @@ final class TurnRunner {
             dueMs = Math.min(dueMs, parts.kafka.nextDueMs());
             dueMs = Math.min(dueMs, parts.deliveries.receipts.nextDueMs());
         }
-        dueMs = Math.min(dueMs, journal.flushDueMs());
+        dueMs = Math.min(dueMs, Math.min(journal.flushDueMs(), parts.heldBack.nextDueMs()));
         if (dueMs < wakeAskedForMs) {
             wakeAskedForMs = dueMs;
             shell.wakeAt(dueMs);

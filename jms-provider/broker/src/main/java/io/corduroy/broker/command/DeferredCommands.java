@@ -30,7 +30,7 @@ public final class DeferredCommands {
     private final PartitionLog log;
     private final PartitionLog transientLog;
     private final Journal journal;
-    private final FlushShares flushShares;
+    private final BulkPacing bulk = new BulkPacing();
     private final long maxPendingBytes;
 
     /** In the order of their turns. */
@@ -67,7 +67,6 @@ public final class DeferredCommands {
         this.log = log;
         this.transientLog = transientLog;
         this.journal = journal;
-        this.flushShares = new FlushShares(log, journal, TURN_BYTES);
         this.maxPendingBytes = maxPendingBytes;
     }
 
@@ -88,6 +87,11 @@ public final class DeferredCommands {
     /** While background work is behind, each client gets only one turn. */
     public void setBehind(boolean behind) {
         rationed = !behind ? null : rationed == null ? new HashMap<>() : rationed;
+    }
+
+    /** When a paced send may run; {@link Long#MAX_VALUE} if none waits. */
+    public long nextDueMs() {
+        return bulk.nextDueMs(journal.nowMs());
     }
 
     /** Returns false if the command can run now. */
@@ -135,7 +139,7 @@ public final class DeferredCommands {
         return !isBusy()
                 && (urgent
                         || (journal.pendingBytes() <= maxPendingBytes
-                                && flushShares.admits(client, command)
+                                && bulk.admits(client, command, journal.nowMs())
                                 && (rationed == null
                                         || rationed.merge(client, CommandSizes.heapBytes(command), Long::sum)
                                                 <= TURN_BYTES)));
