@@ -57,6 +57,10 @@ public final class AttachedClients {
     private final WorkScheduler scheduler;
     private final Map<ClientInstanceId, AttachedClient> byInstance = new HashMap<>();
     private final List<AttachedClient> inOrder = new ArrayList<>();
+
+    /** No grace period ends earlier. Turns and timers are too frequent to visit every client. */
+    private long firstGraceEndMs = Long.MAX_VALUE;
+
     /** Clients of the previous epoch that have not claimed their messages yet. */
     private final AwaitedClients awaited;
 
@@ -217,6 +221,7 @@ public final class AttachedClients {
         client.attached = false;
         client.link.close();
         client.graceEndMs = journal.nowMs() + config.graceMs();
+        firstGraceEndMs = Math.min(firstGraceEndMs, client.graceEndMs);
     }
 
     /** Whether a user may connect with an instance ID, and so resume whatever that instance has left here. */
@@ -535,6 +540,9 @@ public final class AttachedClients {
     }
 
     public void onTimer() {
+        if (firstGraceEndMs == Long.MAX_VALUE) {
+            return;
+        }
         // Other partitions may take longer to recover, and no client can connect before all have, or during a fence.
         long servingMs =
                 shell.servingSinceMs() == Long.MAX_VALUE || state.mirrors().isFenced()
@@ -552,17 +560,16 @@ public final class AttachedClients {
                 detach(client);
             }
         }
+        firstGraceEndMs = inOrder.stream()
+                .filter(client -> !client.connected && !client.detaching)
+                .mapToLong(client -> client.graceEndMs)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
-    /** When the next grace period ends, or {@link Long#MAX_VALUE}. */
+    /** When the next grace period may end, or {@link Long#MAX_VALUE}. */
     public long nextDueMs() {
-        long due = Long.MAX_VALUE;
-        for (AttachedClient client : inOrder) {
-            if (!client.connected && !client.detaching) {
-                due = Math.min(due, client.graceEndMs);
-            }
-        }
-        return due;
+        return firstGraceEndMs;
     }
 
     public void onWritable(ClientInstanceId instance) {
