@@ -56,6 +56,28 @@ class LauncherTest {
     @CsvSource({"-Xmx64m, true", "-XX:AOTCache=server.aot, false", "-XX:AOTCacheOutput=server.aot, false"})
     void usesItsClassArchiveUnlessTheUserHasAnAotCache(String options, boolean used, @TempDir Path home)
             throws Exception {
+        String arguments = argumentsOfJava(options, home);
+
+        assertThat(arguments).contains(options);
+        assertThat(arguments.contains("-XX:SharedArchiveFile")).isEqualTo(used);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-Da=b, 128",
+        "-Xmx2g, 128",
+        "-Xmx8G, 512",
+        "-Xmx4096m, 256",
+        "-Xmx64g, 1024",
+        "-Xmx8g -Xmx300000k, 128",
+        "-Xmx1.5g, 128",
+        "-Xmx08g, 128"
+    })
+    void theYoungGenerationGrowsWithALargeHeap(String options, int mib, @TempDir Path home) throws Exception {
+        assertThat(argumentsOfJava(options, home)).contains("-XX:MaxNewSize=" + mib + "m ");
+    }
+
+    private static String argumentsOfJava(String options, Path home) throws Exception {
         Path script = Files.copy(Path.of("src/main/launcher/corduroy"), home.resolve("corduroy"));
         Files.createFile(home.resolve("corduroy.jar"));
         Files.createFile(home.resolve("corduroy.jsa"));
@@ -63,12 +85,10 @@ class LauncherTest {
                 Files.createDirectory(home.resolve("bin")).resolve("java"), "#!/bin/sh\necho \"$@\"\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();
         ProcessBuilder launcher = new ProcessBuilder("sh", script.toString());
+        launcher.environment().keySet().retainAll(List.of("PATH"));
         launcher.environment().put("JAVA_HOME", home.toString());
         launcher.environment().put("JAVA_OPTS", options);
 
-        String arguments = new String(launcher.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertThat(arguments).contains(options);
-        assertThat(arguments.contains("-XX:SharedArchiveFile")).isEqualTo(used);
+        return new String(launcher.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }

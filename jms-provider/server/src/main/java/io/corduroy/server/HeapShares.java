@@ -11,18 +11,30 @@ import io.corduroy.transport.MemoryPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Divides the heap among the partitions, and lowers the defaults that would not fit. Explicit values stay. */
+/** Divides the heap among the partitions, and adapts the defaults to it. Explicit values stay. */
 final class HeapShares {
     private static final Logger LOG = LoggerFactory.getLogger(HeapShares.class);
     private static final long MIB = 1L << 20;
     private static final long MIN_PARTITION_BYTES = 32 * MIB;
 
     private static final long HEAP_BYTES_PER_RANGE = 512;
+    private static final int MAX_TAIL_CACHE_MIB = 16;
 
     private HeapShares() {}
 
     static NodeConfig fit(NodeConfig given, int partitions) {
-        return fit(given, partitions, Heap.of(given).bytes());
+        return grow(
+                fit(given, partitions, Heap.of(given).bytes()),
+                Runtime.getRuntime().availableProcessors());
+    }
+
+    /** Raises the default tail cache on a large machine. Every young collection copies it, so it needs processors as well as heap. */
+    static NodeConfig grow(NodeConfig fitted, int processors) {
+        long mib = Math.min(
+                Math.min(processors, MAX_TAIL_CACHE_MIB), fitted.get(Settings.NODE_PARTITION_MEMORY) / 512 / MIB);
+        return fitted.isSet(Settings.LOG_TAIL_CACHE) || mib * MIB <= fitted.get(Settings.LOG_TAIL_CACHE)
+                ? fitted
+                : fitted.with(Settings.LOG_TAIL_CACHE, mib * MIB);
     }
 
     static NodeConfig fit(NodeConfig given, int partitions, long heapBytes) {

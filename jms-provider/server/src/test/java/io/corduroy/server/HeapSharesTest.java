@@ -45,6 +45,24 @@ class HeapSharesTest {
     }
 
     @Test
+    void theDefaultTailCacheGrowsWithBothHeapAndProcessors() {
+        NodeConfig defaults = NodeConfig.defaults();
+
+        assertThat(tailCacheMib(defaults, 32_768, 64)).isEqualTo(16);
+        assertThat(tailCacheMib(defaults, 4_096, 64)).isEqualTo(8);
+        assertThat(tailCacheMib(defaults, 32_768, 2)).isEqualTo(4);
+        assertThat(tailCacheMib(defaults, 128, 64)).isEqualTo(2);
+        assertThat(tailCacheMib(defaults.withAssignment("log.tail-cache=4MiB"), 32_768, 64))
+                .isEqualTo(4);
+    }
+
+    private static long tailCacheMib(NodeConfig given, long heapMib, int processors) {
+        return HeapShares.grow(HeapShares.fit(given, 1, heapMib * MIB), processors)
+                        .get(Settings.LOG_TAIL_CACHE)
+                / MIB;
+    }
+
+    @Test
     void rejectsAShareBelowTheMinimum() {
         NodeConfig given = NodeConfig.defaults().withAssignment("node.partition-memory=1MiB");
 
