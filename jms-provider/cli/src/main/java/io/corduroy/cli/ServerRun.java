@@ -4,6 +4,7 @@ import io.corduroy.server.Node;
 import io.corduroy.server.cluster.NodeExcludedException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.heap.Heap;
+import io.corduroy.server.partition.CheckpointWarmUp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
@@ -103,6 +104,7 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
         out.println("ready " + url);
         out.flush();
         FormerSource.fenceFrom(node);
+        CheckpointWarmUp.run();
         Throwable failure = node.whenAllPartitionsFailed().join(); // after a signal the hook ends the process
         status.set(ExitCode.FAILED);
         throw new CommandFailure(ExitCode.FAILED, whyStopped(failure), failure);

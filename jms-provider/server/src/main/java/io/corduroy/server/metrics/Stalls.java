@@ -27,6 +27,8 @@ public final class Stalls {
     private volatile LongSupplier pausedMs = () -> UNKNOWN;
     private volatile Stage diskStage = Stage.FSYNC;
     private int diskTasks; // guarded by this
+    private volatile long recentMark = UNKNOWN;
+    private volatile long markedNs;
 
     public Stalls() {
         for (Stage stage : Stage.values()) {
@@ -57,6 +59,15 @@ public final class Stalls {
     /** Read this when a stage begins, for {@link #record}. */
     public long mark() {
         return pausedMs.getAsLong();
+    }
+
+    /** Like {@link #mark()}, which is too slow for every turn. A mark is reused for less time than a pause must last to count. */
+    public long mark(long nowNs) {
+        if (Math.abs(nowNs - markedNs) > THRESHOLD_NS / 4) {
+            recentMark = mark();
+            markedNs = nowNs;
+        }
+        return recentMark;
     }
 
     /** Counts a stage that has ended, if it was slow. */

@@ -107,7 +107,7 @@ final class EngineTurns {
         if (!inTurn) {
             inTurn = true;
             turnStartNs = loop.nowNs();
-            turnMark = stalls.mark();
+            turnMark = stalls.mark(turnStartNs);
         }
     }
 

@@ -22,7 +22,7 @@ final class QuorumWait {
             waiting = true;
             position = fsyncedPosition;
             startNs = nowNs;
-            mark = stalls.mark();
+            mark = stalls.mark(nowNs);
         }
     }
 

@@ -1,0 +1,21 @@
+package io.corduroy.server.partition;
+
+import io.corduroy.broker.state.Liveness;
+import io.corduroy.broker.state.PartitionState;
+
+/** Loads and links the code of a checkpoint, which the first one would otherwise do on its partition's loop, under load. */
+public final class CheckpointWarmUp {
+    private CheckpointWarmUp() {}
+
+    /** Encodes an empty state on the calling thread, and writes no file. */
+    public static void run() {
+        Liveness uncounted = new Liveness() {
+            @Override
+            public void addLive(long batchPosition) {}
+
+            @Override
+            public void removeLive(long batchPosition) {}
+        };
+        long unused = new PartitionState(uncounted, uncounted).stateHash();
+    }
+}
