@@ -2,6 +2,7 @@ package io.corduroy.load.bench;
 
 import io.corduroy.load.Neighbour;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,12 @@ import org.jspecify.annotations.Nullable;
  * only the processor time that the measured client leaves.
  */
 final class NeighbourProcess implements AutoCloseable {
-    private final List<String> command = new ArrayList<>(List.of("nice", "-n", "19"));
+    private static final Path CHRT = Path.of("/usr/bin/chrt");
+
+    /** Linux lets even the nicest process finish its time slice, but interrupts one of the idle class at once. */
+    private final List<String> command = new ArrayList<>(
+            Files.isExecutable(CHRT) ? List.of(CHRT.toString(), "--idle", "0") : List.of("nice", "-n", "19"));
+
     private final int processor;
     private final Path log;
     private @Nullable ChildProcess process;
