@@ -172,6 +172,9 @@ final class CopySender {
 
     /** The lowest position from which a copying follower will continue. */
     long firstEndPosition() {
+        if (offers.isEmpty()) {
+            return Long.MAX_VALUE; // hot path: called for every acknowledgment
+        }
         return offers.values().stream()
                 .mapToLong(offer -> offer.copy.endPosition())
                 .min()

@@ -224,9 +224,13 @@ final class LeaderState {
 
     /** Replicates newly sealed batches. */
     void onAppended(long nowNs) {
+        sendSealed(nowNs);
+        commit();
+    }
+
+    void sendSealed(long nowNs) {
         copy.indexSealedBatches();
         peers.values().forEach(peer -> push(peer, nowNs));
-        commit();
     }
 
     /** Resumes only the follower that waited for this read. Resuming all would duplicate the reads in flight. */

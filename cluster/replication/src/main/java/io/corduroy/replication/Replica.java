@@ -236,6 +236,13 @@ public final class Replica {
         }
     }
 
+    /** If this replica leads, sends newly sealed batches. Unlike {@link #onAppended}, this never changes its role. */
+    public void sendSealed(long nowNs) {
+        if (leadership != null) {
+            leadership.sendSealed(nowNs);
+        }
+    }
+
     /** If this replica leads, sends the commit position now instead of with the next append or heartbeat. */
     public void announce(long nowNs) {
         if (leadership != null) {

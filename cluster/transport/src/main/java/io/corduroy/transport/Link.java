@@ -71,6 +71,9 @@ public interface Link<F> {
         frames.forEach(this::send);
     }
 
+    /** On the link's loop, writes the queued frames now instead of at the end of the turn. Does nothing on another thread. */
+    default void writeQueued() {}
+
     /**
      * Writes a frame on the calling thread, if the operating system would transmit it at once. Never blocks.
      *

@@ -20,6 +20,7 @@ public final class Loops implements AutoCloseable {
     private final List<NettyLoop> loops;
     private final LoopFailure failure;
     private final AtomicInteger turn = new AtomicInteger();
+    private volatile @Nullable NettyLoop home;
 
     private Loops(EventLoopGroup group, Sockets sockets, LoopFailure failure) {
         this.failure = failure;
@@ -77,6 +78,16 @@ public final class Loops implements AutoCloseable {
     /** The next loop, round-robin. */
     public Loop next() {
         return nextLoop();
+    }
+
+    /** Names the one loop to which all links hand their work, or null if there are several. It affects later sockets only. */
+    public void setHome(@Nullable Loop loop) {
+        home = loop == null ? null : NettyLoop.of(loop);
+    }
+
+    /** The loop on which a link needs no hand-offs; null if there is none. */
+    public @Nullable NettyLoop home() {
+        return home;
     }
 
     /** All of them, always in the same order. */

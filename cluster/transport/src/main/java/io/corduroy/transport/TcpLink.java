@@ -159,6 +159,13 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     }
 
     @Override
+    public void writeQueued() {
+        if (loop.inLoop()) {
+            sender.flush();
+        }
+    }
+
+    @Override
     public boolean tryTransmit(F frame) {
         return !ending && sender.tryWrite(frame);
     }

@@ -56,7 +56,7 @@ public final class TcpTransport<F> {
     /**
      * Listens at one address.
      *
-     * @param loops own the accepted links, round-robin
+     * @param loops own the accepted links; see {@link Loops#setHome}
      * @param address port 0 takes a free one
      * @param acceptor creates a link's handler just before it opens, on the link's loop
      * @throws IOException if the address cannot be bound, or TLS has no usable identity
@@ -91,11 +91,19 @@ public final class TcpTransport<F> {
         ReloadingTls tls =
                 options.tls().isPresent() ? ReloadingTls.listening(options.tls().get()) : null;
         RefusalLog refusals = new RefusalLog();
-        ChannelFuture bound = KeepAlive.enable(new ServerBootstrap(), loops.sockets())
-                .group(loops.group())
+        ServerBootstrap listener = KeepAlive.enable(new ServerBootstrap(), loops.sockets());
+        ChannelFuture bound = listener.group(loops.group())
                 .channel(loops.sockets().listening())
                 .option(ChannelOption.SO_REUSEADDR, true)
-                .handler(limit.gate(refusals))
+                .handler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel port) {
+                        port.pipeline().addLast(limit.gate(refusals));
+                        if (tls == null) { // handshakes and encryption would cost the home loop more than hand-offs do
+                            port.pipeline().addLast(new SocketPlacement(loops, listener.config()));
+                        }
+                    }
+                })
                 .childOption(ChannelOption.TCP_NODELAY, options.tcpNoDelay())
                 .childOption(ChannelOption.AUTO_CLOSE, false) // a failed write leaves the input readable
                 .childHandler(new ChannelInitializer<SocketChannel>() {

@@ -14,17 +14,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 @EnabledOnOs(OS.LINUX)
 class KeepAliveTest {
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theKernelProbesAnAcceptedSocketWithinHalfAMinute(boolean jdkSockets) throws Exception {
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void theKernelProbesAnAcceptedSocketWithinHalfAMinute(boolean jdkSockets, boolean atHome) throws Exception {
         CompletableFuture<Link<Note>> accepted = new CompletableFuture<>();
-        try (Loops loops = jdkSockets ? Loops.startForDirectWrites("probed", 1) : Loops.start("probed", 1);
+        try (Loops loops = start(jdkSockets, atHome);
                 TcpListener listener = new TcpTransport<>(new Note.Codec(1024), LinkOptions.defaults())
                         .listen(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), link -> {
                             accepted.complete(link);
@@ -40,6 +40,12 @@ class KeepAliveTest {
                     .as("hundredths of a second")
                     .isLessThanOrEqualTo(3_000);
         }
+    }
+
+    private static Loops start(boolean jdkSockets, boolean atHome) {
+        Loops loops = jdkSockets ? Loops.startForDirectWrites("probed", 1) : Loops.start("probed", 1);
+        loops.setHome(atHome ? loops.next() : null);
+        return loops;
     }
 
     /** The timer of the socket's other end. The kernel's table can skip a row while other sockets change. */

@@ -87,6 +87,7 @@ final class NodePartitions implements PartitionHost {
         Loop loop = loops.all().get((partition - 1) % loops.all().size());
         PartitionRunner runner = new PartitionRunner(partition, loop, disks, neighbours, clockMs);
         runners.add(runner);
+        loops.setHome(partition == 1 ? loop : null);
         CompletableFuture<Void> unused = runner.whenFailed().thenAccept(this::onFailed);
         return runner;
     }

@@ -140,7 +140,10 @@ final class PeerLinks implements Peers, PeerPort {
         if (node == self) {
             return false;
         }
-        Loop loop = loops.all().get(node % loops.all().size());
+        Loop home = loops.home();
+        Loop loop = home != null && secured.tls().isEmpty()
+                ? home
+                : loops.all().get(node % loops.all().size());
         Outgoing before = outgoing.put(node, new Outgoing(node, address, loop));
         if (before != null) {
             before.end();
@@ -199,6 +202,12 @@ final class PeerLinks implements Peers, PeerPort {
         Link<PeerFrame> link = to == null ? null : to.open;
         if (link != null && link.isWritable()) {
             link.send(frame);
+            // With several partitions, their batches share the write at the end of the turn.
+            if (loops.home() != null
+                    && frame instanceof Said said
+                    && said.message() instanceof PeerMessage.AppendRequest) {
+                link.writeQueued();
+            }
         }
     }
 

@@ -364,6 +364,13 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     }
 
     @Override
+    public void beforeFlush() {
+        if (replica != null) {
+            replica.sendSealed(nowNs());
+        }
+    }
+
+    @Override
     public void onFlushed(PartitionEngine engine) {
         if (replica != null) {
             replica.onFlushed(nowNs());

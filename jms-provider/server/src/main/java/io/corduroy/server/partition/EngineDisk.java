@@ -41,12 +41,13 @@ final class EngineDisk {
 
     void flush(LogName name, FlushTask task) {
         PartitionEngine asking = turns.engine;
+        turns.role.beforeFlush();
         flusher.submit(() -> turns.queueFor(asking, outcome(name, task)));
     }
 
     private Step outcome(LogName name, FlushTask task) {
         long startNs = loop.nowNs();
-        long mark = turns.stalls.mark();
+        long mark = turns.stalls.mark(startNs);
         Stage before = turns.stalls.diskStage();
         try {
             FlushTask.Result result = task.run();

@@ -10,6 +10,9 @@ public interface ReplicaRole {
     /** Called after the engine has ended its turn. */
     void onTurnEnd(PartitionEngine running);
 
+    /** Called within a turn, before sealed batches go to the disk. The way to a follower's disk is longer, so it starts first. */
+    default void beforeFlush() {}
+
     /** Called after the engine has handled a flush of the durable log. */
     void onFlushed(PartitionEngine running);
 
