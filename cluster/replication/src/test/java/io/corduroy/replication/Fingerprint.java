@@ -41,6 +41,7 @@ record Fingerprint(long high, long low) {
             "io.corduroy.log.LogTail.draft",
             // Files that are open.
             "io.corduroy.log.SegmentFile.opened",
+            "io.corduroy.log.SegmentFile.replaced",
             "io.corduroy.log.SegmentReads.handles",
             // They keep apart what the search keeps apart itself.
             "io.corduroy.replication.SimulatedNode.incarnation",
