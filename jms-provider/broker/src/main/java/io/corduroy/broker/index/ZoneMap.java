@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +62,7 @@ public final class ZoneMap {
         this.capacity = capacity;
     }
 
-    /** Sets the source of the current segment list. */
+    /** Sets the source of the current segment list, in order of position. */
     public void watch(Supplier<List<SegmentInfo>> existing) {
         segments = existing;
     }
@@ -126,29 +125,40 @@ public final class ZoneMap {
         oldest.clear();
     }
 
+    /** With thousands of busy destinations this runs every few seconds within one turn, so it allocates nothing per zone. */
     private void merge(int windowBits) {
-        Map<Integer, Zone> latest = new HashMap<>();
-        List<Zone> all = List.copyOf(zones);
-        zones.clear();
-        for (Zone zone : all) {
-            Zone before = latest.get(zone.key);
+        @Nullable Zone[] latest = new Zone[4 * Integer.highestOneBit(zones.size())];
+        zones.removeIf(zone -> {
+            int slot = slotOf(zone.key, latest);
+            Zone before = latest[slot];
             if (before != null && before.first >>> windowBits == zone.first >>> windowBits) {
                 before.cover(zone.low, zone.high, zone.last);
-            } else {
-                latest.put(zone.key, zone);
-                zones.add(zone);
+                return true;
             }
+            latest[slot] = zone;
+            return false;
+        });
+    }
+
+    /** Linear probing in a table that is at most half full. */
+    private static int slotOf(int key, @Nullable Zone[] table) {
+        int mask = table.length - 1;
+        int slot = (key * 0x9E3779B9) >>> Integer.numberOfLeadingZeros(mask);
+        for (Zone zone = table[slot]; zone != null && zone.key != key; zone = table[slot]) {
+            slot = (slot + 1) & mask;
         }
+        return slot;
     }
 
     /** Drops the zones that lie in deleted segments. */
     public void dropDeleted() {
-        TreeMap<Long, Long> ends = new TreeMap<>();
-        segments.get().forEach(segment -> ends.put(segment.basePosition(), segment.endPosition()));
-        boolean dropped = !ends.isEmpty()
+        List<SegmentInfo> existing = segments.get();
+        long[] bases = existing.stream().mapToLong(SegmentInfo::basePosition).toArray();
+        boolean dropped = bases.length > 0
                 && zones.removeIf(zone -> {
-                    Map.Entry<Long, Long> segment = ends.floorEntry(zone.last);
-                    return segment == null || segment.getValue() <= zone.first;
+                    int found = Arrays.binarySearch(bases, zone.last);
+                    int index = found >= 0 ? found : -found - 2;
+                    return index < 0 || existing.get(index).endPosition() <= zone.first;
                 });
         if (dropped) {
             closeWindow();

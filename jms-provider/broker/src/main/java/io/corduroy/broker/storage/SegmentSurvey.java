@@ -59,7 +59,7 @@ final class SegmentSurvey {
         }
         notBeforeMs = nowMs + MIN_PAUSE_MS;
         streams.clear();
-        state.destinations().forEach(each -> {
+        state.retention().destinations().forEach(each -> {
             if (each.settings().compacts() && each.laneIfPresent(Streams.LANE) != null) {
                 streams.add(each);
             }

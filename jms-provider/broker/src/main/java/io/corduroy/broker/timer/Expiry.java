@@ -29,7 +29,7 @@ public final class Expiry {
     private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
     private static final int MAX_WARNINGS = 1_000;
     private static final int INTERVAL_MS = 1_000;
-    private static final int DESTINATIONS_PER_STEP = 512;
+    private static final int DESTINATIONS_PER_STEP = 128;
 
     private final PartitionState state;
     private final Journal journal;
