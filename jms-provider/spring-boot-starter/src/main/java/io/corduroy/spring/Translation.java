@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Bindable;
 
 /**
- * Records what becomes of each of Boot's Artemis and ActiveMQ keys: it is applied, draws a warning or fails the start. The
+ * Records what becomes of each of Boot's Artemis and ActiveMQ keys: it is applied, is ignored with a warning or fails the start. The
  * records name keys and omit their values, which can contain passwords.
  */
 final class Translation {

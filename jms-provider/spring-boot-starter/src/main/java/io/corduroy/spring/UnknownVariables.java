@@ -51,7 +51,7 @@ final class UnknownVariables {
         }
     }
 
-    /** Without a URL, one that may be meant to select a broker is refused. Any other draws a warning. */
+    /** Without a URL, one that may be meant to select a broker is refused. For any other, the starter logs a warning. */
     static void check(Environment environment, CorduroyProperties own, Translation keys) {
         if (!(environment instanceof ConfigurableEnvironment configurable)) {
             return;

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Corduroy lacks is refused or draws a warning, with the alternative. */
+/** For a feature that it lacks, Corduroy refuses the call or logs a warning, and names the alternative. */
 @Tag("slow")
 class MissingFeaturesTest extends FeatureFixture {
     private final PrintStream standardError = System.err;

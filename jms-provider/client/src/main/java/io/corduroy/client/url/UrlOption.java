@@ -101,7 +101,7 @@ public record UrlOption(String name, String defaultValue, String description) {
                     "",
                     "Whether wildcards, virtual topics, composite destinations, address::queue and options in destination "
                             + "names are interpreted. On with a Classic or Artemis URL and in the Spring Boot starter. "
-                            + "Otherwise such names are literal and, unless this is false, draw a warning."),
+                            + "Otherwise such names are literal and, unless this is false, the client logs a warning."),
             new UrlOption(
                     "largeMessageBytes",
                     "10485760",
