@@ -191,7 +191,14 @@ public final class Controller {
 
     private boolean isReady(int node) {
         NodeReport from = heard.get(node);
-        return from == null || from.report().ready();
+        return from == null || (from.report().ready() && !lacksClientPort(from.report()));
+    }
+
+    /** A starting node opens its client port last. Embedded nodes may all do without one. */
+    private boolean lacksClientPort(Report report) {
+        return report.clientAddress().isEmpty()
+                && heard.values().stream()
+                        .anyMatch(other -> !other.report().clientAddress().isEmpty());
     }
 
     /** A drain or an announced stop is no fault. */

@@ -30,6 +30,7 @@ final class ClusterTwin {
     private final TreeSet<Integer> silent = new TreeSet<>();
     final TreeSet<Integer> leaving = new TreeSet<>();
     final TreeSet<Integer> notReady = new TreeSet<>();
+    final TreeSet<Integer> notListening = new TreeSet<>();
     /** Nodes that lack something, and cannot take over. */
     final TreeSet<Integer> behind = new TreeSet<>();
 
@@ -226,7 +227,7 @@ final class ClusterTwin {
                 node,
                 incarnations.getOrDefault(node, 0L),
                 leaving.contains(node),
-                "host" + node + ":9750",
+                notListening.contains(node) ? "" : "host" + node + ":9750",
                 "host" + node + ":9760",
                 own,
                 releases.getOrDefault(node, release(1)),

@@ -64,6 +64,29 @@ class SteadinessTest {
     }
 
     @Test
+    void theWaitBeginsWhenTheNodeListensForClients() {
+        cluster.kill(1);
+        cluster.run(1_000);
+        cluster.notListening.add(1);
+        cluster.start(1);
+
+        cluster.run(60_000);
+        assertThat(cluster.loads()).doesNotContainKey(1);
+
+        cluster.notListening.clear();
+        assertThat(secondsUntilItLeads(1)).isEqualTo(10);
+    }
+
+    @Test
+    void leadershipReturnsWhereNoNodeListensForClients() {
+        cluster.notListening.addAll(List.of(1, 2, 3));
+
+        pause(1);
+
+        assertThat(secondsUntilItLeads(1)).isEqualTo(10);
+    }
+
+    @Test
     void aNodeOnProbationSucceedsNoLeaderWhileAnotherCan() {
         pause(1);
 
