@@ -199,9 +199,8 @@ public final class Administration {
             case PRODUCER_LIST -> listings.add(user, call, traffic.producers(call.request()));
             case CONNECTION_RATES -> listings.add(user, call, traffic.users(call.request()));
             // The administration service deletes what these list.
-            case QUEUE_DELETE_IDLE -> listings.add(user, call, idle.destinations(call.request(), true));
-            case TOPIC_DELETE_IDLE -> listings.add(user, call, idle.destinations(call.request(), false));
-            case SUBSCRIPTION_DELETE_IDLE -> listings.add(user, call, idle.subscriptions(call.request()));
+            case QUEUE_DELETE_IDLE, TOPIC_DELETE_IDLE, SUBSCRIPTION_DELETE_IDLE ->
+                listings.add(user, call, new IdleCandidates(idle, call.request()));
             case QUEUE_DELETE, TOPIC_DELETE -> destinations.delete(call);
             case QUEUE_LIST, TOPIC_LIST -> listings.add(user, call, destinations.list(call));
             case QUEUE_STAT, TOPIC_STAT -> destinations.statDestination(user, call, listings);

@@ -9,15 +9,11 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.AdminArgument;
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Decides whether a destination or subscription may be deleted for being idle. The list of candidates and the check of each
@@ -58,15 +54,13 @@ record IdleRules(PartitionState state, AttachedClients clients, Deletions deleti
                 : state.uses().idleMs(subscription.usedMs());
     }
 
-    private Optional<String> obstacle(AdminRequest request, Destination destination) {
+    Optional<String> obstacle(AdminRequest request, Destination destination) {
         return obstacle(destination).or(() -> losing(request, messagesOf(destination)));
     }
 
     /** What keeps a destination even if its messages may be deleted. */
     Optional<String> obstacle(Destination destination) {
-        if (destination.name().kind().isTemporary()
-                || destination.name().isOutbox()
-                || TopicPattern.isWildcardTopic(destination.name())) {
+        if (isTemporaryOrInternal(destination)) {
             return Optional.of("is temporary or internal");
         }
         if (destination.settings().stream()) { // a paused member of a group leaves no trace here
@@ -92,7 +86,7 @@ record IdleRules(PartitionState state, AttachedClients clients, Deletions deleti
                         : reconnecting());
     }
 
-    private Optional<String> obstacle(AdminRequest request, Subscription subscription) {
+    Optional<String> obstacle(AdminRequest request, Subscription subscription) {
         if (VirtualQueue.boundBy(subscription.spec()).isPresent()) {
             return Optional.of("binds a queue to a virtual topic; delete it by name");
         }
@@ -125,100 +119,13 @@ record IdleRules(PartitionState state, AttachedClients clients, Deletions deleti
                 : Optional.empty();
     }
 
+    static boolean isTemporaryOrInternal(Destination destination) {
+        return destination.name().kind().isTemporary()
+                || destination.name().isOutbox()
+                || TopicPattern.isWildcardTopic(destination.name());
+    }
+
     static long messagesOf(Destination destination) {
         return destination.waitingCount() + destination.retainedCount();
-    }
-
-    /** Busy ones have rows too, because another partition of the same destination may be idle. */
-    Listing.Source<Destination> destinations(AdminRequest request, boolean queues) {
-        return new Candidates<>(request) {
-            @Override
-            public void forEach(Consumer<Destination> action) {
-                state.destinations().forEach(each -> {
-                    if (each.isQueue() == queues
-                            && !each.name().kind().isTemporary()
-                            && !each.name().isOutbox()
-                            && !TopicPattern.isWildcardTopic(each.name())) {
-                        action.accept(each);
-                    }
-                });
-            }
-
-            @Override
-            public String name(Destination item) {
-                return item.name().name();
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Destination item) {
-                long idleMs = idleMs(item);
-                Map<AdminColumn, String> cells = cells(idleMs, messagesOf(item));
-                cells.put(AdminColumn.NAME, name(item));
-                cells.put(AdminColumn.KIND, AdminTables.kind(item.name().kind()));
-                if (idleMs >= minIdleMs) {
-                    cells.put(AdminColumn.DETAIL, obstacle(request, item).orElse(""));
-                }
-                return item.isDeleted() ? Optional.empty() : Optional.of(AdminTables.row(request.verb(), cells));
-            }
-        };
-    }
-
-    Listing.Source<Subscription> subscriptions(AdminRequest request) {
-        Optional<String> topic = request.text(AdminArgument.TOPIC);
-        return new Candidates<>(request) {
-            @Override
-            public void forEach(Consumer<Subscription> action) {
-                state.subscriptions().forEach(each -> {
-                    if (each.isDurable()
-                            && !each.destination().isQueue()
-                            && !each.isRelay()
-                            && topic.map(each.destination().name().name()::equals)
-                                    .orElse(true)) {
-                        action.accept(each);
-                    }
-                });
-            }
-
-            @Override
-            public String name(Subscription item) {
-                return item.spec().name();
-            }
-
-            @Override
-            public Optional<Map<String, String>> row(Subscription item) {
-                long idleMs = idleMs(item);
-                Map<AdminColumn, String> cells = cells(idleMs, item.depth());
-                cells.put(AdminColumn.TOPIC, item.destination().name().name());
-                cells.put(AdminColumn.SUBSCRIPTION, name(item));
-                cells.put(AdminColumn.CLIENT_ID, item.spec().clientId());
-                cells.put(AdminColumn.KIND, AdminTables.words(item.spec().kind().name()));
-                if (idleMs >= minIdleMs) {
-                    cells.put(AdminColumn.DETAIL, obstacle(request, item).orElse(""));
-                }
-                return item.isDeleted() ? Optional.empty() : Optional.of(AdminTables.row(request.verb(), cells));
-            }
-        };
-    }
-
-    private abstract class Candidates<T> implements Listing.Source<T> {
-        final long minIdleMs;
-
-        Candidates(AdminRequest request) {
-            minIdleMs = request.durationMs(AdminArgument.IDLE).orElseThrow();
-        }
-
-        Map<AdminColumn, String> cells(long idleMs, long messages) {
-            Map<AdminColumn, String> cells = new LinkedHashMap<>();
-            cells.put(AdminColumn.IDLE_MS, AdminTables.text(idleMs));
-            cells.put(AdminColumn.MESSAGES, AdminTables.text(messages));
-            return cells;
-        }
-
-        /** A transaction may have many sends, so each row gets a step of its own while any is open. */
-        @Override
-        public int parts(T item) {
-            return clients.all().size()
-                    + Listing.PARTS_PER_STEP * Math.min(1, state.transactions().size());
-        }
     }
 }

@@ -1,0 +1,92 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists what a {@code delete-idle} command could delete. Busy candidates have rows too, because another partition of the same
+ * destination may be idle.
+ */
+record IdleCandidates(IdleRules rules, AdminRequest request) implements Listing.Source<IdleCandidates.Candidate> {
+    /** A destination, or one of its subscriptions. */
+    record Candidate(Destination destination, @Nullable Subscription subscription) {}
+
+    @Override
+    public void forEach(Consumer<Candidate> action) {
+        if (request.verb() == AdminVerb.SUBSCRIPTION_DELETE_IDLE) {
+            Optional<String> topic = request.text(AdminArgument.TOPIC);
+            rules.state().subscriptions().forEach(each -> {
+                if (each.isDurable()
+                        && !each.destination().isQueue()
+                        && !each.isRelay()
+                        && topic.map(each.destination().name().name()::equals).orElse(true)) {
+                    action.accept(new Candidate(each.destination(), each));
+                }
+            });
+        } else {
+            boolean queues = request.verb() == AdminVerb.QUEUE_DELETE_IDLE;
+            rules.state().destinations().forEach(each -> {
+                if (each.isQueue() == queues && !IdleRules.isTemporaryOrInternal(each)) {
+                    action.accept(new Candidate(each, null));
+                }
+            });
+        }
+    }
+
+    @Override
+    public String name(Candidate item) {
+        return item.subscription == null
+                ? item.destination.name().name()
+                : item.subscription.spec().name();
+    }
+
+    @Override
+    public Optional<Map<String, String>> row(Candidate item) {
+        return item.subscription == null ? rowOf(item.destination) : rowOf(item.subscription);
+    }
+
+    private Optional<Map<String, String>> rowOf(Destination item) {
+        Map<AdminColumn, String> cells =
+                cells(rules.idleMs(item), IdleRules.messagesOf(item), () -> rules.obstacle(request, item));
+        cells.put(AdminColumn.NAME, item.name().name());
+        cells.put(AdminColumn.KIND, AdminTables.kind(item.name().kind()));
+        return item.isDeleted() ? Optional.empty() : Optional.of(AdminTables.row(request.verb(), cells));
+    }
+
+    private Optional<Map<String, String>> rowOf(Subscription item) {
+        Map<AdminColumn, String> cells = cells(rules.idleMs(item), item.depth(), () -> rules.obstacle(request, item));
+        cells.put(AdminColumn.TOPIC, item.destination().name().name());
+        cells.put(AdminColumn.SUBSCRIPTION, item.spec().name());
+        cells.put(AdminColumn.CLIENT_ID, item.spec().clientId());
+        cells.put(AdminColumn.KIND, AdminTables.words(item.spec().kind().name()));
+        return item.isDeleted() ? Optional.empty() : Optional.of(AdminTables.row(request.verb(), cells));
+    }
+
+    private Map<AdminColumn, String> cells(long idleMs, long messages, Supplier<Optional<String>> obstacle) {
+        Map<AdminColumn, String> cells = new LinkedHashMap<>();
+        cells.put(AdminColumn.IDLE_MS, AdminTables.text(idleMs));
+        cells.put(AdminColumn.MESSAGES, AdminTables.text(messages));
+        if (idleMs >= request.durationMs(AdminArgument.IDLE).orElseThrow()) {
+            cells.put(AdminColumn.DETAIL, obstacle.get().orElse(""));
+        }
+        return cells;
+    }
+
+    /** A transaction may have many sends, so each row gets a step of its own while any is open. */
+    @Override
+    public int parts(Candidate item) {
+        return rules.clients().all().size()
+                + Listing.PARTS_PER_STEP
+                        * Math.min(1, rules.state().transactions().size());
+    }
+}
