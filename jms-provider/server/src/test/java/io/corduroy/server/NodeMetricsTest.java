@@ -140,6 +140,23 @@ class NodeMetricsTest {
     }
 
     @Test
+    void ratesCoverTheTimeSinceThePreviousSample() throws Exception {
+        double rate = 0;
+        for (int i = 0; i < 20 && rate == 0; i++) { // the node's own sample may come in between
+            createQueue("fresh" + i, 3);
+            rate = sampleSendRate();
+        }
+
+        assertThat(rate).isPositive();
+        assertThat(sampleSendRate()).isZero();
+    }
+
+    private double sampleSendRate() throws Exception {
+        node.metrics().sample();
+        return node.metrics().latest().orElseThrow().partitions().get(0).rates().sentPerSecond();
+    }
+
+    @Test
     void beansGoWithTheNode() throws Exception {
         node.close();
 

@@ -46,7 +46,7 @@ final class DestinationRanking {
             .thenComparing(SubscriptionSnapshot::clientId, DestinationRanking::compareStarts);
 
     private final PartitionEngine engine;
-    private final TrafficRates traffic;
+    private final TrafficCounters counters;
     private final Iterator<Destination> unread;
     private final Map<DestinationName, Ranked> byName = new LinkedHashMap<>();
     private final First<Ranked> destinations;
@@ -86,13 +86,13 @@ final class DestinationRanking {
     }
 
     /** @param count how many destinations and subscriptions are reported individually */
-    DestinationRanking(PartitionEngine engine, TrafficRates traffic, int count, long nowMs) {
+    DestinationRanking(PartitionEngine engine, TrafficCounters counters, int count, long nowMs) {
         this.engine = engine;
-        this.traffic = traffic;
+        this.counters = counters;
         this.unread = engine.state().destinations().select(any -> true).iterator();
         this.destinations = new First<>(count, Comparator.comparing(Ranked::snapshot, DESTINATION_ORDER));
         this.subscriptions = new First<>(count, SUBSCRIPTION_ORDER);
-        traffic.begin(nowMs);
+        counters.sample(engine.state(), engine.isLeading(), nowMs);
     }
 
     /** Reads or ranks some destinations, and returns whether more remain. */
@@ -115,7 +115,7 @@ final class DestinationRanking {
 
     private void read(Destination destination) {
         if (exists(destination)) {
-            DestinationSnapshot snapshot = snapshot(destination, traffic.of(destination));
+            DestinationSnapshot snapshot = snapshot(destination, counters.ratesOf(destination));
             byName.merge(destination.name().withShare(0), new Ranked(List.of(destination), snapshot), Ranked::plus);
             messages += snapshot.messages();
             rates = rates.plus(snapshot.rates());
@@ -224,11 +224,9 @@ final class DestinationRanking {
     }
 
     /** The deepest destinations, ties by name, followed by the sum of any others. */
-    List<DestinationSnapshot> deepest(TrafficCounters counters, long nowMs) {
+    List<DestinationSnapshot> deepest(long nowMs) {
         List<Ranked> own = destinations.sorted();
-        counters.sample(
-                engine.state(),
-                engine.isLeading(),
+        counters.countOthers(
                 own.stream().flatMap(ranked -> ranked.shares.stream()).toList());
         List<DestinationSnapshot> shown = new ArrayList<>(own.size() + 1);
         own.forEach(ranked -> shown.add(withAge(ranked, nowMs)

@@ -21,7 +21,6 @@ final class PartitionMetrics {
 
     private final int number;
     private final EngineTurns turns;
-    private final TrafficRates traffic = new TrafficRates();
     private final TrafficCounters counters = new TrafficCounters();
     private final KafkaTransactionCounters kafka = new KafkaTransactionCounters();
     private CompletableFuture<?> lastSample = CompletableFuture.completedFuture(null); // guarded by this
@@ -51,7 +50,7 @@ final class PartitionMetrics {
         if (running == null) {
             throw beingOpened();
         }
-        return finish(running, new DestinationRanking(running, traffic, maxDestinations, turns.clock.monotonicMs()));
+        return finish(running, new DestinationRanking(running, counters, maxDestinations, turns.clock.monotonicMs()));
     }
 
     private CompletableFuture<PartitionSnapshot> finish(PartitionEngine running, DestinationRanking ranking) {
@@ -72,7 +71,7 @@ final class PartitionMetrics {
     }
 
     private PartitionSnapshot look(PartitionEngine running, PartitionLog of, DestinationRanking ranking) {
-        List<DestinationSnapshot> deepest = ranking.deepest(counters, turns.clock.wallClockMs());
+        List<DestinationSnapshot> deepest = ranking.deepest(turns.clock.wallClockMs());
         return new PartitionSnapshot(
                 number,
                 turns.failure() != null,
