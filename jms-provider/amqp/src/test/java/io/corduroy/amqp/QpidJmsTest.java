@@ -104,6 +104,21 @@ class QpidJmsTest extends ListenerFixture {
         }
     }
 
+    @Test
+    void competitorsShareAPartitionedQueueEvenlyAfterAnEmptyReceive() throws Exception {
+        createQueue(Map.of("partitions", "4"));
+        List<JMSConsumer> consumers = List.of(context.createConsumer(queue()), context.createConsumer(queue()));
+        consumers.forEach(each -> assertThat(each.receiveNoWait()).isNull());
+
+        for (int session = 0; session < 4; session++) {
+            try (JMSContext sender = context.createContext(JMSContext.AUTO_ACKNOWLEDGE)) {
+                IntStream.range(0, 10).forEach(i -> sender.createProducer().send(queue(), "m" + i));
+            }
+        }
+
+        assertThat(consumers).allSatisfy(each -> assertThat(rest(each)).hasSizeBetween(16, 24));
+    }
+
     /** As JmsTemplate.receive does. Each consumer prefetches all the other messages. */
     @ParameterizedTest
     @CsvSource({
