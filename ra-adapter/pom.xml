@@ -19,4 +19,33 @@
         <module>glassfish</module>
         <module>tomee</module>
     </modules>
+
+    <build>
+        <pluginManagement>
+            <plugins>
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-rar-plugin</artifactId>
+                    <configuration>
+                        <rarResources>
+                            <rarResource>
+                                <directory>${project.basedir}/../..</directory>
+                                <targetPath>META-INF</targetPath>
+                                <includes>
+                                    <include>LICENSE</include>
+                                </includes>
+                            </rarResource>
+                            <rarResource>
+                                <directory>${project.basedir}/../../jms-provider/distribution/src/main/dist/licenses</directory>
+                                <targetPath>META-INF</targetPath>
+                                <includes>
+                                    <include>THIRD-PARTY-LICENSES.txt</include>
+                                </includes>
+                            </rarResource>
+                        </rarResources>
+                    </configuration>
+                </plugin>
+            </plugins>
+        </pluginManagement>
+    </build>
 </project>

@@ -85,6 +85,14 @@
                                             <include>META-INF/maven/**</include>
                                         </includes>
                                     </filter>
+                                    <filter>
+                                        <!-- This jar has its own, which cover Netty too. -->
+                                        <artifact>io.corduroy:corduroy-client</artifact>
+                                        <excludes>
+                                            <exclude>META-INF/LICENSE</exclude>
+                                            <exclude>META-INF/NOTICE</exclude>
+                                        </excludes>
+                                    </filter>
                                 </filters>
                                 <relocations>
                                     <relocation>

@@ -30,6 +30,21 @@
             <artifactId>corduroy-harness</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- LicensesTest reads these jars, so they must be built first. -->
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client-shaded</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client-javax-shaded</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
     <build>
         <plugins>
