@@ -45,6 +45,7 @@
             <id>ci</id>
             <modules>
                 <module>kafka</module>
+                <module>endurance</module>
                 <module>tck-container</module>
             </modules>
         </profile>
@@ -52,6 +53,7 @@
             <id>full</id>
             <modules>
                 <module>kafka</module>
+                <module>endurance</module>
                 <module>tck-container</module>
             </modules>
         </profile>
