@@ -89,7 +89,13 @@ public record ChunkedBody(
      * fails partway, the broker discards the stored chunks at the next send.
      */
     public int send(
-            ConnectionCore core, SendWindow window, int sessionId, int partition, long sequence, boolean persistent)
+            ConnectionCore core,
+            SendWindow window,
+            int sessionId,
+            int partition,
+            long sequence,
+            boolean persistent,
+            long timeoutMs)
             throws JMSException {
         AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
         int count = 0;
@@ -101,7 +107,7 @@ public record ChunkedBody(
             bytes += length;
             long plainBytes = stream instanceof CompressingStream compressing ? compressing.plainBytes() : 0;
             requireFits(Math.max(bytes, plainBytes), core.limits());
-            window.acquire(length);
+            window.acquire(length, timeoutMs);
             Completion<Nothing> stored = Completion.<Nothing>of(done -> {}, why -> failure.compareAndSet(null, why))
                     .precededBy(() -> window.release(length));
             core.post(engine -> engine.sendPiece(sessionId, partition, sequence, number, persistent, chunk, stored));

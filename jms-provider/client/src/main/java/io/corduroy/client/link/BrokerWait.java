@@ -13,11 +13,16 @@ public final class BrokerWait {
     BrokerWait() {}
 
     /** Like {@link Object#wait()}, for a condition that depends on the broker. The caller holds the monitor. */
-    @SuppressWarnings("WaitNotInLoop") // the loops are the callers'
     public static void on(Object monitor) throws InterruptedException {
+        on(monitor, 0);
+    }
+
+    /** The same for a limited time; 0 is unlimited. */
+    @SuppressWarnings("WaitNotInLoop") // the loops are the callers'
+    public static void on(Object monitor, long timeoutMs) throws InterruptedException {
         LockSupport.setCurrentBlocker(new BrokerWait());
         try {
-            monitor.wait();
+            monitor.wait(timeoutMs);
         } finally {
             LockSupport.setCurrentBlocker(null);
         }

@@ -60,14 +60,20 @@ public final class SendWindow {
         }
     }
 
-    public synchronized void acquire(int messageBytes) throws JMSException {
+    /** Waits for room, without a limit if the timeout is 0. */
+    public synchronized void acquire(int messageBytes, long timeoutMs) throws JMSException {
+        long startNs = timeoutMs == 0 ? 0 : System.nanoTime();
         while (count > 0 && (count >= maxCount.getAsInt() || bytes + messageBytes > maxBytes)) {
             if (closed) {
                 throw new IllegalStateException("the session is closed; the message was not sent");
             }
+            long leftMs = timeoutMs == 0 ? 0 : timeoutMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+            if (timeoutMs > 0 && leftMs <= 0) {
+                throw notSentWithin(timeoutMs);
+            }
             onFull.run();
             try {
-                BrokerWait.on(this);
+                BrokerWait.on(this, leftMs);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw JmsExceptions.withCause(
@@ -79,6 +85,13 @@ public final class SendWindow {
         }
         count++;
         bytes += messageBytes;
+    }
+
+    /** The failure of a send that has timed out before its message was complete. */
+    public static JMSException notSentWithin(long timeoutMs) {
+        return new JMSException(
+                "the broker did not respond within " + timeoutMs + " ms (sendTimeoutMs); the message was not sent",
+                "SEND_TIMEOUT");
     }
 
     /** Makes waiting and future sends fail if the window is full. */

@@ -81,6 +81,9 @@ public final class SessionSends {
     /** The latest request that a sender has made with the send lock held. */
     private volatile @Nullable PendingResponse<?> lookup;
 
+    /** Limits each wait of the send that holds the send lock; 0 is unlimited. */
+    private long waitLimitMs;
+
     final SessionRoutes routes = new SessionRoutes();
     private final ConcurrentMap<Integer, PartitionProducer> lanes = new ConcurrentHashMap<>();
     final SendCompletions completions;
@@ -199,13 +202,11 @@ public final class SessionSends {
         try {
             requireNotClosing();
             session.fence().requireDown();
+            boolean awaitable = listener == null && !transacted;
+            boolean synchronous = awaitable && (settings.persistent() || options.sendSync() || chunks != null);
+            waitLimitMs = synchronous ? options.sendTimeoutMs() : 0;
             Route.Target target = targetOf(to, groupId, encoded);
-            boolean waits = listener == null
-                    && !transacted
-                    && (settings.persistent()
-                            || options.sendSync()
-                            || chunks != null
-                            || !routes.isAccepting(to.name, !groupId.isEmpty()));
+            boolean waits = synchronous || (awaitable && !routes.isAccepting(to.name, !groupId.isEmpty()));
             if (waits && Thread.currentThread().isInterrupted()) {
                 throw new JMSException("message not sent: the thread is interrupted", "INTERRUPTED");
             }
@@ -225,7 +226,14 @@ public final class SessionSends {
                     groupId,
                     chunks == null
                             ? 0
-                            : chunks.send(core, window, sessionId, target.partition(), sequence, settings.persistent()),
+                            : chunks.send(
+                                    core,
+                                    window,
+                                    sessionId,
+                                    target.partition(),
+                                    sequence,
+                                    settings.persistent(),
+                                    waitLimitMs),
                     origin,
                     encoded);
             id = setHeaders(ours, message, to, request, lane.identity);
@@ -258,7 +266,7 @@ public final class SessionSends {
         if (!transacted) { // a transaction's confirmations linger until its commit
             window.yieldTo(core.pacing(), persistent);
         }
-        window.acquire(bytes);
+        window.acquire(bytes, waitLimitMs);
         try {
             if (listener == null) { // a listener gets the failure
                 core.status().requireAlive();
@@ -352,7 +360,9 @@ public final class SessionSends {
         PendingResponse<T> response = core.requestNow(question);
         lookup = response;
         requireNotClosing();
-        return response.awaitInterruptibly();
+        return waitLimitMs == 0
+                ? response.awaitInterruptibly()
+                : response.awaitQuietly(waitLimitMs).orElseThrow(() -> SendWindow.notSentWithin(waitLimitMs));
     }
 
     private static MessageIdentity setHeaders(

@@ -20,7 +20,7 @@ class SendCompletionsTest {
     private final List<String> heard = new ArrayList<>();
 
     private SendCompletions.Call send(String name, Runnable action) throws JMSException {
-        window.acquire(1);
+        window.acquire(1, 0);
         CompletionListener listener = new CompletionListener() {
             @Override
             public void onCompletion(Message message) {
