@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Puts a few of a listener's sockets on the {@linkplain Loops#home home loop}, which saves each request two hand-offs between
+ * Puts a few of a listener's sockets on the {@linkplain Loops#home home loop}, which saves each frame a hand-off between
  * threads. Netty spreads the others over all loops, so that many sockets use many processors. On the listener's loop only.
  */
 final class SocketPlacement extends ChannelInboundHandlerAdapter {
-    /** The sockets of one client process, or the peers in a cluster of five nodes. */
+    /** The peers in a cluster of five nodes. */
     static final int MAX_AT_HOME = 4;
 
     private final Loops loops;

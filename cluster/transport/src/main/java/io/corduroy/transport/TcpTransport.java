@@ -24,6 +24,7 @@ public final class TcpTransport<F> {
     private final FrameCodec<F> codec;
     private final LinkOptions options;
     private volatile int tlsTimeoutMs;
+    private volatile boolean acceptsAtHome;
     private final @Nullable ReloadingTls connectingTls;
     private final @Nullable SocketLimit guestSockets;
     private volatile @Nullable GuestProtocol guest;
@@ -56,7 +57,7 @@ public final class TcpTransport<F> {
     /**
      * Listens at one address.
      *
-     * @param loops own the accepted links; see {@link Loops#setHome}
+     * @param loops own the accepted links, round-robin unless {@link #acceptAtHome} was called
      * @param address port 0 takes a free one
      * @param acceptor creates a link's handler just before it opens, on the link's loop
      * @throws IOException if the address cannot be bound, or TLS has no usable identity
@@ -99,7 +100,7 @@ public final class TcpTransport<F> {
                     @Override
                     protected void initChannel(Channel port) {
                         port.pipeline().addLast(limit.gate(refusals));
-                        if (tls == null) { // handshakes and encryption would cost the home loop more than hand-offs do
+                        if (acceptsAtHome) {
                             port.pipeline().addLast(new SocketPlacement(loops, listener.config()));
                         }
                     }
@@ -180,6 +181,11 @@ public final class TcpTransport<F> {
                 options.tls().orElseThrow().verifyHostName() ? "HTTPS" : "");
         tls.engine().setSSLParameters(parameters);
         return tls;
+    }
+
+    /** Makes later listeners keep a few sockets on the {@linkplain Loops#home home loop}. */
+    public void acceptAtHome() {
+        acceptsAtHome = true;
     }
 
     /** Gives the TLS handshakes of later connections more time than {@link LinkOptions#connectTimeoutMs()}. */

@@ -24,9 +24,11 @@ class KeepAliveTest {
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     void theKernelProbesAnAcceptedSocketWithinHalfAMinute(boolean jdkSockets, boolean atHome) throws Exception {
         CompletableFuture<Link<Note>> accepted = new CompletableFuture<>();
+        TcpTransport<Note> transport = new TcpTransport<>(new Note.Codec(1024), LinkOptions.defaults());
+        transport.acceptAtHome();
         try (Loops loops = start(jdkSockets, atHome);
-                TcpListener listener = new TcpTransport<>(new Note.Codec(1024), LinkOptions.defaults())
-                        .listen(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), link -> {
+                TcpListener listener =
+                        transport.listen(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), link -> {
                             accepted.complete(link);
                             return new Recorder((from, note) -> {});
                         });

@@ -24,6 +24,7 @@ class SocketPlacementTest {
     @BeforeEach
     void listen() throws Exception {
         transport = new TcpTransport<>(new Note.Codec(1024), Recorder.PATIENT);
+        transport.acceptAtHome();
         TcpListener listener =
                 transport.listen(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), link -> {
                     Recorder handler = new Recorder();

@@ -101,6 +101,9 @@ final class PeerLinks implements Peers, PeerPort {
                 .withWaterMarks(8 << 20, 64 << 20);
         transport = new TcpTransport<>(new PeerCodec(maxFrameBytes), options);
         transport.raiseTlsTimeout(Controller.FAILURE_TIMEOUT_MS); // a busy node is not a failed one
+        if (secured.tls().isEmpty()) { // encryption is better done beside the partition's loop
+            transport.acceptAtHome();
+        }
         this.secured = secured;
         this.loops = loops;
         own = Objects.requireNonNull(nodes.get(hello.node()));
