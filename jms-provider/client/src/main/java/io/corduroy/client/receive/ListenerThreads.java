@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The daemon threads that call the listeners of one application, identified by its context class loader. They end with
  * the pool's last user, so that neither they nor their thread-locals keep that loader in memory. Thread-safe.
  *
- * <p>A task goes to the thread that became idle last. If none is idle, it waits, and threads are added one after the
+ * <p>A task goes to a thread that became idle recently. If none is idle, it waits, and threads are added one after the
  * other until no task waits. Their number has no limit, because listeners may block until another one has run.
  */
 @SuppressWarnings("JdkObsolete") // an ArrayDeque loses its elements if it cannot grow on a full heap
@@ -25,6 +25,9 @@ final class ListenerThreads {
     /** Further threads pause before their first task, so that a burst of short calls does not start thousands. */
     private static final int PROMPT_THREADS = 32;
 
+    /** Only the threads that became idle last are searched for a task's own, so that the others can end. */
+    private static final int PREFERRED_THREADS = 8;
+
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int MAX_PAUSES = 10;
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(5);
@@ -33,12 +36,13 @@ final class ListenerThreads {
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
     private final @Nullable ClassLoader loader;
+    private final long keepAliveNs;
     private int userCount; // guarded by BY_LOADER
     private volatile boolean unused;
 
     // Guarded by this
     private final Deque<Runnable> waiting = new LinkedList<>();
-    private final Deque<Worker> idle = new LinkedList<>();
+    private final LinkedList<Worker> idle = new LinkedList<>();
     private int threadCount;
     private long takenCount;
     /** Whether a new thread has yet to look for its first task. */
@@ -46,14 +50,15 @@ final class ListenerThreads {
 
     private boolean warned;
 
-    private ListenerThreads(@Nullable ClassLoader loader) {
+    ListenerThreads(@Nullable ClassLoader loader, long keepAliveNs) {
+        this.keepAliveNs = keepAliveNs;
         this.loader = loader;
     }
 
     /** Pair each call with {@link #release}. */
     static ListenerThreads acquire(@Nullable ClassLoader loader) {
         synchronized (BY_LOADER) {
-            ListenerThreads pool = BY_LOADER.computeIfAbsent(loader, ListenerThreads::new);
+            ListenerThreads pool = BY_LOADER.computeIfAbsent(loader, key -> new ListenerThreads(key, KEEP_ALIVE_NS));
             pool.userCount++;
             return pool;
         }
@@ -77,7 +82,7 @@ final class ListenerThreads {
     void execute(Runnable task) {
         Worker worker;
         synchronized (this) {
-            worker = idle.pollLast();
+            worker = takeIdle(task);
             if (worker == null) {
                 grow();
                 waiting.add(task);
@@ -86,6 +91,19 @@ final class ListenerThreads {
             worker.assigned = task;
         }
         LockSupport.unpark(worker.thread);
+    }
+
+    /**
+     * Prefers the thread that ran the task last. The operating system wakes a thread sooner if it has used little CPU,
+     * so short completion callbacks would otherwise be delayed for what another session's listener has used.
+     */
+    private @Nullable Worker takeIdle(Runnable task) {
+        for (int i = idle.size() - 1; i >= Math.max(0, idle.size() - PREFERRED_THREADS); i--) {
+            if (idle.get(i).lastTaskHash == System.identityHashCode(task)) {
+                return idle.remove(i);
+            }
+        }
+        return idle.pollLast();
     }
 
     private void grow() {
@@ -135,6 +153,8 @@ final class ListenerThreads {
     private final class Worker {
         private final Thread thread;
         private volatile @Nullable Runnable assigned;
+        /** A reference would keep a closed session in memory. */
+        private int lastTaskHash;
 
         Worker(boolean pauses) {
             thread = newThread(() -> work(pauses));
@@ -165,6 +185,7 @@ final class ListenerThreads {
                 return false;
             }
             Thread.interrupted();
+            lastTaskHash = System.identityHashCode(task);
             task.run();
             if (thread.getContextClassLoader() != loader) {
                 thread.setContextClassLoader(loader);
@@ -194,8 +215,8 @@ final class ListenerThreads {
         }
 
         private @Nullable Runnable awaitAssigned() {
-            long endNs = System.nanoTime() + KEEP_ALIVE_NS;
-            for (long leftNs = KEEP_ALIVE_NS;
+            long endNs = System.nanoTime() + keepAliveNs;
+            for (long leftNs = keepAliveNs;
                     assigned == null && !unused && leftNs > 0;
                     leftNs = endNs - System.nanoTime()) {
                 Thread.interrupted();
