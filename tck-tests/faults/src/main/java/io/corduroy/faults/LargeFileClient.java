@@ -15,18 +15,17 @@ import java.nio.file.Path;
 
 /**
  * An application that sends a file as one message, or receives one into a file: {@code send|receive URL QUEUE FILE}. It says
- * {@code connected} when it begins, {@code read N/8} as it reads, and {@code done MILLISECONDS} at the end.
+ * {@code connected} when it begins, and {@code done MILLISECONDS} at the end. With a number of bytes as a fifth argument, a
+ * sender says {@code paused} when it has read them, and waits for a line on standard input.
  */
 public final class LargeFileClient {
-
-    private static final int PARTS = 8;
 
     private LargeFileClient() {}
 
     /**
      * Runs in a process of its own.
      *
-     * @param args what to do, URL, queue, file
+     * @param args what to do, URL, queue, file, and optionally the bytes before a pause
      * @throws Exception if it could not be done
      */
     public static void main(String[] args) throws Exception {
@@ -37,7 +36,7 @@ public final class LargeFileClient {
             long startNs = System.nanoTime();
             Path file = Path.of(args[3]);
             if (args[0].equals("send")) {
-                send(session, args[2], file);
+                send(session, args[2], file, args.length > 4 ? Long.parseLong(args[4]) : Long.MAX_VALUE);
             } else {
                 receive(session, args[2], file);
             }
@@ -45,8 +44,9 @@ public final class LargeFileClient {
         }
     }
 
-    private static void send(Session session, String queue, Path file) throws JMSException, IOException {
-        try (InputStream in = new Progress(new BufferedInputStream(Files.newInputStream(file)), Files.size(file))) {
+    private static void send(Session session, String queue, Path file, long bytesUntilPause)
+            throws JMSException, IOException {
+        try (InputStream in = new Pausing(new BufferedInputStream(Files.newInputStream(file)), bytesUntilPause)) {
             BytesMessage message = session.createBytesMessage();
             message.setObjectProperty("JMS_CORDUROY_InputStream", in);
             session.createProducer(session.createQueue(queue)).send(message);
@@ -63,24 +63,26 @@ public final class LargeFileClient {
         message.acknowledge();
     }
 
-    /** Says how far it has been read. */
-    private static final class Progress extends FilterInputStream {
-        private final long total;
-        private long read;
+    /** Pauses once, after a number of bytes, until standard input has a line. */
+    private static final class Pausing extends FilterInputStream {
+        private long bytesUntilPause;
 
-        Progress(InputStream in, long total) {
+        Pausing(InputStream in, long bytesUntilPause) {
             super(in);
-            this.total = total;
+            this.bytesUntilPause = bytesUntilPause;
         }
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
-            int count = super.read(into, offset, length);
-            long before = read * PARTS / total;
-            read += Math.max(0, count);
-            if (read * PARTS / total > before) {
-                System.out.println("read " + read * PARTS / total + "/" + PARTS);
+            if (bytesUntilPause <= 0) {
+                bytesUntilPause = Long.MAX_VALUE;
+                System.out.println("paused");
+                if (System.in.read() < 0) {
+                    throw new IOException("standard input ended during the pause");
+                }
             }
+            int count = super.read(into, offset, length);
+            bytesUntilPause -= Math.max(0, count);
             return count;
         }
     }

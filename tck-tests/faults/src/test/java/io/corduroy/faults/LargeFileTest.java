@@ -3,6 +3,7 @@ package io.corduroy.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.faults.interleavings.CuttingProxy;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.harness.Delay;
 import jakarta.jms.BytesMessage;
@@ -14,6 +15,7 @@ import jakarta.jms.Session;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -112,6 +114,19 @@ class LargeFileTest {
         return new ClientProcess(temporary, what, broker.url(), QUEUE, with.toString());
     }
 
+    private ClientProcess senderPausingAfter(long bytes) throws IOException {
+        return new ClientProcess(temporary, "send", broker.url(), QUEUE, file.toString(), Long.toString(bytes));
+    }
+
+    /** A body is downloaded inside {@code receive()}, so only its link can stop a receiver in the middle. */
+    private CuttingProxy linkHoldingAfter(long bytes) throws IOException {
+        return new CuttingProxy(URI.create(broker.url()).getPort(), bytes);
+    }
+
+    private ClientProcess receiverOver(CuttingProxy link, Path copy) throws IOException {
+        return new ClientProcess(temporary, "receive", "corduroy://127.0.0.1:" + link.port(), QUEUE, copy.toString());
+    }
+
     private void report(String what, String done, ClientProcess client) {
         long ms = Math.max(1, Long.parseLong(done.substring("done ".length())));
         System.out.printf(
@@ -127,20 +142,24 @@ class LargeFileTest {
     @Test
     void goesFromFileToFileWhileTheServerAndTheReceiverAreKilled() throws Exception {
         Path copy = directory.resolve("copy");
-        try (ClientProcess sender = client("send", file)) {
-            sender.await("read 4/8", TIMEOUT_MS);
+        try (ClientProcess sender = senderPausingAfter(SIZE / 2)) {
+            sender.await("paused", TIMEOUT_MS);
             broker.kill();
+            sender.tell("continue");
             broker.start();
             String done = sender.await("done", TIMEOUT_MS);
             report("sent, the server killed in the middle:", done, sender);
         }
-        try (ClientProcess receiver = client("receive", copy)) {
+        try (CuttingProxy link = linkHoldingAfter(SIZE / 2);
+                ClientProcess receiver = receiverOver(link, copy)) {
             receiver.awaitSpilled(SIZE / 4, TIMEOUT_MS);
             receiver.kill();
         }
-        try (ClientProcess receiver = client("receive", copy)) {
+        try (CuttingProxy link = linkHoldingAfter(SIZE * 3 / 4);
+                ClientProcess receiver = receiverOver(link, copy)) {
             receiver.awaitSpilled(SIZE / 2, TIMEOUT_MS);
             broker.kill();
+            link.release();
             broker.start();
             String done = receiver.await("done", TIMEOUT_MS);
             report("received, the server killed in the middle:", done, receiver);
@@ -168,8 +187,8 @@ class LargeFileTest {
 
     @Test
     void ofASenderThatIsKilledNeitherAMessageNorItsBytesStay() throws Exception {
-        try (ClientProcess sender = client("send", file)) {
-            sender.await("read 6/8", TIMEOUT_MS);
+        try (ClientProcess sender = senderPausingAfter(SIZE * 3 / 4)) {
+            sender.await("paused", TIMEOUT_MS);
             sender.kill();
         }
 

@@ -8,22 +8,37 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Stands between applications and a server, and cuts what goes through it when told to. */
-final class CuttingProxy implements AutoCloseable {
+public final class CuttingProxy implements AutoCloseable {
 
     private final ServerSocket listening;
     private final int serverPort;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final AtomicLong bytesUntilHold;
+    private final CountDownLatch released = new CountDownLatch(1);
 
     CuttingProxy(int serverPort) throws IOException {
+        this(serverPort, Long.MAX_VALUE);
+    }
+
+    /** Passes at most this many bytes, counted over all links and both directions, until {@link #release}. */
+    public CuttingProxy(int serverPort, long bytesUntilHold) throws IOException {
+        this.bytesUntilHold = new AtomicLong(bytesUntilHold);
         this.serverPort = serverPort;
         this.listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         start(this::accept, "proxy");
     }
 
-    int port() {
+    public int port() {
         return listening.getLocalPort();
+    }
+
+    /** Passes the held bytes, and all later ones. */
+    public void release() {
+        released.countDown();
     }
 
     /** Resets all links, so that neither side knows what has arrived. */
@@ -85,9 +100,12 @@ final class CuttingProxy implements AutoCloseable {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
+                if (bytesUntilHold.addAndGet(-count) < 0) {
+                    released.await();
+                }
                 out.write(bytes, 0, count);
             }
-        } catch (IOException e) {
+        } catch (IOException | InterruptedException e) {
             // cut, or one of both has gone
         } finally {
             end(from);
@@ -109,5 +127,6 @@ final class CuttingProxy implements AutoCloseable {
     public void close() throws IOException {
         listening.close();
         cut();
+        release();
     }
 }
