@@ -177,7 +177,8 @@ final class DestinationVerbs {
         } else if (sameCount || isCountForShare(call, destination, changes)) {
             fence.cancelChanges(destination);
             journal.append(journal.write.destinationAltered(destination.id(), forLevel(changes)));
-            if ("false".equals(changes.get(DestinationSetting.PAUSED.key()))) {
+            if ("false".equals(changes.get(DestinationSetting.PAUSED.key()))
+                    || changes.containsKey(DestinationSetting.EXCLUSIVE.key())) {
                 journal.whenApplied(() -> destination
                         .subscriptions()
                         .forEach(each -> dispatcher.of(each).signal()));

@@ -150,8 +150,15 @@ public final class Consumer implements Holder {
         return consumer == this || (closed && session.isFollowedBy(consumer));
     }
 
+    /** The mode that it was opened with, unless the destination's setting makes all consumers exclusive. */
     public Mode mode() {
-        return mode;
+        boolean bySetting = delivery != null
+                && delivery.subscription().destination().settings().exclusive();
+        return bySetting ? Mode.EXCLUSIVE : mode;
+    }
+
+    boolean asksToBeExclusive() {
+        return mode == Mode.EXCLUSIVE;
     }
 
     public ConsumerLink link() {

@@ -183,16 +183,21 @@ public final class Consumers {
         turn = freeTurn;
     }
 
-    /** The active exclusive consumer: the first one opened. */
+    /** The active exclusive consumer: the first that has asked to be, or on an exclusive destination the first of all. */
     @Nullable
     Consumer exclusive() {
+        Consumer first = null;
         for (int i = 0; i < all.size(); i++) {
             Consumer each = all.get(i);
-            if (each.mode() == Mode.EXCLUSIVE && !each.isClosed()) {
+            if (each.isClosed()) {
+                continue;
+            }
+            if (each.asksToBeExclusive()) {
                 return each;
             }
+            first = first == null ? each : first;
         }
-        return null;
+        return first != null && first.mode() == Mode.EXCLUSIVE ? first : null;
     }
 
     /** Completes the drain requests of consumers without messages or credit. */

@@ -6,7 +6,6 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.WireFeature;
-import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -71,9 +70,6 @@ public final class SubscriptionDelivery
 
         consumers.add(consumer, before);
         redeliveries.onOpened(consumer);
-        if (consumer.mode() == Mode.EXCLUSIVE) {
-            holdings.countAll();
-        }
         signal();
     }
 
@@ -574,6 +570,9 @@ public final class SubscriptionDelivery
             return;
         }
         Consumer exclusive = consumers.exclusive();
+        if (exclusive != null) {
+            holdings.countAll();
+        }
         for (Consumer each : consumers.all()) {
             each.exhausted = awaitsOutcome()
                     || standsBy(each, exclusive)
