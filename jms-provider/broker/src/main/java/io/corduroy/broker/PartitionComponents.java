@@ -160,7 +160,7 @@ final class PartitionComponents {
         Quotas quotas = new Quotas(placement, state, journal, depths);
         sends = new Sends(context, deletions, placement, quotas, transactions, clients, limits.memory);
         SelectorSweep selectors = new SelectorSweep(state, journal, port, dispatcher);
-        virtualTopics = new VirtualTopics(state, journal, outboxes, depths, selectors::sweptBelow);
+        virtualTopics = new VirtualTopics(state, journal, outboxes, depths, quotas, selectors::sweptBelow);
         Expiry expiry = new Expiry(state, journal, dispatcher, removals, selectors);
         port.use(expiry);
         deliveries = new Deliveries(state, journal, dispatcher, transactions, redelivery, clients);

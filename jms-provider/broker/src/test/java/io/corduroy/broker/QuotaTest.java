@@ -3,6 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.broker.port.Forwarder;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
@@ -10,8 +11,11 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.routing.VirtualQueue;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a destination is told about how much may wait there, and how durably. */
@@ -103,6 +107,34 @@ class QuotaTest {
         assertThat(takeRejections())
                 .hasSizeBetween(10, 12)
                 .allSatisfy(each -> assertThat(each.text()).contains("max-bytes"));
+    }
+
+    @Test
+    void aQueueThatATopicFeedsDropsWhatIsBeyondMaxBytes() {
+        partition.forwarder = Optional.of((Forwarder) Proxy.newProxyInstance( // nothing leaves this partition
+                getClass().getClassLoader(), new Class<?>[] {Forwarder.class}, (proxy, method, arguments) -> null));
+        String name = "Consumer.A.VirtualTopic.T";
+        int topic = client.open(new DestinationName(DestinationName.Kind.TOPIC, "VirtualTopic.T"));
+        client.done(
+                client.admin("queue.create", Map.of("name", name, "max-bytes", "10KiB", "overflow", "drop-oldest")));
+        client.done(client.admin(
+                "subscription.create",
+                Map.of(
+                        "topic",
+                        "VirtualTopic.T",
+                        "subscription",
+                        name,
+                        "shared",
+                        "true",
+                        "client-id",
+                        VirtualQueue.CLIENT_ID)));
+
+        for (int i = 0; i < 20; i++) {
+            client.send(producer, topic, "x".repeat(1_000));
+        }
+        partition.advance(2_000);
+
+        assertThat(partition.depth(queue(name))).isBetween(8L, 10L);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.OverflowPolicy;
 import io.corduroy.protocol.SubscriptionLimits.Limit;
@@ -180,6 +181,28 @@ public final class Quotas {
         if (!isCounted(destination)) {
             return;
         }
+        Use use = learn(destination, count, bytes);
+        if (inTransaction) {
+            return;
+        }
+        use.underWay += count;
+        if (log == LogKind.DURABLE) {
+            journal.onceApplied(() -> use.underWay -= count);
+        } else {
+            journal.onceTransientApplied(() -> use.underWay -= count);
+        }
+    }
+
+    /** A bound queue on its topic's partition gets no sends, so it takes the size of its messages from the topic. */
+    void onFed(Destination topic, DestinationName name, int count) {
+        Use source = uses.get(topic.id());
+        Destination queue = state.destination(name);
+        if (source != null && queue != null && queue.settings().maxBytes() > 0) {
+            learn(queue, count, (int) source.averageBytes);
+        }
+    }
+
+    private Use learn(Destination destination, int count, int bytes) {
         Use use = uses.get(destination.id());
         if (use == null) {
             DeletedDestinations.dropFrom(uses, state);
@@ -189,15 +212,6 @@ public final class Quotas {
         for (int i = 0; i < count; i++) {
             use.learn(bytes);
         }
-        if (inTransaction) {
-            return;
-        }
-        use.underWay += count;
-        Use counted = use;
-        if (log == LogKind.DURABLE) {
-            journal.onceApplied(() -> counted.underWay -= count);
-        } else {
-            journal.onceTransientApplied(() -> counted.underWay -= count);
-        }
+        return use;
     }
 }

@@ -29,6 +29,7 @@ public final class VirtualTopics {
     private final Journal journal;
     private final Outboxes outboxes;
     private final BoundQueueDepths depths;
+    private final Quotas quotas;
     private final Set<Destination> due = new LinkedHashSet<>();
     private final ToLongBiFunction<Subscription, Integer> filteredBelow;
     /** Topics with messages that a binding's selector has yet to see. */
@@ -42,9 +43,11 @@ public final class VirtualTopics {
             Journal journal,
             Outboxes outboxes,
             BoundQueueDepths depths,
+            Quotas quotas,
             ToLongBiFunction<Subscription, Integer> filteredBelow) {
         this.filteredBelow = filteredBelow;
         this.depths = depths;
+        this.quotas = quotas;
         this.state = state;
         this.journal = journal;
         this.outboxes = outboxes;
@@ -113,6 +116,7 @@ public final class VirtualTopics {
                     ? outboxes.openForRelay(binding.destination())
                     : outboxes.localQueueFor(binding.destination(), queue);
             outboxes.move(MoveReason.COMMAND, binding, durable.build(), volatiles.build(), local);
+            quotas.onFed(binding.destination(), local, count);
             journal.requestFlush();
             if (queue != null && local.isOutbox()) {
                 depths.watch(queue);
