@@ -31,13 +31,22 @@ final class TransactionalClient {
 
     /** The two partitions, and the messages between them. */
     static final class Logs {
-        final TestPartition coordinator = partition(1);
-        final TestPartition data = partition(2);
+        final TestPartition coordinator;
+        final TestPartition data;
         final ArrayDeque<PartitionMessage> inTransit = new ArrayDeque<>();
         private long connections;
 
-        private TestPartition partition(int number) {
-            TestPartition partition = new TestPartition(number, BrokerConfig.defaults(), TestPartition.SMALL, number);
+        Logs() {
+            this(BrokerConfig.defaults());
+        }
+
+        Logs(BrokerConfig config) {
+            coordinator = partition(1, config);
+            data = partition(2, config);
+        }
+
+        private TestPartition partition(int number, BrokerConfig config) {
+            TestPartition partition = new TestPartition(number, config, TestPartition.SMALL, number);
             partition.partitionCount = 2;
             partition.neighbours = (to, message) -> inTransit.add(message);
             return partition;

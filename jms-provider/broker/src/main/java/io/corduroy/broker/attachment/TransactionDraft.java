@@ -27,6 +27,8 @@ public final class TransactionDraft {
     public final List<HeldBefore> acknowledged = new ArrayList<>();
     /** The holder of its acknowledged messages. */
     public final UndecidedSession holder;
+    /** It may have work on a destination that requires fsync, so its prepare and commit require it too. */
+    public boolean needsFsync;
     /** Its counts are verified, and it accepts no more work. */
     public boolean prepared;
     /** The coordinator's partition, or 0 if it is decided here. */
@@ -58,6 +60,7 @@ public final class TransactionDraft {
     /** Creates the draft of a transaction that an earlier epoch left open. */
     public static TransactionDraft of(Transaction open) {
         TransactionDraft draft = new TransactionDraft(open.id(), open.name());
+        draft.needsFsync = true;
         draft.sends = open.sendCount();
         draft.acknowledgments = open.acknowledgmentCount();
         Prepared prepared = open.prepared();

@@ -287,6 +287,7 @@ public final class Deliveries {
                     durable,
                     part -> journal.write.acknowledged(subscription.id(), draft.id, part),
                     subscription.destination());
+            draft.needsFsync |= journal.fsyncs(subscription.destination());
         }
         consumer.settleFormer(held);
         draft.holder.onAcknowledged(consumer);

@@ -161,8 +161,12 @@ public final class Journal {
 
     /** Appends a record that may linger until the next flush; see {@link LingerPolicy}. */
     public void appendLingering(ByteBuffer record) {
+        appendLingering(record, config.durability());
+    }
+
+    private void appendLingering(ByteBuffer record, Durability durability) {
         beforeAppend(record);
-        overflow.append(wallClockMs, record, config.durability());
+        overflow.append(wallClockMs, record, durability);
         appendedRecords++;
         linger.begin(nowMs);
     }
@@ -175,10 +179,18 @@ public final class Journal {
 
     /** Appends a record with the destination's durability; it may linger. */
     public void appendLingering(ByteBuffer record, Destination destination) {
-        beforeAppend(record);
-        overflow.append(wallClockMs, record, durabilityOf(destination));
-        appendedRecords++;
-        linger.begin(nowMs);
+        appendLingering(record, durabilityOf(destination));
+    }
+
+    /** Appends a step of a transaction and requests a flush. Without {@code fsync} it has the node's durability. */
+    public void appendDecision(ByteBuffer record, boolean fsync) {
+        appendLingering(record, fsync ? Durability.FORCED : config.durability());
+        linger.requestFlush();
+    }
+
+    /** Whether the destination's records are fsynced before they are confirmed. */
+    public boolean fsyncs(Destination destination) {
+        return durabilityOf(destination) == Durability.FORCED;
     }
 
     /** Appends the record for some ranges, or several records in their order if one cannot hold them all. */

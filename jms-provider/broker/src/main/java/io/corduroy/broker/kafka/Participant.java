@@ -78,7 +78,11 @@ final class Participant {
         } else if (last < step.number()
                 && !journal.isReserveLow()
                 && limits.admitToKafkaTransaction(JoinedProducers.PRODUCER_BYTES, true) == null) {
-            append(producerId, KafkaRecords.joined(producerId, step.epoch(), step.number(), coordinator), confirm);
+            append(
+                    producerId,
+                    KafkaRecords.joined(producerId, step.epoch(), step.number(), coordinator),
+                    false,
+                    confirm);
         }
     }
 
@@ -100,7 +104,8 @@ final class Participant {
         } else if (open != null && open.epoch() == step.epoch()) {
             connections.onAborted(producerId, journal.nowMs());
         }
-        append(producerId, KafkaRecords.ended(producerId, step.epoch(), step.number(), commit), confirm);
+        // Streams require fsync by default, whatever the node's durability.
+        append(producerId, KafkaRecords.ended(producerId, step.epoch(), step.number(), commit), commit, confirm);
     }
 
     /** Returns the response, which the caller holds until everything appended is applied. */
@@ -137,11 +142,12 @@ final class Participant {
                 distinct -> append(
                         caller.producerId(),
                         KafkaRecords.offsets(caller.producerId(), commit.group(), distinct),
+                        false,
                         () -> {})));
     }
 
-    private void append(long producerId, ByteBuffer record, Runnable then) {
-        journal.append(record);
+    private void append(long producerId, ByteBuffer record, boolean fsync, Runnable then) {
+        journal.appendDecision(record, fsync);
         busy.add(producerId);
         journal.onceApplied(() -> {
             busy.remove(producerId);

@@ -390,6 +390,7 @@ public final class Sends {
         }
         if (draft != null) {
             draft.sends++;
+            draft.needsFsync |= log == LogKind.DURABLE && journal.fsyncs(destination);
         }
         large.onAccepted(progress, send);
         quotas.onAppended(destination, bytes, log, draft != null);

@@ -307,7 +307,7 @@ public final class Transactions {
     }
 
     private void commit(TransactionDraft draft) {
-        journal.append(journal.write.transactionCommitted(draft.id));
+        journal.appendDecision(journal.write.transactionCommitted(draft.id), draft.needsFsync);
         onCommitting(draft);
     }
 
@@ -387,7 +387,9 @@ public final class Transactions {
 
     private void prepare(TransactionDraft draft, int decidedBy, List<Integer> others) {
         boolean here = decidedBy == partition;
-        journal.append(journal.write.transactionPrepared(draft.id, here ? 0 : decidedBy, here ? others : List.of()));
+        journal.appendDecision(
+                journal.write.transactionPrepared(draft.id, here ? 0 : decidedBy, here ? others : List.of()),
+                draft.needsFsync);
         draft.prepared = true;
         if (!here) {
             draft.coordinator = decidedBy;

@@ -173,7 +173,7 @@ public final class XABranches {
     }
 
     private void commitAtOnce(AttachedClient.SessionSide session, TransactionDraft draft, BranchId branch) {
-        journal.append(journal.write.branchDecided(BranchState.COMMITTED, draft.id, branch));
+        journal.appendDecision(journal.write.branchDecided(BranchState.COMMITTED, draft.id, branch), draft.needsFsync);
         onDeciding(branch, BranchState.COMMITTED);
         transactions.onCommitting(draft);
         Transactions.decided(session, draft);
@@ -182,10 +182,12 @@ public final class XABranches {
     private void prepare(
             AttachedClient.SessionSide session, TransactionDraft draft, PrepareBranch command, List<Integer> others) {
         BranchId branch = command.branch();
-        journal.append(
+        draft.needsFsync |= !others.isEmpty(); // their parts are recovered through this record
+        journal.appendDecision(
                 command.partial() && Feature.PARTLY_PREPARED_BRANCHES.isAt(journal.level())
                         ? journal.write.branchPartlyPrepared(draft.id, journal.wallClockMs(), others, branch)
-                        : journal.write.branchPrepared(draft.id, journal.wallClockMs(), others, branch));
+                        : journal.write.branchPrepared(draft.id, journal.wallClockMs(), others, branch),
+                draft.needsFsync);
         draft.prepared = true;
         draft.branch = branch;
         draft.others = List.copyOf(others);
@@ -234,7 +236,9 @@ public final class XABranches {
             if (byOperator) {
                 LOG.warn("heuristic decision by an operator: partition={} branch={} {}", partition, branch, outcome);
             }
-            journal.append(journal.write.branchDecided(outcome, 0, branch));
+            journal.appendDecision(
+                    journal.write.branchDecided(outcome, 0, branch),
+                    parts.stream().anyMatch(part -> part.draft.needsFsync));
             onDeciding(branch, outcome);
             parts.forEach(part -> end(work, part, commit));
         }
