@@ -359,6 +359,11 @@ public class CorduroyConnectionFactory extends CorduroyMigrationSetters
         setOption("password", password);
     }
 
+    /** Returns the source of OAuth access tokens that {@link #setTokenProvider} has set; null if there is none. */
+    public @Nullable CorduroyTokenProvider getTokenProvider() {
+        return tokenProvider;
+    }
+
     /**
      * Sets the source of OAuth access tokens for connections that are created without a password; null removes it. The
      * factory is then serializable only if the provider is, and has no JNDI reference. The option {@code

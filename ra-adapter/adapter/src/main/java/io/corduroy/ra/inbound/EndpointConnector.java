@@ -105,6 +105,9 @@ final class EndpointConnector {
                     .map(UrlOption::name)
                     .filter(name -> plain.hasOption(name) && !IDENTITY.contains(name))
                     .forEach(name -> factory.setOption(name, plain.getOption(name)));
+            if (own.user() == null && factory.getOption("password").isEmpty()) {
+                factory.setTokenProvider(plain.getTokenProvider());
+            }
         }
         return factory;
     }

@@ -56,7 +56,12 @@ final class PeerOptions {
                 .ifPresent(ms -> result.add(
                         OPENMQ_INTERVAL,
                         () -> Map.of(
-                                "redeliveryDelayMs", ms, "redeliveryBlocking", Boolean.toString(maxSessions == 1))));
+                                "redeliveryDelayMs",
+                                ms,
+                                "redeliveryBackoff",
+                                "1",
+                                "redeliveryBlocking",
+                                Boolean.toString(maxSessions == 1))));
         return result.options;
     }
 

@@ -3,6 +3,7 @@ package io.corduroy.ra.inbound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.client.CorduroyTokenProvider;
 import io.corduroy.ra.BrokerAccess;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,22 @@ class LookedUpFactoryTest {
         assertThat(factory.getOption("password")).isEqualTo("wonder");
         assertThat(factory.getOption("heartbeatMs")).isEqualTo("700");
         assertThat(factory.getPrefetch()).isEqualTo(5);
+    }
+
+    @Test
+    void takesTheTokenProviderUnlessTheBeanHasItsOwnLoginOrBroker() {
+        CorduroyTokenProvider tokens = () -> "token";
+        plain.setPassword(null);
+        plain.setTokenProvider(tokens);
+
+        assertThat(EndpointConnector.factoryLike(plain, BrokerAccess.UNSAID).getTokenProvider())
+                .isSameAs(tokens);
+        assertThat(new BrokerAccess[] {
+                    new BrokerAccess("corduroy://other", null, null, null),
+                    new BrokerAccess(null, "bob", null, null),
+                    new BrokerAccess(null, null, "secret", null)
+                })
+                .allMatch(own -> EndpointConnector.factoryLike(plain, own).getTokenProvider() == null);
     }
 
     @Test
