@@ -15,9 +15,10 @@ public final class ListRows {
     /** The result of a request; the rows of other verbs are returned as they are. */
     public static List<Map<String, String>> merge(AdminRequest request, List<Map<String, String>> rows) {
         return switch (request.verb()) {
-            case QUEUE_LIST, TOPIC_LIST -> ShareRows.mergeByName(rows);
-            case SUBSCRIPTION_LIST -> ShareRows.mergeSubscriptions(rows);
-            case TOPIC_BINDINGS -> ShareRows.mergeBy(rows, AdminColumn.TOPIC, AdminColumn.QUEUE);
+            case QUEUE_LIST, TOPIC_LIST -> limited(request, ShareRows.mergeByName(rows));
+            case SUBSCRIPTION_LIST -> limited(request, ShareRows.mergeSubscriptions(rows));
+            case TOPIC_BINDINGS -> limited(request, ShareRows.mergeBy(rows, AdminColumn.TOPIC, AdminColumn.QUEUE));
+            case TRANSACTION_LIST -> limited(request, rows);
             case CONNECTION_LIST -> ConnectionRows.merge(request, rows);
             case PRODUCER_LIST -> TrafficRows.mergeProducers(request, rows);
             case CONNECTION_RATES -> TrafficRows.mergeUsers(request, rows);
@@ -28,6 +29,18 @@ public final class ListRows {
                         .toList();
             default -> rows;
         };
+    }
+
+    /** Each partition has sorted and limited only its own rows. */
+    private static List<Map<String, String>> limited(AdminRequest request, List<Map<String, String>> rows) {
+        long limit = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
+        String first = request.verb().columns().get(0);
+        return rows.size() <= limit
+                ? rows
+                : rows.stream()
+                        .sorted(Comparator.comparing(row -> row.getOrDefault(first, "")))
+                        .limit(limit)
+                        .toList();
     }
 
     /** Of the candidates for a deletion by idle time, those that are idle on all their partitions. */
