@@ -15,6 +15,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The embedded nodes that applications open by URL: one per data directory or in-memory name, reference-counted. If the
@@ -24,6 +26,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * configuration file. Environment variables are ignored, because they belong to the application.
  */
 public final class SharedNodes implements EmbeddedNodes {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SharedNodes.class);
 
     private static final String NAME = "name";
     private static final String CONFIG = "config";
@@ -41,11 +45,13 @@ public final class SharedNodes implements EmbeddedNodes {
 
     /** As {@link #open}; a restartable node must not be running yet, because its clients have to know that it is. */
     static NodeShare share(String directory, Map<String, String> options, boolean restartable) throws IOException {
-        NodeConfig config = config(directory, options);
+        NodeConfig given = config(options);
+        NodeConfig config = withDirectory(given, directory);
         String key = key(config, options.getOrDefault(NAME, ""));
         synchronized (NODES) {
             SharedNode shared = NODES.get(key);
             if (shared == null) {
+                warnOfIgnored(given, config);
                 shared = new SharedNode(config, restartable);
                 NODES.put(key, shared);
             } else if (restartable) {
@@ -56,7 +62,7 @@ public final class SharedNodes implements EmbeddedNodes {
         }
     }
 
-    private static NodeConfig config(String directory, Map<String, String> options) {
+    private static NodeConfig config(Map<String, String> options) {
         try {
             NodeConfig config =
                     options.containsKey(CONFIG) ? NodeConfig.read(Path.of(options.get(CONFIG))) : NodeConfig.defaults();
@@ -65,6 +71,27 @@ public final class SharedNodes implements EmbeddedNodes {
                     config = config.with(settingOf(option.getKey()), option.getValue(), "option of the URL");
                 }
             }
+            return config;
+        } catch (ConfigException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static void warnOfIgnored(NodeConfig given, NodeConfig used) {
+        Optional<Path> directory = used.dataDirectory().map(Path::toAbsolutePath);
+        if (given.dataDirectory().isPresent()
+                && !given.dataDirectory().map(Path::toAbsolutePath).equals(directory)) {
+            LOG.warn(
+                    "the embedded broker ignores node.data and keeps its messages in {}; name its directory as in corduroy:embedded:DIR",
+                    directory.map(Path::toString).orElse("memory"));
+        }
+        if (!given.get(Settings.LISTEN_ADDRESS).equals(Settings.LISTEN_ADDRESS.defaultValue())) {
+            LOG.warn("the embedded broker ignores listen.address; Corduroy clients in other processes need a server");
+        }
+    }
+
+    private static NodeConfig withDirectory(NodeConfig config, String directory) {
+        try {
             return config.with(Settings.NODE_DATA.key(), directory, "directory of the URL");
         } catch (ConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
