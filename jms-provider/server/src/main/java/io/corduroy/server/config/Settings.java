@@ -89,7 +89,7 @@ public final class Settings {
             "node.shutdown-timeout",
             ValueType.durationMs("1s", "10m"),
             30_000L,
-            "Time limit for a clean shutdown. After it the process exits immediately; confirmed messages are not lost.");
+            "Time limit for flushing the logs in a clean shutdown. After it the shutdown continues; confirmed messages are not lost.");
 
     public static final Setting<Long> NODE_STALL_TIMEOUT = Setting.of(
             "node.stall-timeout",
