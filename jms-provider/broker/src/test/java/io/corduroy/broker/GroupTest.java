@@ -267,6 +267,31 @@ class GroupTest {
     }
 
     @Test
+    void anExclusiveConsumerWithMessagesKeepsItsRoleIfTheStandbyReturnsFirstAfterACrash() {
+        consumeExclusively(client, 1, 1, List.of());
+        consumeExclusively(other, 1, 10, List.of());
+        client.send(producer, queue, "1", "2", "3");
+        List<ServerFrame.Deliver> held = client.takeDeliveries();
+
+        partition.crash();
+        other.attach();
+        consumeExclusively(other, 1, 10, List.of());
+        other.resumed();
+        client.attach();
+        consumeExclusively(client, 1, 1, held);
+        client.resumed();
+
+        List<ServerFrame.Deliver> next = client.takeDeliveries();
+        assertThat(next).extracting(TestClient::textOf).containsExactly("2");
+        client.acknowledge(1, held);
+        client.acknowledge(1, next);
+        partition.settle();
+        client.credit(1, 1);
+        assertThat(client.takeTexts()).containsExactly("3");
+        assertThat(other.takeTexts()).isEmpty();
+    }
+
+    @Test
     void aConsumerThatStandsByIsToldThatThereIsNothingForIt() {
         consumeExclusively(client, 1, 1, List.of());
         consumeExclusively(other, 1, 10, List.of());

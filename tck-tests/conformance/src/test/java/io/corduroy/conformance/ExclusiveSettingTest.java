@@ -9,7 +9,6 @@ import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
-import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
@@ -68,21 +67,19 @@ class ExclusiveSettingTest {
     }
 
     @Test
-    void whenItIsTurnedOnNoMessageOvertakesThoseThatAnotherConsumerHolds() throws JMSException {
+    void whenItIsTurnedOnTheConsumerThatHoldsMessagesContinues() throws JMSException {
         broker.factory.setOption("prefetch", "0");
         MessageConsumer first = consume(orders);
         MessageConsumer second =
                 broker.connect().createSession(Session.CLIENT_ACKNOWLEDGE).createConsumer(orders);
         send(session, orders, "held");
-        Message held = second.receive();
+        assertThat(text(second.receive())).isEqualTo("held");
 
         set(AdminVerb.QUEUE_ALTER, true);
         send(session, orders, "next");
 
         assertThat(first.receiveNoWait()).isNull();
-        held.acknowledge();
-        assertThat(second.receiveNoWait()).isNull();
-        assertThat(text(first.receive())).isEqualTo("next");
+        assertThat(text(second.receive())).isEqualTo("next");
     }
 
     @Test

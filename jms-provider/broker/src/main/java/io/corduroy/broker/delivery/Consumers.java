@@ -200,6 +200,30 @@ public final class Consumers {
         return first != null && first.mode() == Mode.EXCLUSIVE ? first : null;
     }
 
+    /**
+     * Like {@link #exclusive}, but a standby that holds all unsettled messages becomes the first. After a crash the order
+     * is that of reconnecting, and an application that acknowledges in batches would wait for the rest of its batch.
+     */
+    @Nullable
+    Consumer electExclusive(Holdings holdings) {
+        Consumer first = exclusive();
+        if (first == null) {
+            return null;
+        }
+        holdings.countAll();
+        if (holdings.isFreeFor(first)) {
+            return first;
+        }
+        for (int i = 0; i < all.size(); i++) {
+            Consumer each = all.get(i);
+            if (!each.isClosed() && each.asksToBeExclusive() == first.asksToBeExclusive() && holdings.isFreeFor(each)) {
+                all.add(0, all.remove(i));
+                return each;
+            }
+        }
+        return first;
+    }
+
     /** Completes the drain requests of consumers without messages or credit. */
     void completeDrains(int partition) {
         for (Consumer each : all) {

@@ -569,10 +569,7 @@ public final class SubscriptionDelivery
             consumers.all().forEach(each -> each.completeDrains(dispatcher.port.partition()));
             return;
         }
-        Consumer exclusive = consumers.exclusive();
-        if (exclusive != null) {
-            holdings.countAll();
-        }
+        Consumer exclusive = consumers.electExclusive(holdings);
         for (Consumer each : consumers.all()) {
             each.exhausted = awaitsOutcome()
                     || standsBy(each, exclusive)
