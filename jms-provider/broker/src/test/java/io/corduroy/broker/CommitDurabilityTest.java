@@ -90,14 +90,16 @@ class CommitDurabilityTest {
     }
 
     @Test
-    void aKafkaCommitIsFsyncedWhereItsRecordsAre() {
+    void aKafkaCommitIsFsyncedAtItsCoordinatorAndWhereItsRecordsAre() {
         TransactionalClient.Logs logs = new TransactionalClient.Logs(WEAK);
         TransactionalClient.createStream(TestClient.attached(logs.data), TestClient.NEWS);
         TransactionalClient kafka = new TransactionalClient(logs, "tx").init().begin("a");
         long before = logs.data.disk.forceCount();
+        long coordinatorBefore = logs.coordinator.disk.forceCount();
 
         kafka.commit();
 
         assertThat(logs.data.disk.forceCount()).isGreaterThan(before);
+        assertThat(logs.coordinator.disk.forceCount()).isGreaterThan(coordinatorBefore);
     }
 }

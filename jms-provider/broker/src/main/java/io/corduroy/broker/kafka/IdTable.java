@@ -6,6 +6,7 @@ import io.corduroy.broker.state.AccessState;
 import io.corduroy.broker.state.TransactionalIds;
 import io.corduroy.broker.state.kafka.IdleEntries;
 import io.corduroy.broker.state.kafka.UserShares;
+import io.corduroy.protocol.transaction.TransactionState;
 import io.corduroy.protocol.transaction.TransactionView;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -97,7 +98,7 @@ final class IdTable {
         }
     }
 
-    /** Appends a change. It lingers: the caller requests a flush if a client waits. */
+    /** Appends a change. Except for a commit it lingers: the caller requests a flush if a client waits. */
     void put(TransactionView view) {
         append(view.transactionalId(), view, KafkaRecords.transactionalId(view));
     }
@@ -107,7 +108,11 @@ final class IdTable {
     }
 
     private void append(String transactionalId, @Nullable TransactionView view, ByteBuffer record) {
-        journal.appendLingering(record);
+        if (view != null && view.state() == TransactionState.PREPARE_COMMIT) {
+            journal.appendDecision(record, true); // or a power loss could commit only some of the participants
+        } else {
+            journal.appendLingering(record);
+        }
         account(get(transactionalId), view);
         Change change = new Change(view, journal.appendedRecords());
         unapplied.put(transactionalId, change);
