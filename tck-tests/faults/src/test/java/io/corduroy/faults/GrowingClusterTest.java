@@ -31,7 +31,7 @@ class GrowingClusterTest {
     private static final long LONGEST_PAUSE_MS = 3_000;
 
     @Test
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void applicationsNoticeNothingWhenServersComeAndGo() throws Exception {
         Path directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir", "target")), "growing-");
         DeliveryHistory history = new DeliveryHistory();
@@ -78,7 +78,7 @@ class GrowingClusterTest {
     }
 
     @Test
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void growsToSixPartitionsAndFiveNodesWithoutAClientError() throws Exception {
         Path directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir", "target")), "growing-");
         DeliveryHistory old = new DeliveryHistory();

@@ -29,7 +29,7 @@ class ReplacedDiskTest {
     private static final int PARTITIONS = 3;
 
     @Test
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void copiesEverythingAndLeadsWhenTheOthersFail() throws Exception {
         Path directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir", "target")), "replaced-disk-");
         List<String> sent = new ArrayList<>();

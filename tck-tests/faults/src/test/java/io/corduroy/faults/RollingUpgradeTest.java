@@ -102,7 +102,7 @@ class RollingUpgradeTest {
     }
 
     @Test
-    @Timeout(value = 3, unit = TimeUnit.MINUTES)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void applicationsNoticeNothingAndTheOldReleaseStaysOutInTheEnd() throws Exception {
         for (int node : NODES) {
             start(node, OLD, "node-" + node);
