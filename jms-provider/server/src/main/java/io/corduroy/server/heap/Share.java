@@ -59,6 +59,8 @@ public enum Share {
     /** A short request for all offsets or groups can take several MiB until its response is sent. */
     KAFKA_GROUP_READERS(32 << 20),
     KAFKA_TRANSACTION_READERS(64 << 20),
+    /** Each keeps 1 MiB of direct memory, whose default limit is the size of the heap. */
+    DISK_READERS(32 << 20),
     HTTP_THREADS(64 << 20);
 
     final int part;

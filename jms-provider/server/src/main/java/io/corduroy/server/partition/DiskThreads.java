@@ -14,7 +14,8 @@ import java.util.stream.IntStream;
 public record DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background, ReadMemory readMemory)
         implements AutoCloseable {
     private static final int FLUSHERS = 8;
-    private static final int READERS = 32;
+    private static final int MIN_READERS = 8;
+    private static final int MAX_READERS = 32;
 
     /** Sets no read memory limit, for tasks that run on the caller's thread and so must not wait. */
     public DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background) {
@@ -37,7 +38,7 @@ public record DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background,
                 new StripedDiskTasks(IntStream.range(0, FLUSHERS)
                         .<DiskTasks>mapToObj(i -> DiskQueue.start(node + "-flush-" + i))
                         .toList()),
-                DiskQueue.start(node + "-read", READERS),
+                DiskQueue.start(node + "-read", Math.min(MAX_READERS, heap.count(Share.DISK_READERS, MIN_READERS))),
                 new BackgroundTasks(IntStream.range(0, backgroundCount)
                         .<DiskTasks>mapToObj(i -> DiskQueue.start(node + "-background" + (i == 0 ? "" : "-" + i)))
                         .toList()),

@@ -9,6 +9,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DiskThreadsTest {
     private static final int PARTITIONS = 6;
@@ -38,6 +40,23 @@ class DiskThreadsTest {
             assertThat(overlapped).isTrue();
             assertThat(done.await(20, TimeUnit.SECONDS)).isTrue();
             assertThat(events).hasSize(PARTITIONS + 1).endsWith("done");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"64, 8", "256, 8", "512, 16", "1024, 32", "8192, 32"})
+    void aBurstOfReadsStartsThreadsInProportionToTheHeap(long heapMib, int expected) {
+        String node = "burst-" + heapMib;
+        Semaphore disk = new Semaphore(0);
+        try (DiskThreads threads = DiskThreads.start(node, new Heap(heapMib << 20))) {
+            for (int i = 0; i < 100; i++) {
+                threads.read().submit(disk::acquireUninterruptibly);
+            }
+            disk.release(100);
+
+            assertThat(Thread.getAllStackTraces().keySet())
+                    .filteredOn(thread -> thread.getName().startsWith(node + "-read"))
+                    .hasSize(expected);
         }
     }
 
