@@ -117,6 +117,7 @@
         <!-- As in that WildFly. -->
         <wildfly-core.version>31.0.3.Final</wildfly-core.version>
         <jboss-dmr.version>1.7.0.Final</jboss-dmr.version>
+        <jboss-metadata.version>17.0.0</jboss-metadata.version>
         <jboss-msc.version>1.5.6.Final</jboss-msc.version>
         <staxmapper.version>1.5.0.Final</staxmapper.version>
 

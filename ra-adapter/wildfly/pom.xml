@@ -113,6 +113,19 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <dependency>
+            <!-- A superclass names its types, and the compiler of JDK 25 loads them. -->
+            <groupId>org.jboss.metadata</groupId>
+            <artifactId>jboss-metadata-common</artifactId>
+            <version>${jboss-metadata.version}</version>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
     </dependencies>
 
     <build>

@@ -193,6 +193,6 @@ class LdapTest {
         assertThatThrownBy(() -> Authenticators.of(jaas("other { a.B required; };")))
                 .hasMessageContaining("no entry");
         assertThatThrownBy(() -> Authenticators.of(jaas("corduroy { a.B required }")))
-                .hasMessageContaining("expected");
+                .hasMessageContaining("[option key]"); // the JDK translates the rest
     }
 }
