@@ -77,6 +77,14 @@ class CommitDurabilityTest {
     }
 
     @Test
+    void theCoordinatorOfALocalTransactionFsyncsForTheOtherPartitions() {
+        client.sendIn(1, producer, queue, "a");
+        client.done(client.prepare(1, 1, 0, 1, 1, 2));
+
+        assertThat(fsyncs(() -> client.done(client.commit(1, 1, 0)))).isTrue();
+    }
+
+    @Test
     void theCoordinatorOfABranchFsyncsForTheOtherPartitionsAndAfterARestart() {
         client.sendIn(XA, producer, queue, "a");
         assertThat(fsyncs(() -> client.done(client.prepare(BRANCH, 1, XA, 1, 0, 1, 2))))

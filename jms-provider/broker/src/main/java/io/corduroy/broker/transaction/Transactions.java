@@ -391,7 +391,9 @@ public final class Transactions {
                 journal.write.transactionPrepared(draft.id, here ? 0 : decidedBy, here ? others : List.of()),
                 draft.needsFsync);
         draft.prepared = true;
-        if (!here) {
+        if (here) {
+            draft.needsFsync = true; // the decision also stands for destinations on the other partitions
+        } else {
             draft.coordinator = decidedBy;
             inDoubt.add(draft);
         }
