@@ -17,6 +17,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The destination setting {@code exclusive} applies to consumers that do not ask for it. */
 @Timeout(120)
@@ -80,6 +82,23 @@ class ExclusiveSettingTest {
 
         assertThat(first.receiveNoWait()).isNull();
         assertThat(text(second.receive())).isEqualTo("next");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Session.CLIENT_ACKNOWLEDGE, Session.SESSION_TRANSACTED})
+    void whenItIsTurnedOnAmongSeveralUnfinishedBatchesTheFirstContinues(int mode) throws JMSException {
+        broker.factory.setOption("prefetch", "0");
+        MessageConsumer first = broker.connect().createSession(mode).createConsumer(orders);
+        MessageConsumer second = broker.connect().createSession(mode).createConsumer(orders);
+        send(session, orders, "1", "2");
+        assertThat(text(first.receive())).isEqualTo("1");
+        assertThat(text(second.receive())).isEqualTo("2");
+
+        set(AdminVerb.QUEUE_ALTER, true);
+        send(session, orders, "3");
+
+        assertThat(second.receiveNoWait()).isNull();
+        assertThat(text(first.receiveNoWait())).isEqualTo("3");
     }
 
     @Test

@@ -224,6 +224,20 @@ public final class Consumers {
         return first;
     }
 
+    /**
+     * Whether the exclusive consumer must wait until others have settled their messages. When the destination's setting is
+     * turned on, it does not wait for open consumers: each might need more messages to complete a batch.
+     */
+    boolean mustWait(Consumer exclusive, Holdings holdings) {
+        return !holdings.isFreeFor(exclusive)
+                && (exclusive.asksToBeExclusive() || !holdings.areAllHolders(this::isOfOpenConsumer));
+    }
+
+    private boolean isOfOpenConsumer(Holder holder) {
+        return (holder instanceof Consumer consumer && !consumer.isClosed())
+                || hasOpenBut(each -> !holder.isFollowedBy(each));
+    }
+
     /** Completes the drain requests of consumers without messages or credit. */
     void completeDrains(int partition) {
         for (Consumer each : all) {

@@ -2,6 +2,7 @@ package io.corduroy.broker.delivery;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Counts unsettled messages per holder, for one message group or one subscription with an exclusive consumer. */
@@ -72,6 +73,10 @@ final class HolderCounts {
             }
         }
         return true;
+    }
+
+    boolean allMatch(Predicate<Holder> test) {
+        return shares.stream().allMatch(share -> test.test(share.holder));
     }
 
     /** The holders that are consumers. */

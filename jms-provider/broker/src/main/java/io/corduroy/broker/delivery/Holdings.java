@@ -3,6 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRangeSet;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +77,11 @@ final class Holdings implements GroupReader.Learner {
     /** Whether the other holders have settled their messages, so that the exclusive consumer may proceed. */
     boolean isFreeFor(Consumer exclusive) {
         return all == null || all.isFreeFor(exclusive);
+    }
+
+    /** Whether all holders pass a test. They are known only after {@link #countAll}. */
+    boolean areAllHolders(Predicate<Holder> test) {
+        return all == null || all.allMatch(test);
     }
 
     /** Whether a message was dispatched in an earlier epoch and its group is not read yet. */

@@ -441,7 +441,8 @@ public final class SubscriptionDelivery
 
     /** An exclusive consumer blocks all others, and waits until their messages are settled. */
     private boolean standsBy(Consumer consumer, @Nullable Consumer exclusive) {
-        return exclusive != null && (consumer != exclusive || isWithholding() || !holdings.isFreeFor(consumer));
+        return exclusive != null
+                && (consumer != exclusive || isWithholding() || consumers.mustWait(consumer, holdings));
     }
 
     /** Whether messages are withheld because clients of the previous epoch may hold them. */
