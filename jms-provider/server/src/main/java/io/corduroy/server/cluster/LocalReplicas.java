@@ -34,7 +34,8 @@ final class LocalReplicas {
     private final DiskThreads disks;
     private final Factory making;
     private final Map<Integer, ReplicatedPartition> open = new ConcurrentSkipListMap<>();
-    private final Set<Integer> opening = ConcurrentHashMap.newKeySet();
+    /** The replicas that are open or being opened. One atomic step claims a replica, so that none is opened twice. */
+    private final Set<Integer> claimed = ConcurrentHashMap.newKeySet();
     /** Replicas on the disk that the metadata did not mention at the start, for example because it was damaged. */
     private final Set<Integer> unlisted = ConcurrentHashMap.newKeySet();
 
@@ -74,6 +75,7 @@ final class LocalReplicas {
                 if (known == null) {
                     unlisted.add(runner.number());
                 } else {
+                    claimed.add(runner.number());
                     open(runner, known);
                 }
             }
@@ -92,8 +94,7 @@ final class LocalReplicas {
             Partition known = image.partitions().get(runner.number());
             if (known != null
                     && (unlisted.remove(runner.number()) || known.isNeededOn(node))
-                    && !open.containsKey(runner.number())
-                    && opening.add(runner.number())) {
+                    && claimed.add(runner.number())) {
                 openSoon(runner, known, 0);
             }
         }
@@ -135,13 +136,13 @@ final class LocalReplicas {
         ReplicatedPartition replica = making.make(runner, known, files, () -> onDeleted(number));
         replica.open();
         open.put(number, replica);
-        opening.remove(number);
         applyImage(number, replica); // the metadata may have changed meanwhile
         replica.start();
     }
 
     private void onDeleted(int number) {
         open.remove(number);
+        claimed.remove(number);
         openWanted(); // the partition may have been assigned here again
     }
 
