@@ -14,12 +14,14 @@ import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A cluster of server processes. Nodes are numbered from 1. */
 public final class Servers implements AutoCloseable {
     private static final Pattern VIEW = Pattern.compile("nodes: cluster=\\S+ nodes=\\[([\\d, ]*)]");
     private static final long STOP_MS = 60_000;
+    private static final int EXCERPT_LINES = 25;
 
     private final List<BrokerProcess> nodes = new ArrayList<>();
     /** The length of each node's output file at its last start. */
@@ -139,6 +141,21 @@ public final class Servers implements AutoCloseable {
     /** Where a node's output goes. */
     Path log(int node) {
         return nodes.get(node - 1).log();
+    }
+
+    /** Both ends of each started node's output, for a failure on a machine that does not keep the files. */
+    String firstAndLastLogLines() throws IOException {
+        List<String> excerpt = new ArrayList<>();
+        for (BrokerProcess node : nodes) {
+            if (Files.exists(node.log())) {
+                List<String> lines = Files.readAllLines(node.log());
+                excerpt.add(node.log() + " has " + lines.size() + " lines:");
+                IntStream.range(0, lines.size())
+                        .filter(i -> i < EXCERPT_LINES || i >= lines.size() - EXCERPT_LINES)
+                        .forEach(i -> excerpt.add(lines.get(i)));
+            }
+        }
+        return String.join("\n", excerpt);
     }
 
     /** Allows a node to exit by itself until its next start. */

@@ -53,14 +53,14 @@ class ZoneLossTest {
                 servers.start(node);
             }
             Operator operator = new Operator(servers.url());
-            awaitSafe(operator, FOUNDERS);
+            awaitSafe(servers, operator, FOUNDERS);
             try {
                 loadUpTo(PARTITIONS, operator);
                 loseEachZone(servers, operator, FOUNDERS);
                 if (Sizes.areFull()) {
                     servers.start(ZONES.size());
                     operator.run(AdminVerb.CLUSTER_JOIN, Map.of("node", "" + ZONES.size()));
-                    awaitSafe(operator, ZONES.size());
+                    awaitSafe(servers, operator, ZONES.size());
                     operator.grow(9);
                     loadUpTo(9, operator);
                     loseEachZone(servers, operator, ZONES.size());
@@ -87,7 +87,7 @@ class ZoneLossTest {
 
     private void loseEachZone(Servers servers, Operator operator, int nodes) throws IOException {
         for (String zone : new TreeSet<>(ZONES)) {
-            awaitSafe(operator, nodes);
+            awaitSafe(servers, operator, nodes);
             awaitNewMessages("before zone " + zone + " is lost");
             List<Integer> lost = IntStream.rangeClosed(1, nodes)
                     .filter(node -> ZONES.get(node - 1).equals(zone))
@@ -105,7 +105,7 @@ class ZoneLossTest {
                 servers.signal(node, "CONT");
             }
         }
-        awaitSafe(operator, nodes);
+        awaitSafe(servers, operator, nodes);
     }
 
     /** Waits until every partition has delivered a message that is sent from now on. */
@@ -118,15 +118,25 @@ class ZoneLossTest {
     }
 
     /** Also waits until the preferred leaders are back, so that each outage takes leaders with it. */
-    private static void awaitSafe(Operator operator, int nodes) {
-        Await.until("the cluster is in sync and reports no risk", () -> {
-            List<Map<String, String>> status = operator.run(AdminVerb.CLUSTER_STATUS, Map.of());
-            return status.size() == nodes
-                    && status.stream().allMatch(ZoneLossTest::isSafe)
-                    && operator.run(AdminVerb.CLUSTER_MOVES, Map.of()).isEmpty()
-                    && operator.run(AdminVerb.CLUSTER_PARTITIONS, Map.of()).stream()
-                            .allMatch(row -> row.getOrDefault("replicas", "").startsWith(row.get("leader") + " "));
-        });
+    private static void awaitSafe(Servers servers, Operator operator, int nodes) throws IOException {
+        try {
+            Await.until("the cluster is in sync and reports no risk", () -> isSafe(operator, nodes));
+        } catch (AssertionError e) {
+            throw new AssertionError(
+                    e.getMessage() + "\n" + operator.run(AdminVerb.CLUSTER_STATUS, Map.of()) + "\n"
+                            + operator.run(AdminVerb.CLUSTER_PARTITIONS, Map.of()) + "\n"
+                            + servers.firstAndLastLogLines(),
+                    e);
+        }
+    }
+
+    private static boolean isSafe(Operator operator, int nodes) {
+        List<Map<String, String>> status = operator.run(AdminVerb.CLUSTER_STATUS, Map.of());
+        return status.size() == nodes
+                && status.stream().allMatch(ZoneLossTest::isSafe)
+                && operator.run(AdminVerb.CLUSTER_MOVES, Map.of()).isEmpty()
+                && operator.run(AdminVerb.CLUSTER_PARTITIONS, Map.of()).stream()
+                        .allMatch(row -> row.getOrDefault("replicas", "").startsWith(row.get("leader") + " "));
     }
 
     private static boolean isSafe(Map<String, String> node) {
