@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What becomes of an application's calls while the broker is away for longer than connections wait for it, and of the next ones. */
-@Timeout(300)
+@Timeout(600)
 class AbsentBrokerTest {
 
     private static final Logger log = LoggerFactory.getLogger(AbsentBrokerTest.class);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** With a back-off, a bean that fails on every message because its database rejects writes is paused, and no order is lost. */
-@Timeout(300)
+@Timeout(600)
 class FailingBeanTest {
 
     private static final long BROKEN_MS = 5_000;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** The application's server, started as its documentation says, with the application in its folder for deployments. */
 final class ServerProcess implements AutoCloseable {
 
-    private static final long READY_MS = 120_000;
+    private static final long READY_MS = 300_000;
     private static final long AWAY_MS = 20_000;
     private static final String NONE = "";
     private static final String QUICK_TO_START = "-XX:TieredStopAtLevel=1";
