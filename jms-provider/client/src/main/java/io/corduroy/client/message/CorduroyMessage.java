@@ -9,6 +9,7 @@ import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.SendRequest;
 import io.corduroy.client.engine.routing.NameText;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.Times;
@@ -32,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -736,6 +738,10 @@ public class CorduroyMessage implements Message {
             setJMSType(Conversions.toText(value));
         } else if (PropertyNames.CORRELATION_ID.equals(name)) {
             setJMSCorrelationID(Conversions.toText(value));
+        }
+        Optional<DestinationName> reply = PropertyNames.replyToOf(name, value);
+        if (reply.isPresent()) {
+            setJMSReplyTo(CorduroyDestination.of(reply.get()));
         }
     }
 

@@ -213,7 +213,9 @@ final class MessageProperties {
         if (PropertyNames.isSetByProvider(name)) {
             return; // copied from a received message; the next send and delivery set their own values
         }
-        VendorProperties.PROCESS.onSet(name);
+        if (PropertyNames.replyToOf(name, value).isEmpty()) {
+            VendorProperties.PROCESS.onSet(name);
+        }
         if (values.isEmpty()) {
             values = new LinkedHashMap<>();
         }

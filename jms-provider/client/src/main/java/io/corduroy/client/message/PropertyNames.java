@@ -1,11 +1,14 @@
 package io.corduroy.client.message;
 
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationText;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.SenderProperties;
 import io.corduroy.protocol.stream.Streams;
 import jakarta.jms.JMSException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +74,13 @@ final class PropertyNames {
         if (name.equals(REPLY_TO)) {
             throw refused(name, "is that of a header field; call set" + name + " instead");
         }
+    }
+
+    /** The reply destination that a property sets. As in Classic, a name without a prefix is that of a queue. */
+    static Optional<DestinationName> replyToOf(@Nullable String name, @Nullable Object value) {
+        return REPLY_TO.equals(name) && value instanceof String text
+                ? DestinationText.parse(text.contains("://") ? text : "queue://" + text)
+                : Optional.empty();
     }
 
     /** Whether the provider sets this property on send or receive, so that an application's value has no effect. */

@@ -3,8 +3,10 @@ package io.corduroy.client.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.compression.BodyCompression;
 import io.corduroy.client.config.JmsxProperties;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.ServerFrame.Welcome;
 import io.corduroy.protocol.message.EncodedMessage;
@@ -94,6 +96,31 @@ class PropertyNamesTest {
         assertThatThrownBy(() -> new CorduroyMessage().setObjectProperty(name, 1))
                 .isInstanceOf(JMSException.class)
                 .hasMessageStartingWith("property \"" + name + "\" cannot be set: its name ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"r, QUEUE", "queue://r, QUEUE", "topic://r, TOPIC", "temp-queue://r, TEMPORARY_QUEUE"})
+    void whereItIsAllowedThePropertyJmsReplyToSetsTheHeader(String text, DestinationName.Kind kind)
+            throws JMSException {
+        CorduroyMessage request = new CorduroyMessage();
+        request.setStrictPropertyNames(false);
+
+        request.setStringProperty("JMSReplyTo", text);
+
+        assertThat(request.getJMSReplyTo()).isEqualTo(CorduroyDestination.of(new DestinationName(kind, "r")));
+        assertThat(request.getStringProperty("JMSReplyTo")).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "queue://", "other://r"})
+    void aJmsReplyToThatNamesNoDestinationIsAPlainProperty(String text) throws JMSException {
+        CorduroyMessage request = new CorduroyMessage();
+        request.setStrictPropertyNames(false);
+
+        request.setStringProperty("JMSReplyTo", text);
+
+        assertThat(request.getJMSReplyTo()).isNull();
+        assertThat(request.getStringProperty("JMSReplyTo")).isEqualTo(text);
     }
 
     @ParameterizedTest

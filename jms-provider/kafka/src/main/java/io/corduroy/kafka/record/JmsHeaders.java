@@ -2,9 +2,6 @@ package io.corduroy.kafka.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.corduroy.protocol.DestinationName;
-import java.util.Arrays;
-import java.util.Optional;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
@@ -24,22 +21,5 @@ final class JmsHeaders {
 
     static Header of(String name, @Nullable Object value) {
         return new RecordHeader(name, value == null ? null : value.toString().getBytes(UTF_8));
-    }
-
-    static String format(DestinationName destination) {
-        return prefix(destination.kind()) + destination.name();
-    }
-
-    static Optional<DestinationName> parseDestination(String text) {
-        return Arrays.stream(DestinationName.Kind.values())
-                .filter(kind -> text.startsWith(prefix(kind)))
-                .map(kind ->
-                        new DestinationName(kind, text.substring(prefix(kind).length())))
-                .filter(found -> !found.name().isEmpty() && found.name().length() <= DestinationName.MAX_NAME_LENGTH)
-                .findFirst();
-    }
-
-    private static String prefix(DestinationName.Kind kind) {
-        return (kind.isTemporary() ? "temp-" : "") + (kind.isQueue() ? "queue://" : "topic://");
     }
 }

@@ -2,6 +2,7 @@ package io.corduroy.kafka.record;
 
 import io.corduroy.client.compression.Algorithm;
 import io.corduroy.client.compression.CompressedBody;
+import io.corduroy.protocol.DestinationText;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.ForeignHeader;
@@ -61,7 +62,7 @@ final class MessageToRecord {
                 .filter(id -> message.correlationId().isEmpty())
                 .ifPresent(id -> headers.add(new RecordHeader(JmsHeaders.CORRELATION_ID, id)));
         message.type().ifPresent(type -> add.accept(JmsHeaders.TYPE, type));
-        message.replyTo().ifPresent(to -> add.accept(JmsHeaders.REPLY_TO, JmsHeaders.format(to)));
+        message.replyTo().ifPresent(to -> add.accept(JmsHeaders.REPLY_TO, DestinationText.format(to)));
         message.groupSeq().ifPresent(sequence -> add.accept(JmsHeaders.GROUP_SEQ, sequence));
         BodyType body = message.bodyType();
         if (body == BodyType.MAP || body == BodyType.STREAM || body == BodyType.OBJECT) {

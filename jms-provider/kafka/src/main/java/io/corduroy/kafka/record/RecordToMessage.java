@@ -2,6 +2,7 @@ package io.corduroy.kafka.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.corduroy.protocol.DestinationText;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
@@ -81,7 +82,7 @@ final class RecordToMessage {
         switch (name) {
             case JmsHeaders.CORRELATION_ID -> fields.correlationId(text);
             case JmsHeaders.TYPE -> fields.type(text);
-            case JmsHeaders.REPLY_TO -> JmsHeaders.parseDestination(text).ifPresent(fields::replyTo);
+            case JmsHeaders.REPLY_TO -> DestinationText.parse(text).ifPresent(fields::replyTo);
             case JmsHeaders.BODY_TYPE -> {
                 if (text.equals("text") && body != null && Buffers.isUtf8(body)) {
                     fields.body(BodyType.TEXT, body);
