@@ -28,6 +28,7 @@ class ClusterLevelTest {
     private static final String STATE_VERSION_4 = "01040000000000c0ffee01eeff83861001010101040b";
     private static final String STATE_VERSION_5 = "01050000000000c0ffee01eeff83861001010101050b";
     private static final String STATE_VERSION_6 = "01060000000000c0ffee01eeff83861001010101060b";
+    private static final String STATE_VERSION_7 = "01070000000000c0ffee01eeff83861001010101070b";
 
     private final TestPartition partition = TestPartition.atLevel(ClusterLevel.L1);
 
@@ -73,6 +74,12 @@ class ClusterLevelTest {
 
         assertThat(partition.engine.state().stateHash()).isEqualTo(hashOf(STATE_VERSION_6));
         partition.assertRebuilt();
+
+        partition.level = ClusterLevel.L7;
+        partition.settle();
+
+        assertThat(partition.engine.state().stateHash()).isEqualTo(hashOf(STATE_VERSION_7));
+        partition.assertRebuilt();
     }
 
     @Test
@@ -99,6 +106,8 @@ class ClusterLevelTest {
                 .containsExactly(75, 76);
         assertThat(IntStream.range(1, 128).filter(type -> ClusterLevel.ofRecord(type) == ClusterLevel.L5))
                 .containsExactly(79);
+        assertThat(IntStream.range(1, 128).filter(type -> ClusterLevel.ofRecord(type) == ClusterLevel.L6))
+                .containsExactly(50, 91);
         assertThat(ClusterLevel.ofRecord(127)).isGreaterThan(ClusterLevel.NEWEST);
         assertThat(ClusterLevel.ofSetting("partitions")).isEqualTo(ClusterLevel.L1);
         assertThat(ClusterLevel.ofSetting("paused")).isEqualTo(ClusterLevel.L2);
@@ -106,7 +115,9 @@ class ClusterLevelTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {ClusterLevel.L1, ClusterLevel.L2, ClusterLevel.L3, ClusterLevel.L4, ClusterLevel.L5})
+    @ValueSource(
+            ints = {ClusterLevel.L1, ClusterLevel.L2, ClusterLevel.L3, ClusterLevel.L4, ClusterLevel.L5, ClusterLevel.L6
+            })
     void aRecordLeavesOutNewerSettingsThatHaveTheirDefaults(int level) {
         Map<String, String> known = DestinationSettings.DEFAULTS.toMap();
         known.keySet().removeIf(key -> ClusterLevel.ofSetting(key) > level);

@@ -23,11 +23,14 @@ public final class ProtocolVersion {
     /** Version 5. */
     public static final int V5 = 5;
 
-    /** Version 6, not yet released: new frames, fields and settings go here. */
+    /** Version 6. */
     public static final int V6 = 6;
 
+    /** Version 7, not yet released: new frames, fields and settings go here. */
+    public static final int V7 = 7;
+
     /** The newest supported version. */
-    public static final int NEWEST = V6;
+    public static final int NEWEST = V7;
 
     private static final int LAST_V1_CLIENT_TYPE = 32;
     private static final int FIRST_SERVER_TYPE = 64;
@@ -61,10 +64,11 @@ public final class ProtocolVersion {
     private static final Set<String> V5_SETTINGS =
             Set.of("dead-letter-non-persistent", "delete-after-idle", "subscription-idle-time", "bound");
     private static final Set<String> V6_SETTINGS = Set.of();
+    private static final Set<String> V7_SETTINGS = Set.of();
 
     /** The keys of the destination settings that each version added, oldest version first. */
     static final List<Set<String>> ADDED_SETTINGS =
-            List.of(V1_SETTINGS, V2_SETTINGS, V3_SETTINGS, V4_SETTINGS, V5_SETTINGS, V6_SETTINGS);
+            List.of(V1_SETTINGS, V2_SETTINGS, V3_SETTINGS, V4_SETTINGS, V5_SETTINGS, V6_SETTINGS, V7_SETTINGS);
 
     private ProtocolVersion() {}
 

@@ -33,6 +33,9 @@ class ProtocolVersionTest {
     @Test
     void noFrameIsAddedToAReleasedVersion() {
         assertThat(FrameType.values())
+                .as("version 6 added no frame")
+                .noneMatch(type -> type.sinceVersion() == ProtocolVersion.V6);
+        assertThat(FrameType.values())
                 .allMatch(type -> type.sinceVersion() == ProtocolVersion.ofFrameType(type.number()))
                 .as("version 4 reserved the numbers 6 to 9, but has no frame of its own")
                 .noneMatch(type -> type.sinceVersion() == ProtocolVersion.V4);
@@ -47,7 +50,7 @@ class ProtocolVersionTest {
         assertThat(ProtocolVersion.ADDED_SETTINGS)
                 .hasSize(ProtocolVersion.NEWEST)
                 .extracting(Set::size)
-                .startsWith(14, 3, 7, 1, 4);
+                .startsWith(14, 3, 7, 1, 4, 0);
     }
 
     @Test

@@ -13,7 +13,8 @@ enum Release {
     SECOND("21f25641", 2, "0.1.0-SNAPSHOT"),
     THIRD("fa52a0b7", 3, "0.1.0-SNAPSHOT"),
     FOURTH("ac352db0", 4, "0.1.0-SNAPSHOT"),
-    FIFTH("fcea3de4", 5, "0.5.0");
+    FIFTH("fcea3de4", 5, "0.5.0"),
+    SIXTH("f9ac8af8", 6, "0.6.0");
 
     private final String commit;
     private final int level;

@@ -25,11 +25,14 @@ public final class ClusterLevel {
     /** Adds stored users, bindings, idle times, the members of Kafka groups, and checkpoint state version 5. */
     public static final int L5 = 5;
 
-    /** Not yet released: new record types and settings go here. Has checkpoint state version 6. */
+    /** Adds changes to delayed messages, split logs, resend IDs by user, and checkpoint state version 6. */
     public static final int L6 = 6;
 
+    /** Not yet released: new record types and settings go here. Has checkpoint state version 7. */
+    public static final int L7 = 7;
+
     /** The highest level that this build reads and writes. */
-    public static final int NEWEST = L6;
+    public static final int NEWEST = L7;
 
     private ClusterLevel() {}
 

@@ -360,7 +360,7 @@ class ServerLinkTest {
 
         Refused refused = client.expect(Refused.class);
         assertThat(refused.code()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-        assertThat(refused.text()).contains("8 to 9").contains("1 to 6").contains("upgrade the servers");
+        assertThat(refused.text()).contains("8 to 9").contains("1 to 7").contains("upgrade the servers");
     }
 
     @Test
