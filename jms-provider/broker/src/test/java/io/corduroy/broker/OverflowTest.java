@@ -99,6 +99,33 @@ class OverflowTest {
         assertThat(stat("blocked-producers")).isEqualTo("0");
     }
 
+    private long exceedLimit(ClientFrame.Send send) {
+        assertThat(client.ask(send, ServerFrame.SendRejected.class).code()).isEqualTo(ErrorCode.SEND_BLOCKED);
+        long request = client.nextRequest();
+        client.tell(new ClientFrame.ExceedLimit(1, request, producer));
+        client.ask(send, ServerFrame.SendConfirmed.class);
+        return request;
+    }
+
+    @Test
+    void aProducerExceedsTheLimitByOneSendAtATimeAndWaitsOnce() {
+        alter("queue", "max-messages", "1", "overflow", "block");
+        client.send(producer, queue, "full");
+
+        long first = exceedLimit(client.message(producer, queue, "second"));
+        long second = exceedLimit(client.message(producer, queue, "third"));
+
+        assertThat(isDone(client, second)).isTrue();
+        assertThat(stat("blocked-producers")).isEqualTo("1");
+        TestClient worker = TestClient.attached(partition);
+        worker.consume(1, queue, 3);
+        List<ServerFrame.Deliver> all = worker.takeDeliveries();
+        worker.acknowledge(1, all.subList(0, 2));
+        assertThat(isDone(client, first)).isFalse();
+        worker.acknowledge(1, all.subList(2, 3));
+        assertThat(isDone(client, first)).isTrue();
+    }
+
     @Test
     void aCommitBehindABlockedSendIsToBeRepeated() {
         alter("queue", "max-messages", "1", "overflow", "block");

@@ -50,7 +50,11 @@ public enum WireFeature {
     /** The client reconnects with the proof of its login, and asks again while its password waits for the check. */
     LOGIN_PROOFS(5),
     /** A browser can ask for the delayed messages. */
-    DELAYED_BROWSING(6);
+    DELAYED_BROWSING(6),
+    /** A client that cannot keep a blocked message has it stored beyond the limit, and waits afterwards. */
+    EXCEEDED_LIMITS(7),
+    /** The server announces the pauses of a rate limit. A gateway applies that limit itself. */
+    ANNOUNCED_THROTTLING(7);
 
     private final int since;
 

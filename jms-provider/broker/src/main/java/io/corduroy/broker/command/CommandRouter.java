@@ -353,6 +353,11 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     }
 
     @Override
+    public void onExceedLimit(ClientFrame.ExceedLimit command) {
+        sends.onExceedLimit(client(), command);
+    }
+
+    @Override
     public void onRollback(ClientFrame.Rollback command) {
         transactions.onRollback(client(), command);
         sends.onRollback(client(), command.sessionId());

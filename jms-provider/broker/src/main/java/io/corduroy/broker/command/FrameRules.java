@@ -64,6 +64,7 @@ public final class FrameRules {
         allow(ClientFrame.Resumed.class);
         allow(ClientFrame.OpenProducer.class);
         allow(ClientFrame.AwaitRoom.class);
+        allow(ClientFrame.ExceedLimit.class);
         allow(ClientFrame.RoutesForgotten.class);
         allow(ClientFrame.Credit.class);
         allow(ClientFrame.Processing.class);

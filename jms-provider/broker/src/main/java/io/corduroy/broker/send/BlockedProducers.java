@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,9 @@ import org.slf4j.LoggerFactory;
  * the link is read as usual. A producer is <em>skipped</em> from its blocked send until its {@link AwaitRoom}, then
  * <em>waits</em> in its destination's line, and is <em>called</em> when there is room, which is kept for it for a short time.
  * A subscription that takes only some messages has a line of its own.
+ *
+ * <p>A gateway that is short of memory has a blocked message stored beyond the limit. Its producer waits in the line all the same,
+ * and the gateway withholds the confirmation until it is called.
  */
 final class BlockedProducers {
     private static final Logger LOG = LoggerFactory.getLogger(BlockedProducers.class);
@@ -40,6 +44,9 @@ final class BlockedProducers {
 
     /** A session has one open transaction, and at most a few suspended XA branches. */
     private static final int MAX_TRANSACTIONS = 256;
+
+    /** In how many lines a producer waits for messages that were stored beyond the limit. */
+    private static final int MAX_EXCEEDED_LINES = 16;
 
     private final Journal journal;
     private final Quotas quotas;
@@ -117,7 +124,9 @@ final class BlockedProducers {
             }
             full = full != null || called ? full : behindOthers(destination, bytes, gets);
         }
-        return full != null && full.blocks() && journal.nowMs() >= progress.exceedsLimitsAtMs ? null : full;
+        boolean once = progress.exceedsLimitOnce;
+        progress.exceedsLimitOnce = false;
+        return full != null && full.blocks() && (once || journal.nowMs() >= progress.exceedsLimitsAtMs) ? null : full;
     }
 
     private @Nullable Overflow behindOthers(Destination destination, int bytes, Predicate<Subscription> gets) {
@@ -159,7 +168,7 @@ final class BlockedProducers {
 
     /** Skips a send, and the producer's later ones until its {@link AwaitRoom}. */
     void block(AttachedClient client, ProducerProgress progress, Destination destination, int bytes, Overflow why) {
-        release(progress);
+        end(progress.block);
         progress.block = new Block(progress, client.link, destination, bytes, why.selective());
         if (warnings.allows(destination.id(), journal.nowMs())) {
             LOG.warn(
@@ -193,34 +202,67 @@ final class BlockedProducers {
         return block != null && block.requestId == 0 && block.link == client.link ? block : null;
     }
 
-    void onAwaitRoom(AttachedClient client, ProducerProgress progress, AwaitRoom command) {
-        if (command.maxWaitMs() > 0) {
+    void onAwaitRoom(AttachedClient client, @Nullable ProducerProgress progress, AwaitRoom command) {
+        if (progress != null && command.maxWaitMs() > 0) {
             progress.exceedsLimitsAtMs = Math.min(progress.exceedsLimitsAtMs, journal.nowMs() + command.maxWaitMs());
         }
-        Block block = progress.block;
-        if (block == null || block.link != client.link || command.requestId() == 0) {
-            release(progress);
-            client.link.done(command.requestId());
-            return;
-        }
-        if (block.requestId != 0) {
-            client.link.done(block.requestId); // replaced by one with a time limit
-        }
-        block.requestId = command.requestId();
-        block.line = lineFor(block);
-        block.line.waiting.add(block);
-        countWaiting(block.destination);
-        if (progress.exceedsLimitsAtMs != Long.MAX_VALUE) {
+        Block block = enterLine(client, progress, command.requestId());
+        if (block != null && block.progress.exceedsLimitsAtMs != Long.MAX_VALUE) {
             timed.add(block);
         }
     }
 
-    /** Ends a producer's block, if it has one, and responds to its request. */
+    void onExceedLimit(AttachedClient client, @Nullable ProducerProgress progress, long requestId) {
+        Block block = enterLine(client, progress, requestId);
+        if (block == null) {
+            return;
+        }
+        List<Block> exceeded = block.progress.exceeded;
+        block.progress.block = null;
+        block.progress.exceedsLimitOnce = true;
+        exceeded.stream().filter(each -> each.link != block.link).toList().forEach(this::end);
+        if (exceeded.size() == MAX_EXCEEDED_LINES
+                || exceeded.stream().anyMatch(each -> Objects.equals(each.line, block.line))) {
+            end(block);
+        } else {
+            exceeded.add(block);
+        }
+    }
+
+    /** Lets a request wait with its producer's block. If there is none, responds and returns null. */
+    private @Nullable Block enterLine(AttachedClient client, @Nullable ProducerProgress progress, long requestId) {
+        Block block = progress == null ? null : progress.block;
+        if (block == null || block.link != client.link || requestId == 0) {
+            end(block);
+            client.link.done(requestId);
+            return null;
+        }
+        if (block.requestId != 0) {
+            client.link.done(block.requestId); // replaced by one that waits less
+        }
+        block.requestId = requestId;
+        block.line = lineFor(block);
+        block.line.waiting.add(block);
+        countWaiting(block.destination);
+        return block;
+    }
+
+    /** Ends all waits of a producer. */
     void release(ProducerProgress progress) {
-        Block block = progress.block;
-        progress.block = null;
-        Line line = block == null ? null : block.line;
-        if (block != null && line != null && line.waiting.remove(block)) {
+        end(progress.block);
+        List.copyOf(progress.exceeded).forEach(this::end);
+    }
+
+    /** Takes a block out of its line, and responds to its request. */
+    private void end(@Nullable Block block) {
+        if (block == null) {
+            return;
+        }
+        if (block.equals(block.progress.block)) {
+            block.progress.block = null;
+        }
+        block.progress.exceeded.remove(block);
+        if (block.line != null && block.line.waiting.remove(block)) {
             timed.remove(block);
             countWaiting(block.destination);
             block.link.done(block.requestId);
@@ -234,7 +276,7 @@ final class BlockedProducers {
         }
         for (Block block : List.copyOf(timed)) {
             if (journal.nowMs() >= block.progress.exceedsLimitsAtMs) {
-                release(block.progress);
+                end(block);
             }
         }
         for (int left = Math.min(LINES_PER_TURN, lines.size()); left > 0; left--) {
@@ -269,7 +311,7 @@ final class BlockedProducers {
                 }
                 line.called.add(first.progress);
             }
-            release(first.progress);
+            end(first);
         }
     }
 

@@ -5,6 +5,8 @@ import io.corduroy.broker.state.LargeMessage;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.protocol.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The volatile state of a producer: the sends accepted or rejected in this epoch, and pending confirmations. */
@@ -29,6 +31,12 @@ final class ProducerProgress {
     PartialBody openBody;
 
     BlockedProducers.@Nullable Block block;
+
+    /** The blocks whose messages were stored beyond the limit, and that still wait for room. */
+    final List<BlockedProducers.Block> exceeded = new ArrayList<>(0);
+
+    /** Whether a blocking limit does not apply to its next send. */
+    boolean exceedsLimitOnce;
 
     /** From then on a blocking limit does not apply to it, because its session is closing. */
     long exceedsLimitsAtMs = Long.MAX_VALUE;

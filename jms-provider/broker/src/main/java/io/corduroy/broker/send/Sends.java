@@ -144,14 +144,16 @@ public final class Sends {
     }
 
     public void onAwaitRoom(AttachedClient client, ClientFrame.AwaitRoom command) {
-        Producer producer = state.producer(command.producer());
-        ProducerProgress progress =
-                producer == null || producer.client() != client.client ? null : producers.get(producer.number());
-        if (progress == null) {
-            client.link.done(command.requestId());
-        } else {
-            blocked.onAwaitRoom(client, progress, command);
-        }
+        blocked.onAwaitRoom(client, progressOf(client, command.producer()), command);
+    }
+
+    public void onExceedLimit(AttachedClient client, ClientFrame.ExceedLimit command) {
+        blocked.onExceedLimit(client, progressOf(client, command.producer()), command.requestId());
+    }
+
+    private @Nullable ProducerProgress progressOf(AttachedClient client, long number) {
+        Producer producer = state.producer(number);
+        return producer == null || producer.client() != client.client ? null : producers.get(number);
     }
 
     /** Whether a transaction lacks sends that were blocked, and that its client will repeat. */

@@ -2,13 +2,30 @@ package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame.AwaitRoom;
+import io.corduroy.protocol.frame.ClientFrame.ExceedLimit;
 import io.corduroy.protocol.frame.ServerFrame.SendRejected;
 import io.corduroy.transport.Log;
+import java.util.List;
 
-/** The client's side of the overflow policy {@code block}: keeps a blocked send, and those after it, until the broker has room. */
-record BlockedSends(PendingRequests requests, Registry registry) {
+/**
+ * The client's side of the overflow policy {@code block}: keeps a blocked send, and those after it, until the broker has room. A
+ * client that is short of memory has it stored beyond the limit instead, and waits for room afterwards.
+ */
+final class BlockedSends {
     private static final Log LOG = Log.of(BlockedSends.class);
+
+    private final PendingRequests requests;
+    private final Registry registry;
+    private final EngineOutbox outbox;
+    private boolean mayHaveBlocked;
+
+    BlockedSends(PendingRequests requests, Registry registry, EngineOutbox outbox) {
+        this.requests = requests;
+        this.registry = registry;
+        this.outbox = outbox;
+    }
 
     void onBlocked(ProducerState producer, SendRejected frame) {
         if (!requests.isLive(producer.partition)) {
@@ -17,6 +34,10 @@ record BlockedSends(PendingRequests requests, Registry registry) {
         LOG.debug("send blocked: session={} reason={}", producer.sessionId, frame.text());
         producer.onBlocked(frame.sequence());
         SessionState session = registry.session(producer.sessionId);
+        if (outbox.mustStoreBlockedSends() && store(session, producer)) {
+            return;
+        }
+        mayHaveBlocked = true;
         awaitRoom(session, producer);
         Outgoing blocked = producer.blocked();
         if (blocked != null && session.failsBlockedSends) {
@@ -26,11 +47,14 @@ record BlockedSends(PendingRequests requests, Registry registry) {
     }
 
     void limitWait(SessionState session, int maxWaitMs) {
-        if (session.maxBlockMs == 0) {
+        if (session.maxBlockMs == 0 || maxWaitMs < session.maxBlockMs) {
             session.maxBlockMs = maxWaitMs;
-            session.producers.values().stream()
-                    .filter(producer -> producer.blocked() != null && requests.isLive(producer.partition))
-                    .forEach(producer -> awaitRoom(session, producer));
+            for (ProducerState producer : List.copyOf(session.producers.values())) {
+                if (producer.blocked() != null && requests.isLive(producer.partition)) {
+                    awaitRoom(session, producer);
+                }
+                producer.onRoomAfterExcess();
+            }
         }
     }
 
@@ -47,6 +71,54 @@ record BlockedSends(PendingRequests requests, Registry registry) {
                 id -> new AwaitRoom(producer.partition, id, producer.identity().number(), maxWaitMs),
                 response -> resume.run(),
                 failure -> resume.run()));
+    }
+
+    void storeAll() {
+        if (mayHaveBlocked) {
+            mayHaveBlocked = false;
+            for (SessionState session : List.copyOf(registry.sessions())) {
+                List.copyOf(session.producers.values()).forEach(producer -> store(session, producer));
+            }
+        }
+    }
+
+    /** Returns false if the producer has no blocked send, if its session is closing, or if the broker is too old. */
+    private boolean store(SessionState session, ProducerState producer) {
+        int partition = producer.partition;
+        if (!(producer.blocked() instanceof PendingSend send)
+                || session.maxBlockMs != 0
+                || !requests.isLive(partition)
+                || !WireFeature.EXCEEDED_LIMITS.isIn(requests.uplink.version(partition))) {
+            return false;
+        }
+        Runnable responded = producer.beginExcess(send.completion.onExceedingLimit());
+        requests.sendNow(Request.of(
+                partition,
+                Repetition.FAILS_WITH_LINK,
+                id -> new ExceedLimit(partition, id, producer.identity().number()),
+                Completion.<Nothing>ignored().precededBy(responded)));
+        producer.onRoomFor(send);
+        pump(producer);
+        return true;
+    }
+
+    /**
+     * Fails a transaction whose sends wait for room. The broker has skipped them, so it cannot commit.
+     *
+     * @param evenIfSent whether to fail it for any unconfirmed send; only before its commit has begun
+     */
+    void giveUp(SessionState session, TransactionState tx, boolean evenIfSent, Failure why) {
+        for (ProducerState producer : List.copyOf(session.producers.values())) {
+            if (!tx.isOver() && (evenIfSent || producer.blocked() != null)) {
+                producer.failSendsOf(tx, evenIfSent, why);
+            }
+        }
+        if (tx.rollbackCause().isPresent()) {
+            for (ProducerState producer : List.copyOf(session.producers.values())) {
+                producer.failRequestsOf(tx, tx.rollbackCause().get());
+                producer.pump(requests.uplink, requests.isLive(producer.partition));
+            }
+        }
     }
 
     /** Sends more for a throttled producer after a response. */

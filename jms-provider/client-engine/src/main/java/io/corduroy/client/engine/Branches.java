@@ -121,7 +121,7 @@ record Branches(Commits commits, Registry registry, ResourceOpener opener, Ackno
                     });
             Consumer<Completion<Nothing>> send = waiter -> opener.submit(part.partition, repetition, frame, waiter);
             if (tx.hasPart(part.partition)) {
-                session.producer(part.partition).afterSends(send, response);
+                session.producer(part.partition).afterSends(tx, send, response);
             } else {
                 send.accept(response);
             }

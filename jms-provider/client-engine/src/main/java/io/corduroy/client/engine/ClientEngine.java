@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -133,12 +134,46 @@ public final class ClientEngine extends ConnectionEngine {
 
     /**
      * Limits how long a closing session's sends wait under the overflow policy {@code block}. After that the broker
-     * stores them beyond the destination's limit.
+     * stores them beyond the destination's limit. A later call can only shorten the wait.
      *
      * @param maxWaitMs 1 or more
      */
     public void limitBlocking(int sessionId, int maxWaitMs) {
         registry.findSession(sessionId).ifPresent(session -> blockedSends.limitWait(session, maxWaitMs));
+    }
+
+    /**
+     * Has the sends that are blocked now stored beyond their destination's limit, so that they leave memory; see {@link
+     * SendCompletion#onExceedingLimit}. A broker before protocol version 7 keeps them blocked.
+     */
+    public void storeBlockedSends() {
+        blockedSends.storeAll();
+    }
+
+    /**
+     * Makes a session's open transaction rollback-only if one of its sends is blocked.
+     *
+     * @param evenIfSent whether to do so for any unconfirmed send
+     */
+    public void giveUpTransaction(int sessionId, boolean evenIfSent, Failure why) {
+        giveUp(sessionId, SessionState::openTransaction, evenIfSent, why);
+    }
+
+    /** Makes a session's commit roll back if it waits for a blocked send. */
+    public void giveUpCommit(int sessionId, Failure why) {
+        giveUp(sessionId, SessionState::endedTransaction, false, why);
+    }
+
+    /** The same for the prepare or one-phase commit of work in a branch. */
+    public void giveUpBranch(int sessionId, int work, Failure why) {
+        giveUp(sessionId, session -> session.branchWork(work), false, why);
+    }
+
+    private void giveUp(
+            int sessionId, Function<SessionState, Optional<TransactionState>> which, boolean evenIfSent, Failure why) {
+        registry.findSession(sessionId)
+                .ifPresent(session ->
+                        which.apply(session).ifPresent(tx -> blockedSends.giveUp(session, tx, evenIfSent, why)));
     }
 
     /**

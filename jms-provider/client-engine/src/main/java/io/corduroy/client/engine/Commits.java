@@ -51,7 +51,7 @@ record Commits(PendingRequests requests, Registry registry, Acknowledgments ackn
         Completion<Nothing> decided =
                 Completion.of(done -> commitOthers(session.id, tx, parts.subList(1, parts.size()), committed), failed);
         if (parts.size() == 1) {
-            session.producer(first.partition).afterSends(response -> decide(session, tx, first, response), decided);
+            session.producer(first.partition).afterSends(tx, response -> decide(session, tx, first, response), decided);
         } else {
             prepare(session, tx, parts, decided.after(done -> decide(session, tx, first, decided)));
         }
@@ -64,6 +64,7 @@ record Commits(PendingRequests requests, Registry registry, Acknowledgments ackn
         for (Part part : parts) {
             session.producer(part.partition)
                     .afterSends(
+                            tx,
                             response -> requests.submit(Request.of(
                                     part.partition,
                                     Repetition.OF_TRANSACTION,

@@ -43,7 +43,7 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
         consumers = new Consumers(registry, opener, resumption, ends, subscriptions, credits, acknowledgments);
         opener.whenWidened(consumers::onWidened);
         opener.whenWidened(home -> outbox.onDestinationDeleted(home.name)); // sessions resolve their routes again
-        blockedSends = new BlockedSends(requests, registry);
+        blockedSends = new BlockedSends(requests, registry, outbox);
         reader = new FrameDispatcher(life, requests, registry, blockedSends, credits, releases, ends, outbox);
     }
 

@@ -130,6 +130,11 @@ public interface EngineOutbox {
      */
     default void onVanished(int consumerId, Predicate<Delivery> which) {}
 
+    /** Whether a send that a full destination blocks has to leave memory; see {@link ClientEngine#storeBlockedSends}. */
+    default boolean mustStoreBlockedSends() {
+        return false;
+    }
+
     /** A subscriber's next deliveries follow a gap. Unless it closes first, {@link #onGap} will name it. */
     default void onGapAhead(int consumerId) {}
 

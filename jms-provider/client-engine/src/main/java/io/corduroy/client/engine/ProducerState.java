@@ -8,7 +8,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,12 @@ final class ProducerState {
     private int allowance = Integer.MAX_VALUE;
 
     private final List<Behind> behind = new ArrayList<>();
+
+    /** What waits for room after messages were stored beyond a limit, and the requests that ask for that room. */
+    private final List<Runnable> afterExcess = new ArrayList<>(0);
+
+    private int excessRequests;
+
     final List<Completion<ProducerIdentity>> opening = new ArrayList<>();
 
     ProducerState(int sessionId, int partition) {
@@ -154,13 +162,13 @@ final class ProducerState {
     }
 
     /** A request that waits for the queued sends. */
-    private record Behind(Runnable action, Consumer<Failure> failed) {}
+    private record Behind(TransactionState tx, Runnable action, Consumer<Failure> failed) {}
 
     /** Makes a request once all queued sends have been sent. Repeats it if the broker responds with SEND_BLOCKED. */
-    void afterSends(Consumer<Completion<Nothing>> request, Completion<Nothing> completion) {
+    void afterSends(TransactionState tx, Consumer<Completion<Nothing>> request, Completion<Nothing> completion) {
         Runnable action = () -> request.accept(Completion.of(completion::onDone, failure -> {
             if (failure.code() == ErrorCode.SEND_BLOCKED) {
-                afterSends(request, completion);
+                afterSends(tx, request, completion);
             } else {
                 completion.onFailed(failure);
             }
@@ -168,8 +176,25 @@ final class ProducerState {
         if (waiting.isEmpty()) {
             action.run();
         } else {
-            behind.add(new Behind(action, completion::onFailed));
+            behind.add(new Behind(tx, action, completion::onFailed));
         }
+    }
+
+    /** Fails a transaction's queued sends, and if asked its unconfirmed ones. */
+    void failSendsOf(TransactionState tx, boolean evenIfSent, Failure why) {
+        Stream.concat(evenIfSent ? unconfirmed.stream() : Stream.empty(), waiting.stream())
+                .filter(send -> !send.isDone()
+                        && send instanceof PendingSend message
+                        && message.transaction.equals(Optional.of(tx)))
+                .forEach(send -> send.onFailed(why));
+        completeInOrder();
+    }
+
+    /** Fails a transaction's requests that wait for the queued sends. */
+    void failRequestsOf(TransactionState tx, Failure why) {
+        List<Behind> failed = behind.stream().filter(each -> each.tx.equals(tx)).toList();
+        behind.removeAll(failed);
+        failed.forEach(each -> each.failed.accept(why));
     }
 
     /** Queues a blocked message and all later ones again, because the broker has skipped them. */
@@ -198,6 +223,27 @@ final class ProducerState {
         if (Objects.equals(blocked, send)) {
             blocked = null;
         }
+    }
+
+    /**
+     * Runs an action when all requests to exceed a limit have ended, because the broker lets only the first wait for a destination.
+     *
+     * @return what to run when this request ends
+     */
+    Runnable beginExcess(Runnable action) {
+        afterExcess.add(action);
+        excessRequests++;
+        return () -> {
+            if (--excessRequests == 0) {
+                onRoomAfterExcess();
+            }
+        };
+    }
+
+    void onRoomAfterExcess() {
+        List<Runnable> due = List.copyOf(afterExcess);
+        afterExcess.clear();
+        due.forEach(Runnable::run);
     }
 
     /** Whether it has been blocked since it was attached, so that responses may let it send more. */
@@ -286,6 +332,12 @@ final class ProducerState {
     }
 
     void failAll(Failure failure) {
+        if (failure.kind()
+                == Failure.Kind.CLOSED) { // unlike the other kinds, it does not say that the outcome is unknown
+            Failure unknown = new Failure(
+                    failure.kind(), failure.code(), failure.text() + "; the message may have been delivered");
+            unconfirmed.stream().filter(send -> !send.isDone()).forEach(send -> send.onFailed(unknown));
+        }
         unconfirmed.addAll(waiting);
         waiting.clear();
         blocked = null;

@@ -18,6 +18,15 @@ public interface SendCompletion {
     /** Before the confirmation of a NON_PERSISTENT message: the broker may soon reject sends to its destination. */
     default void onNearLimit() {}
 
+    /**
+     * Before the confirmation: the message will be stored beyond its destination's limit.
+     *
+     * @return what to run when the destination has room again; it should not keep the message in memory
+     */
+    default Runnable onExceedingLimit() {
+        return () -> {};
+    }
+
     /** The message was not stored; after OUTCOME_UNKNOWN or CONNECTION_LOST it may have been. */
     void onFailed(Failure failure);
 }

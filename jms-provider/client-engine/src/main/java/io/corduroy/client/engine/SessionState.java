@@ -93,6 +93,16 @@ final class SessionState {
         return ended;
     }
 
+    /** The open transaction, if there is one. */
+    Optional<TransactionState> openTransaction() {
+        return transaction;
+    }
+
+    /** The transaction whose commit may be in flight. */
+    Optional<TransactionState> endedTransaction() {
+        return ended;
+    }
+
     /** The open transactions, and the one whose commit may be in flight. */
     List<TransactionState> undecided() {
         List<TransactionState> all = openTransactions();

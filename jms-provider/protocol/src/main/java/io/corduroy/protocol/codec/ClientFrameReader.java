@@ -197,6 +197,11 @@ final class ClientFrameReader {
         return new ClientFrame.Suspend(in.number("partition"), in.number("consumerId"));
     }
 
+    static ClientFrame.ExceedLimit exceedLimit(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.ExceedLimit(
+                in.number("partition"), in.longNumber("requestId"), in.longNumber("producer"));
+    }
+
     static ClientFrame.AwaitRoom awaitRoom(FieldReader in) throws MalformedFrameException {
         return new ClientFrame.AwaitRoom(
                 in.number("partition"), in.longNumber("requestId"), in.longNumber("producer"), in.number("maxWaitMs"));

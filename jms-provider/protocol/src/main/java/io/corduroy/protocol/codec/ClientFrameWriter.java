@@ -176,6 +176,11 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
     }
 
     @Override
+    public void onExceedLimit(ClientFrame.ExceedLimit command) {
+        out.number("requestId", command.requestId()).number("producer", command.producer());
+    }
+
+    @Override
     public void onGatherTopics(ClientFrame.GatherTopics command) {
         out.number("requestId", command.requestId()).destination(command.wildcard());
     }

@@ -155,6 +155,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case RECEIPT -> ClientFrameReader.receipt(in);
             case SUSPEND -> ClientFrameReader.suspend(in);
             case AWAIT_ROOM -> ClientFrameReader.awaitRoom(in);
+            case EXCEED_LIMIT -> ClientFrameReader.exceedLimit(in);
             case GATHER_TOPICS -> ClientFrameReader.gatherTopics(in);
             case ROUTES_FORGOTTEN -> ClientFrameReader.routesForgotten(in);
             case APPEND -> ClientFrameReader.append(in);
@@ -185,6 +186,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
             case BRANCH_DECIDED -> ServerFrameReader.branchDecided(in);
             case BRANCHES -> ServerFrameReader.branches(in);
             case CLOCK -> ServerFrameReader.clock(in);
+            case THROTTLED -> ServerFrameReader.throttled(in);
             case LOGIN_PROOF -> ServerFrameReader.loginProof(in);
             case REAUTHENTICATED -> ServerFrameReader.reauthenticated(in);
             case MIRROR_REPLY -> ServerFrameReader.mirrorReply(in);

@@ -70,6 +70,10 @@ final class ServerFrameReader {
         return new ServerFrame.Clock(in.signed("timeMs"));
     }
 
+    static ServerFrame throttled(FieldReader in) throws MalformedFrameException {
+        return new ServerFrame.Throttled(in.longNumber("pauseMs"));
+    }
+
     static ServerFrame loginProof(FieldReader in) throws MalformedFrameException {
         return new ServerFrame.LoginProof(in.string("proof", Limits.NAME_BYTES));
     }

@@ -45,6 +45,11 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     }
 
     @Override
+    public void onThrottled(ServerFrame.Throttled frame) {
+        out.number("pauseMs", frame.pauseMs());
+    }
+
+    @Override
     public void onLoginProof(ServerFrame.LoginProof frame) {
         out.string("proof", frame.proof(), Limits.NAME_BYTES);
     }

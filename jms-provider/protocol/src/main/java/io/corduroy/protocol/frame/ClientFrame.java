@@ -208,6 +208,9 @@ public sealed interface ClientFrame extends Frame {
         /** Only a handler that blocks sends receives it. */
         default void onAwaitRoom(AwaitRoom command) {}
 
+        /** Only a handler that blocks sends receives it. */
+        default void onExceedLimit(ExceedLimit command) {}
+
         /** Only a handler of one of several log partitions receives it. */
         default void onGatherTopics(GatherTopics command) {}
 
@@ -796,6 +799,18 @@ public sealed interface ClientFrame extends Frame {
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onAwaitRoom(this);
+        }
+    }
+
+    /**
+     * Takes the place of {@link AwaitRoom} for a client that cannot keep the blocked message. The broker accepts the producer's
+     * next send beyond the limit, so the client repeats it at once. {@link ServerFrame.Done} comes when the destination has room
+     * again, or at once if an earlier such request still waits for that. Since protocol version 7.
+     */
+    record ExceedLimit(int partition, long requestId, long producer) implements Command {
+        @Override
+        public void dispatch(CommandHandler handler) {
+            handler.onExceedLimit(this);
         }
     }
 

@@ -52,6 +52,7 @@ public enum FrameType {
     READ(46, V2, ClientFrame.Read.class),
     FIND_OFFSET(47, V2, ClientFrame.FindOffset.class),
     TRANSACTION_CALL(48, V3, ClientFrame.TransactionCall.class),
+    EXCEED_LIMIT(49, ProtocolVersion.V7, ClientFrame.ExceedLimit.class),
 
     WELCOME(64, OLDEST, ServerFrame.Welcome.class),
     REFUSED(65, OLDEST, ServerFrame.Refused.class),
@@ -78,6 +79,7 @@ public enum FrameType {
     LOGIN_PROOF(86, ProtocolVersion.V5, ServerFrame.LoginProof.class),
     FORGET_DESTINATIONS(88, ProtocolVersion.V5, ServerFrame.ForgetDestinations.class),
     DESTINATION_DELETED(89, V2, ServerFrame.DestinationDeleted.class),
+    THROTTLED(90, ProtocolVersion.V7, ServerFrame.Throttled.class),
     APPENDED(100, V2, ServerFrame.Appended.class),
     GROUP_REPLY(101, V2, ServerFrame.GroupReply.class),
     FETCHED(102, V2, ServerFrame.Fetched.class),

@@ -28,6 +28,8 @@ public sealed interface ServerFrame extends Frame {
 
         default void onClock(Clock frame) {}
 
+        default void onThrottled(Throttled frame) {}
+
         default void onReauthenticated(Reauthenticated frame) {}
 
         /** The connection has a new proof of its login. */
@@ -124,7 +126,7 @@ public sealed interface ServerFrame extends Frame {
      *     must be absent, which is always so, but not announced, before protocol version 4
      * @param timeMs the server's clock in milliseconds since 1970, 0 if not given; from protocol version 2
      * @param maxUnconfirmed how many sends of a session may be unconfirmed; above {@link #BASE_MAX_UNCONFIRMED} from
-     *     protocol version 2 and cluster level 2
+     *     protocol version 2 and cluster level 2, and lower for a user with a rate limit
      */
     record Welcome(
             int version,
@@ -209,6 +211,14 @@ public sealed interface ServerFrame extends Frame {
         @Override
         public void dispatch(Handler handler) {
             handler.onClock(this);
+        }
+    }
+
+    /** The server reads nothing from this link for a time, because of its user's rate limit. Since protocol version 7. */
+    record Throttled(long pauseMs) implements ServerFrame {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onThrottled(this);
         }
     }
 

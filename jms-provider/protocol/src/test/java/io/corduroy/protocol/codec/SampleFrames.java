@@ -98,6 +98,7 @@ final class SampleFrames {
                 new ClientFrame.Receipt(1, 30, 4, 300),
                 new ClientFrame.Processing(1, 30, List.of(new LaneRange(4, 300, 300))),
                 new ClientFrame.AwaitRoom(1, 204, 300, 5_000),
+                new ClientFrame.ExceedLimit(1, 205, 300),
                 new ClientFrame.GatherTopics(
                         2, 204, new DestinationName(DestinationName.Kind.TOPIC, "corduroy.wildcard:a.*")),
                 new ClientFrame.RoutesForgotten(2, 300),
@@ -125,6 +126,7 @@ final class SampleFrames {
                 new ServerFrame.Appended(1, 2, AppendStatus.DUPLICATE, 4, 3),
                 new ServerFrame.GroupReply(1, 2, ByteBuffer.wrap(new byte[] {7})),
                 new ServerFrame.Clock(1_700_000_000_000L),
+                new ServerFrame.Throttled(5_120),
                 new ServerFrame.Refused(ErrorCode.AUTHENTICATION_FAILED, "no"),
                 new ServerFrame.Image(IMAGE),
                 new ServerFrame.Attached(1, 200, 3, true, 300),

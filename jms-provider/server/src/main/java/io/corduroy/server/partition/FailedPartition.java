@@ -31,7 +31,8 @@ final class FailedPartition {
                 || command instanceof ClientFrame.Receipt
                 || command instanceof ClientFrame.Suspend
                 || command instanceof ClientFrame.RoutesForgotten
-                || command instanceof ClientFrame.AwaitRoom);
+                || command instanceof ClientFrame.AwaitRoom
+                || command instanceof ClientFrame.ExceedLimit);
     }
 
     private static ServerFrame rejected(int partition, long producer, long sequence) {

@@ -10,6 +10,7 @@ import io.corduroy.client.engine.Gap;
 import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.client.engine.ReceiptRoute;
 import io.corduroy.client.engine.SendRuns;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -36,6 +37,7 @@ public final class SimulatedClient {
     private static final long TURN_US = 50;
     private static final long LONGEST_RUN_US = 4_000_000;
     private static final long LONGEST_STOP_US = 7_000_000;
+    private static final long LONGEST_BLOCK_US = 100_000;
 
     final World world;
     final Ledger ledger;
@@ -45,6 +47,9 @@ public final class SimulatedClient {
     final Chance chance;
     final String name;
     final ReplyAddresses replyAddresses;
+    /** Decides when it stops waiting at a full queue, as a gateway or an application with a send timeout does. */
+    private final Chance impatience;
+
     private final SimulatedNetwork network;
     private final InterruptionCheck interruptions;
     private final List<SimulatedSession> sessions = new ArrayList<>();
@@ -84,6 +89,7 @@ public final class SimulatedClient {
         this.name = name;
         this.replyAddresses = replyAddresses;
         chance = world.chance(name);
+        impatience = world.chance(name + " impatience");
         interruptions = new InterruptionCheck(world, name);
         engine = new ClientEngine(
                 config, new Outbox(), world.chance(name + " jitter").generator());
@@ -203,6 +209,13 @@ public final class SimulatedClient {
         }
     }
 
+    private void giveUpCommits() {
+        Failure why = Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, "the send timeout has passed");
+        if (!calm) {
+            sessions.forEach(session -> engine.giveUpCommit(session.id(), why));
+        }
+    }
+
     private SimulatedLink.Side sideOf(int link) {
         SimulatedLink.Side side = sides.get(link);
         if (side == null) {
@@ -214,6 +227,8 @@ public final class SimulatedClient {
     private void write(ClientFrame frame, int link) {
         if (frame instanceof ClientFrame.SendRun) {
             ledger.totals().count("runs of sends");
+        } else if (frame instanceof ClientFrame.ExceedLimit) {
+            ledger.totals().count("sends stored beyond a limit");
         }
         sideOf(link).send(frame);
     }
@@ -265,6 +280,16 @@ public final class SimulatedClient {
 
     /** Carries out the engine's effects. */
     private final class Outbox implements EngineOutbox {
+        @Override
+        public boolean mustStoreBlockedSends() {
+            if (impatience.oneIn(8)) {
+                world.after(impatience.between(0L, LONGEST_BLOCK_US), () -> call(engine::storeBlockedSends));
+            } else if (impatience.oneIn(8)) {
+                world.after(impatience.between(0L, LONGEST_BLOCK_US), () -> call(SimulatedClient.this::giveUpCommits));
+            }
+            return impatience.oneIn(8);
+        }
+
         @Override
         public void connect(int link, String address) {
             sides.put(link, network.connect(address, new ClientEnd(link)));
