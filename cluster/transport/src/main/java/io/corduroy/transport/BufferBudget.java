@@ -92,6 +92,11 @@ public final class BufferBudget {
         return !handshakes.isExceeded();
     }
 
+    /** Whether over a quarter of the memory for input is in use. */
+    public boolean isInputBusy() {
+        return input.isBusy();
+    }
+
     /** Whether over half of the memory for input is in use. */
     public boolean isInputScarce() {
         return input.isScarce();

@@ -76,6 +76,10 @@ final class InputBudget {
         return used.usedBytes() > limitBytes / 2;
     }
 
+    synchronized boolean isBusy() {
+        return used.usedBytes() > limitBytes / 4;
+    }
+
     synchronized long freeBytes() {
         return limitBytes - used.usedBytes();
     }

@@ -28,6 +28,7 @@ final class ProducerLink extends IncomingLink {
         super(session, request);
         qpid = QpidProducer.of(request).orElse(null);
         sender = connection.calls.sender(qpid == null ? session.senderKey : qpid.senderKey());
+        sender.onCredited();
     }
 
     @Override

@@ -17,14 +17,19 @@ final class Backlog {
     private final Link<?> socket;
     private final BufferBudget buffers;
     private final GatewayConnection.Listener listener;
+    private final Runnable freeMemory;
     private int calls;
     private int lookups;
     private int sends;
     private long bytes;
+    private int unpacedSends;
+    private long unpacedBytes;
     private boolean paused;
     private @Nullable Runnable whenEmpty;
 
-    Backlog(Link<?> socket, BufferBudget buffers, GatewayConnection.Listener listener) {
+    /** @param freeMemory lets the sends that wait at a limit pass it */
+    Backlog(Link<?> socket, BufferBudget buffers, GatewayConnection.Listener listener, Runnable freeMemory) {
+        this.freeMemory = freeMemory;
         this.listener = listener;
         this.socket = socket;
         this.buffers = buffers;
@@ -33,15 +38,26 @@ final class Backlog {
     /** One send never stops the reading: it may wait for room that this client's acknowledgments make. */
     void add(int sendBytes) {
         change(1, sendBytes);
-        if (!paused && isAbove(1)) {
+        // Another call may be added in the middle of a frame, whose memory a pause for the sends would keep as long as
+        // they wait.
+        if (!paused && (hasTooManyUnconfirmed(1) || (sendBytes > 0 && hasTooMuchInMemory(1)))) {
             paused = true;
             socket.pauseReading();
         }
+        if (sendBytes > 0 && mustFreeMemory()) {
+            freeMemory.run();
+        }
+    }
+
+    /** A send's message has left memory, but its confirmation is withheld. */
+    void onStored(int sendBytes) {
+        calls++;
+        remove(sendBytes);
     }
 
     void remove(int sendBytes) {
         change(-1, sendBytes);
-        if (paused && !isAbove(2)) {
+        if (paused && !hasTooManyUnconfirmed(2) && !hasTooMuchInMemory(2)) {
             paused = false;
             listener.onBacklogCleared(socket);
         }
@@ -65,11 +81,26 @@ final class Backlog {
         lookups += change;
     }
 
-    private boolean isAbove(int part) {
+    /** The same for a send whose client does not wait for confirmations, so that only a pause can slow it. */
+    void countUnpaced(int sign, int sendBytes) {
+        unpacedSends += sign;
+        unpacedBytes += (long) sign * sendBytes;
+    }
+
+    /** Whether sends that wait at a limit would keep memory from other connections, or keep this one from being read. */
+    boolean mustFreeMemory() {
+        return (bytes > BufferBudget.FREE_BYTES ? buffers.isInputBusy() : buffers.isInputScarce())
+                || (paused && !hasTooManyUnconfirmed(2));
+    }
+
+    private boolean hasTooManyUnconfirmed(int part) {
         return calls > MAX_CALLS / part
                 || lookups > MAX_LOOKUPS / part
-                || (sends > 1
-                        && (bytes > MAX_BYTES / part || (bytes > BufferBudget.FREE_BYTES && buffers.isInputScarce())));
+                || (unpacedSends > 1 && unpacedBytes > MAX_BYTES / part);
+    }
+
+    private boolean hasTooMuchInMemory(int part) {
+        return sends > 1 && (bytes > MAX_BYTES / part || (bytes > BufferBudget.FREE_BYTES && buffers.isInputScarce()));
     }
 
     private void change(int sign, int sendBytes) {

@@ -57,6 +57,7 @@ public final class GatewayConnection {
     private final List<Completion<Nothing>> closers = new ArrayList<>(0);
     private GatewayEngine host;
     private @Nullable Cancellable waitingLimit;
+    private @Nullable Cancellable closeTimeout;
     private boolean attempted;
     private boolean loggingIn;
     private boolean dismissed;
@@ -65,7 +66,7 @@ public final class GatewayConnection {
     public GatewayConnection(Gateway gateway, Link<?> socket, Login login, Listener listener) {
         engines = () -> new GatewayEngine(gateway, socket, login, listener);
         host = engines.get();
-        tenure = new Tenure(gateway.connections, socket, login, listener);
+        tenure = new Tenure(gateway.connections, socket, login, listener, this::liftThrottle);
         credentials = login.credentials();
     }
 
@@ -300,6 +301,11 @@ public final class GatewayConnection {
         return host.backlog.calls();
     }
 
+    /** Whether the rate limit has held it up within so long. */
+    boolean wasThrottledWithin(long timeMs) {
+        return host.throttle.wasActiveWithin(timeMs);
+    }
+
     boolean isBacklogged() {
         return host.backlog.isPaused();
     }
@@ -326,7 +332,7 @@ public final class GatewayConnection {
         }
         host.beginClosing();
         List.copyOf(host.receivers.values()).forEach(Receiver::wake);
-        Cancellable timeout = host.schedule(CLOSE_TIMEOUT_MS, () -> end(false));
+        limitClosing();
         onClientGone();
         limitWaiting();
         awaitWrites();
@@ -338,17 +344,30 @@ public final class GatewayConnection {
                 host.backlog.add(0);
                 host.engine.whenAcknowledged(session.id(), () -> host.backlog.remove(0));
             }
-            host.backlog.whenEmpty(() -> host.run(() -> endAfterReturns(timeout)));
+            host.backlog.whenEmpty(() -> host.run(this::endAfterReturns));
         });
     }
 
+    /** The time in which the rate limit holds up the last sends does not count. */
+    private void limitClosing() {
+        closeTimeout = host.schedule(CLOSE_TIMEOUT_MS, () -> {
+            if (host.throttle.wasActiveWithin(CLOSE_TIMEOUT_MS)) {
+                limitClosing();
+            } else {
+                end(false);
+            }
+        });
+    }
+
+    /** The server is stopping, so the rate limit no longer holds up the sends that have arrived. */
+    private void liftThrottle() {
+        host.run(host.throttle::lift);
+    }
+
     /** The broker may count messages as delivered if the connection ends before their release is confirmed. */
-    private void endAfterReturns(Cancellable timeout) {
+    private void endAfterReturns() {
         host.receivers.values().forEach(each -> host.steps.<Nothing>start(Completion.ignored(), each::returnUnwritten));
-        host.steps.run(() -> host.backlog.whenEmpty(() -> host.run(() -> {
-            timeout.cancel();
-            end(true);
-        })));
+        host.steps.run(() -> host.backlog.whenEmpty(() -> host.run(() -> end(true))));
     }
 
     /** The socket's last writes decide which messages count as delivered. A stopping server does not wait long for them. */
@@ -393,6 +412,9 @@ public final class GatewayConnection {
             return;
         }
         host.ended = true;
+        if (closeTimeout != null) {
+            closeTimeout.cancel();
+        }
         if (waitingLimit != null) {
             waitingLimit.cancel();
         }
@@ -400,6 +422,7 @@ public final class GatewayConnection {
         host.receivers.values().forEach(Receiver::discard);
         host.receivers.clear();
         host.engine.close();
+        host.throttle.lift();
         host.whenDisconnected(() -> onEnded(confirmed));
     }
 

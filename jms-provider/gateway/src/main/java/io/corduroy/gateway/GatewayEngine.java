@@ -44,6 +44,7 @@ final class GatewayEngine extends EngineHost {
     final Gateway gateway;
     final Link<?> socket;
     final Backlog backlog;
+    final Throttle throttle;
     final Steps steps;
     final Names names;
     final SessionPool sendingSessions;
@@ -79,7 +80,8 @@ final class GatewayEngine extends EngineHost {
         this.gateway = gateway;
         this.socket = socket;
         this.listener = listener;
-        backlog = new Backlog(socket, gateway.context.buffers(), listener);
+        throttle = new Throttle(this, login.credentials().account);
+        backlog = new Backlog(socket, gateway.context.buffers(), listener, () -> run(this::freeMemory));
         steps = new Steps(this, backlog);
         IntSupplier sessionIds = () -> ++lastSessionId;
         names = Names.interpreting(engine, gateway.nameSyntax(), sessionIds, this::nextConsumerId);
@@ -102,6 +104,16 @@ final class GatewayEngine extends EngineHost {
                 RECONNECT_TIMEOUT_MS,
                 20,
                 500);
+    }
+
+    private void freeMemory() {
+        engine.storeBlockedSends();
+        throttle.retry();
+    }
+
+    @Override
+    public boolean mustStoreBlockedSends() {
+        return backlog.mustFreeMemory();
     }
 
     private int nextPooledSession() {

@@ -24,6 +24,14 @@ public interface GatewayNode extends ListenerContext.Queries {
 
         /** Checks the send right. Call it after the login. */
         void authorizeProducer(DestinationName destination, Completion<Nothing> completion);
+
+        /** Counts a message against the user's rate limit. */
+        default void chargeSend() {}
+
+        /** How long the rate limit delays this socket's next message. */
+        default long throttleMs() {
+            return 0;
+        }
     }
 
     NodeConfig config();

@@ -107,6 +107,16 @@ record RunningNode(ListenerContext context) implements GatewayNode {
             }
 
             @Override
+            public void chargeSend() {
+                FrontDoor.chargeSend(Objects.requireNonNull(local));
+            }
+
+            @Override
+            public long throttleMs() {
+                return FrontDoor.throttleMs(Objects.requireNonNull(local));
+            }
+
+            @Override
             public Channel dial(int node, Channel engine) {
                 return context.userLinks()
                         .dialerFor(socket, client, server -> local = server)

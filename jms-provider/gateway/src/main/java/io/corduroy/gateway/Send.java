@@ -24,7 +24,7 @@ final class Send implements SendCompletion, Steps.Caller {
     private final Sender sender;
     private final Envelope envelope;
     private final @Nullable Transaction transaction;
-    private final Completion<Nothing> completion;
+    private final Confirmation completion;
     private List<DestinationName> members = List.of();
     private @Nullable Failure failure;
     private int submitted;
@@ -39,7 +39,7 @@ final class Send implements SendCompletion, Steps.Caller {
             Sender sender,
             Envelope envelope,
             @Nullable Transaction transaction,
-            Completion<Nothing> completion) {
+            Confirmation completion) {
         this.host = host;
         this.sender = sender;
         this.envelope = envelope;
@@ -68,8 +68,12 @@ final class Send implements SendCompletion, Steps.Caller {
     void start(Runnable next) {
         if (transaction == null && sender.committing) {
             sender.afterCommit = () -> start(next);
-            return;
+        } else {
+            host.throttle.admit(completion, () -> resolve(next));
         }
+    }
+
+    private void resolve(Runnable next) {
         if (transaction != null) {
             transaction.hasSent = true;
         }
@@ -185,6 +189,7 @@ final class Send implements SendCompletion, Steps.Caller {
         }
         boolean transacted = transaction != null || hasOwnTransaction();
         awaited++;
+        host.throttle.onSent();
         host.engine.send(
                 envelope.request(
                         session.id(),
@@ -194,6 +199,11 @@ final class Send implements SendCompletion, Steps.Caller {
                         chunks,
                         body == null ? envelope.encoded() : body.head()),
                 this);
+    }
+
+    @Override
+    public Runnable onExceedingLimit() {
+        return completion.withhold();
     }
 
     @Override

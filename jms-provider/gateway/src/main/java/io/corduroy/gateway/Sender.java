@@ -28,6 +28,7 @@ public final class Sender {
     private int countedRoutes;
     private int unfinished;
     private boolean closed;
+    private boolean credited;
 
     /** Whether the session commits the copies for a composite. The next send waits for that. */
     boolean committing;
@@ -40,6 +41,11 @@ public final class Sender {
         this.key = key;
         host.senders.add(this);
         host.addHandles(HANDLES);
+    }
+
+    /** The client has only so much credit as its sends are confirmed. A full destination then never pauses its consumers. */
+    public void onCredited() {
+        credited = true;
     }
 
     /** Completes when the message is confirmed. A failure other than that of the conversion, or a deleted temporary destination, dooms the transaction. */
@@ -82,14 +88,13 @@ public final class Sender {
             completion.onFailed(Failure.invalid(String.valueOf(e.getMessage())));
             return Optional.empty();
         }
-        int bytes = envelope.encoded().remaining();
-        unfinished++;
-        host.backlog.add(bytes);
-        return Optional.of(new Send(host, this, envelope, transaction, completion.precededBy(() -> {
-            unfinished--;
-            host.backlog.remove(bytes);
-            releaseIfDone();
-        })));
+        boolean paced = unfinished++ == 0 || (credited && !host.receivers.isEmpty());
+        Confirmation confirmation =
+                new Confirmation(host, envelope.encoded().remaining(), paced, completion.precededBy(() -> {
+                    unfinished--;
+                    releaseIfDone();
+                }));
+        return Optional.of(new Send(host, this, envelope, transaction, confirmation));
     }
 
     /** Unconfirmed sends continue. */

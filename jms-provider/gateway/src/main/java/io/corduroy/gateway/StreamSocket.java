@@ -34,7 +34,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     private static final int RETRY_MS = 20;
     private static final int READER_LINGER_MS = 60_000;
     private static final int FREE_LOGIN_BYTES = 512;
-    private static final long LAST_INPUT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final int LAST_INPUT_TIMEOUT_MS = 30_000;
 
     /** After so long, the loop's other sockets come before the next frame. */
     private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -225,7 +225,9 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         if (disconnected && connection != null) {
             connection.onClientGone();
         }
-        if (disconnected && link.loop().nowNs() - lastReadNs > LAST_INPUT_TIMEOUT_NS) {
+        if (disconnected
+                && link.loop().nowNs() - lastReadNs > TimeUnit.MILLISECONDS.toNanos(LAST_INPUT_TIMEOUT_MS)
+                && (connection == null || !connection.wasThrottledWithin(LAST_INPUT_TIMEOUT_MS))) {
             abandon("could not be executed in time");
         } else if (disconnected || !isHeld()) {
             wake(RETRY_MS);

@@ -24,12 +24,15 @@ final class Tenure implements Connections.Member {
     private final Link<?> socket;
     private final Login login;
     private final GatewayConnection.Listener listener;
+    private final Runnable onStop;
     private final CompletableFuture<Nothing> ended = new CompletableFuture<>();
     private Connections.@Nullable Claim claim;
     private boolean closing;
     private boolean dismissed;
 
-    Tenure(Connections all, Link<?> socket, Login login, GatewayConnection.Listener listener) {
+    /** @param onStop runs when the server begins to stop, also if the connection is closing */
+    Tenure(Connections all, Link<?> socket, Login login, GatewayConnection.Listener listener, Runnable onStop) {
+        this.onStop = onStop;
         this.all = all;
         this.socket = socket;
         this.login = login;
@@ -115,6 +118,7 @@ final class Tenure implements Connections.Member {
     @Override
     public CompletableFuture<?> stop(Failure why) {
         onLoop(() -> {
+            onStop.run();
             if (!closing && !dismissed) {
                 dismissed = true;
                 listener.onDismissed(why);

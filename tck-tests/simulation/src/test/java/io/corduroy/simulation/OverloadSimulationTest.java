@@ -28,6 +28,7 @@ class OverloadSimulationTest {
                         "suspensions",
                         "announcements",
                         "workers crashed",
+                        "sends behind a rate limit",
                         "moments with scarce memory for output",
                         "moments with scarce memory for tracking"))
                 .allMatch(what -> runs.totals().of(what) > 0);

@@ -9,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 public final class UserQuota {
     private static final long SECOND_NS = 1_000_000_000;
 
+    private static final int MIN_WINDOW = 8;
+
     private final NodeAccess node;
     private final Subject subject;
     private final NodeAccess.Usage usage;
@@ -37,6 +39,16 @@ public final class UserQuota {
             costNs = rate == 0 ? 0 : SECOND_NS / rate;
         }
         return costNs > 0;
+    }
+
+    /**
+     * How many sends of a session may be unconfirmed: those of a quarter of a second. The client's acknowledgments and its close
+     * wait behind them.
+     */
+    public int limitWindow(int maxUnconfirmed) {
+        return isRateLimited()
+                ? (int) Math.min(maxUnconfirmed, Math.max(MIN_WINDOW, SECOND_NS / 4 / costNs))
+                : maxUnconfirmed;
     }
 
     /** Counts messages and returns for how many milliseconds to stop reading. An idle user has a burst of one second. */

@@ -225,7 +225,7 @@ final class ClientHandshake {
                     client.instance().toString());
         }
         owner.lease().start(lifetimeMs);
-        owner.open(client, granted.get(), welcome(client));
+        owner.open(client, granted.get(), welcome(client, granted.get()));
         if (canResume(client.protocolVersion())
                 && !owner.isInspecting() // a proof would outlast a password that was changed meanwhile
                 && FrameCheck.problemOf(hello.withProof(""), FrameCheck.MAX_HELLO_BYTES - PROOF_BYTES)
@@ -244,8 +244,9 @@ final class ClientHandshake {
                         || !Feature.OWN_USER_IDS.isAt(context.cluster().level()));
     }
 
-    private ServerFrame.Welcome welcome(ClientLogin client) {
+    private ServerFrame.Welcome welcome(ClientLogin client, UserQuota quota) {
         int version = client.protocolVersion();
+        int window = OlderClients.maxUnconfirmed(version, context.cluster().level());
         return new ServerFrame.Welcome(
                 version,
                 context.node(),
@@ -258,6 +259,6 @@ final class ClientHandshake {
                 client.vouchedUser(),
                 announcesUserIdRequired(client),
                 owner.timeFor(client),
-                OlderClients.maxUnconfirmed(version, context.cluster().level()));
+                WireFeature.SEND_WINDOW.isIn(version) ? quota.limitWindow(window) : window);
     }
 }

@@ -156,6 +156,11 @@ public final class FrontDoor {
         return ((ServerLink) handler).throttleMs();
     }
 
+    /** Counts a gateway's send against its user's rate limit; see {@link #throttleMs}. On the link's loop only. */
+    public static void chargeSend(LinkHandler<Frame> handler) {
+        ((ServerLink) handler).chargeSend();
+    }
+
     /** The rights of the user that a link's handler has authenticated. On the link's loop only. */
     public static Permissions permissionsOf(LinkHandler<Frame> handler) {
         return ((ServerLink) handler).permissions();

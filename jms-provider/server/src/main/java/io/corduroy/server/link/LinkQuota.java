@@ -1,11 +1,16 @@
 package io.corduroy.server.link;
 
+import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.access.UserQuota;
-import io.corduroy.transport.Loop;
 
-/** Slows a connection down to its user's rate limit by not reading from it. On the link's loop only. */
-record LinkQuota(UserQuota quota, ReadingPauses pauses, Loop loop) {
+/**
+ * Slows a connection down to its user's rate limit by not reading from it. On the link's loop only.
+ *
+ * @param version the link's protocol version
+ */
+record LinkQuota(UserQuota quota, ServerLink owner, int version) {
 
     void onCommand(ClientFrame.Command command) {
         if (command instanceof ClientFrame.Send) {
@@ -13,16 +18,29 @@ record LinkQuota(UserQuota quota, ReadingPauses pauses, Loop loop) {
         } else if (command instanceof ClientFrame.SendRun run) {
             onSend(run.sends().size());
         } else if (command instanceof ClientFrame.Append append && quota.isRateLimited()) {
-            onSend(append.messageCount());
+            charge(append.messageCount());
         }
     }
 
+    /** A gateway waits before it sends, because only it knows how much memory its waiting messages hold. */
     private void onSend(int count) {
-        long delayMs = quota.isRateLimited() ? quota.charge(loop.nowNs(), count) : 0;
-        if (delayMs > 0) {
-            pauses.add(ReadingPauses.RATE);
-            loop.schedule(delayMs, () -> pauses.remove(ReadingPauses.RATE));
+        boolean announces = WireFeature.ANNOUNCED_THROTTLING.isIn(version);
+        if (!quota.isRateLimited() || (announces && owner.gateway().isPresent())) {
+            return;
         }
+        long pauseMs = charge(count);
+        if (pauseMs > 0 && announces) {
+            owner.link().send(new ServerFrame.Throttled(pauseMs));
+        }
+    }
+
+    private long charge(int count) {
+        long pauseMs = quota.charge(owner.link().loop().nowNs(), count);
+        if (pauseMs > 0) {
+            owner.pauses().add(ReadingPauses.RATE);
+            owner.link().loop().schedule(pauseMs, () -> owner.pauses().remove(ReadingPauses.RATE));
+        }
+        return pauseMs;
     }
 
     void release() {

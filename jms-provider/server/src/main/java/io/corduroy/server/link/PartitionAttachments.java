@@ -53,7 +53,7 @@ final class PartitionAttachments {
         this.pauses = owner.pauses();
         this.context = context;
         this.client = client;
-        this.quota = new LinkQuota(quota, pauses, link.loop());
+        this.quota = new LinkQuota(quota, owner, client.protocolVersion());
         this.admin = new AdminFrames(admin, context.codec(), client, link, this::respond);
         this.handover = new CommandHandoff(client.instance(), pauses, link.loop(), handoffRoomBytes);
         this.window = owner.isTcp() ? new RequestWindow(pauses) : null;

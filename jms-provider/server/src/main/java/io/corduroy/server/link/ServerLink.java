@@ -467,6 +467,12 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         }
     }
 
+    void chargeSend() {
+        if (user != null && user.isRateLimited()) {
+            user.charge(link().loop().nowNs(), 1);
+        }
+    }
+
     long throttleMs() {
         return user == null ? 0 : user.pauseMs(link().loop().nowNs());
     }

@@ -68,6 +68,10 @@ final class GatewayProcess implements GatewayNode, Loop {
     private final List<SimulatedLink.Side> sides = new ArrayList<>();
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final ArrayDeque<Runnable> atTheEnd = new ArrayDeque<>();
+    /** What a message costs of the rate limit that all clients share; 0 for no limit. */
+    long sendCostUs;
+
+    private long paidUntilUs;
     private boolean turnScheduled;
     private boolean accepts = true;
     private boolean dead;
@@ -211,6 +215,8 @@ final class GatewayProcess implements GatewayNode, Loop {
     @Override
     public Account account(Link<?> socket, String protocol, String user, String password) {
         return new Account() {
+            private long pausedUntilUs;
+
             @Override
             public CompletionStage<Optional<String>> authenticate() {
                 return CompletableFuture.completedFuture(Optional.of(user));
@@ -219,6 +225,19 @@ final class GatewayProcess implements GatewayNode, Loop {
             @Override
             public void authorizeProducer(DestinationName destination, Completion<Nothing> completion) {
                 completion.onDone(Nothing.NOTHING);
+            }
+
+            @Override
+            public void chargeSend() {
+                paidUntilUs = Math.max(paidUntilUs, stage.world.nowUs()) + sendCostUs;
+                pausedUntilUs = paidUntilUs;
+            }
+
+            @Override
+            public long throttleMs() {
+                long pauseMs = Math.max(0, pausedUntilUs - stage.world.nowUs()) / 1_000;
+                stage.totals.add("sends behind a rate limit", Long.signum(pauseMs));
+                return pauseMs;
             }
 
             @Override

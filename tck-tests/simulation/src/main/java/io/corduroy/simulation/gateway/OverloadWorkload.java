@@ -49,6 +49,7 @@ public final class OverloadWorkload {
         chance = world.chance("overload");
         process = new GatewayProcess(stage, chance, mutant, 1, Map.of(), chance.pick(List.of(512L << 10, 1L << 20)));
         jobCount = chance.between(200, 700);
+        process.sendCostUs = world.chance("rate limit").oneIn(4) ? 5_000 : 0;
     }
 
     /** Runs the world to the end, or to the first violation. */
