@@ -192,8 +192,20 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         }
         advance();
         if (!ended) {
-            link.loop().schedule(DRAIN_TIMEOUT_MS, () -> end(reason.text()));
+            limitDraining(reason.text());
         }
+    }
+
+    /** The time in which the rate limit holds up the last requests does not count. */
+    private void limitDraining(String reason) {
+        long before = responses;
+        link.loop().schedule(DRAIN_TIMEOUT_MS, () -> {
+            if (!ended && (responses != before || session.isThrottled())) {
+                limitDraining(reason);
+            } else {
+                end(reason);
+            }
+        });
     }
 
     private static boolean isProduce(ByteBuffer request) {
