@@ -264,7 +264,8 @@ final class Credit {
 
     private void onUndeliverable(Delivery delivery, DestinationName from, Exception why) {
         boolean held = !browses && !delivery.readByOffset();
-        boolean keeps = held && receiver.hasSuccessors && why instanceof OversizedException;
+        boolean keeps =
+                held && receiver.hasSuccessors && why instanceof OversizedException && !oversized.fails(delivery);
         if (keeps ? oversized.keep(delivery.range()) : !BodyDownload.isLost(why)) {
             LOG.warn(
                     "a message cannot be delivered over {}: destination={} leftToOthers={} reason={}",

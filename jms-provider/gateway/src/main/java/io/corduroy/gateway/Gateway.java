@@ -104,6 +104,10 @@ public final class Gateway {
         return maxMessageBytes;
     }
 
+    long oversizedGraceMs() {
+        return context.config().get(GatewaySettings.OVERSIZED_GRACE);
+    }
+
     NameSyntax nameSyntax() {
         return context.config().get(GatewaySettings.NAME_SYNTAX);
     }

@@ -2,9 +2,12 @@ package io.corduroy.cli.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.AmqpClient;
+import io.corduroy.harness.Await;
 import io.corduroy.harness.StompClient;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.EmbeddedBroker;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -28,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A consumer goes on past a message that is too large for it, and a competitor gets that as a first delivery. */
+/** A consumer goes on past a message that is too large for it, and a competitor gets that as a first delivery, until it is old. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
@@ -84,6 +87,36 @@ class OversizedMessagesTest {
             client.subscribe("/queue/" + name);
 
             assertLeftToOthers(1, 2 << 20, () -> client.receive().text());
+        }
+    }
+
+    /** A message is as old as its timestamp says, which this client sets to an hour ago. */
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void anOldMessageThatNoConsumerCanTakeBecomesADeadLetter(boolean consumerStays) throws Exception {
+        try (AdminConnection admin = (AdminConnection) new CorduroyConnectionFactory(broker.url()).createConnection()) {
+            admin.administer(
+                    AdminVerb.QUEUE_CREATE,
+                    Map.of("name", name, "max-deliveries", "3", "dead-letter-queue", name + ".dead"));
+        }
+        try (StompClient sender = new StompClient(portOf(broker.stompAddress())).connect("1.2")) {
+            sender.send("/queue/" + name, "x".repeat(20_000), "timestamp:" + (System.currentTimeMillis() - 3_600_000));
+        }
+        String url = "tcp://" + broker.openWireAddress().orElseThrow() + "?wireFormat.maxFrameSize=10000";
+
+        try (JMSContext classic = new ActiveMQConnectionFactory(url).createContext();
+                JMSConsumer dead = ours.createConsumer(ours.createQueue(name + ".dead"))) {
+            if (consumerStays) {
+                classic.createConsumer(classic.createQueue(name));
+            }
+            Await.until("the dead letter arrives", WAIT_MS, () -> {
+                if (!consumerStays) {
+                    try (JMSConsumer brief = classic.createConsumer(classic.createQueue(name))) {
+                        assertThat(brief.receive(50)).isNull();
+                    }
+                }
+                return dead.receiveNoWait() != null;
+            });
         }
     }
 

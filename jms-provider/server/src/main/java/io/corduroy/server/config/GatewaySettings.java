@@ -74,6 +74,12 @@ public final class GatewaySettings {
             100 * MIB,
             "Maximum size of an OpenWire, AMQP or STOMP message, also after decompression. The node holds each one in memory.");
 
+    public static final Setting<Long> OVERSIZED_GRACE = Setting.of(
+            "gateway.oversized-grace-period",
+            ValueType.durationMs("0", "36500d"),
+            300_000L,
+            "Until a message is this old, an OpenWire, AMQP or STOMP consumer for which it is too large leaves it to others. Afterwards each such attempt also counts as a failed delivery.");
+
     public static final Setting<NameSyntax> NAME_SYNTAX = Setting.of(
             "gateway.name-syntax",
             ValueType.oneOf(NameSyntax.class),

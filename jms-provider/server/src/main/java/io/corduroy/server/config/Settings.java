@@ -509,6 +509,7 @@ public final class Settings {
             GatewaySettings.WEBSOCKET_ADDRESS,
             GatewaySettings.WEBSOCKET_ALLOWED_ORIGINS,
             GatewaySettings.MAX_MESSAGE_SIZE,
+            GatewaySettings.OVERSIZED_GRACE,
             GatewaySettings.NAME_SYNTAX,
             MirrorSettings.KEEP,
             MirrorSettings.INTERVAL,
