@@ -1,9 +1,11 @@
 package io.corduroy.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.Node;
@@ -17,6 +19,9 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.Session;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XASession;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +31,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -205,6 +213,137 @@ class BlockedProducerTest {
         }
 
         assertReceives("rollback", LIMIT, LIMIT);
+    }
+
+    /** The call throws, and what it reports as not sent does not arrive when the queue has room. */
+    @ParameterizedTest
+    @CsvSource({
+        "asynchronous, false",
+        "large, false",
+        "transacted, false",
+        "commit, false",
+        "commit, true",
+        "asynchronous-commit, false",
+        "asynchronous-commit, true",
+        "composite, false",
+        "composite, true",
+        "prepare, false",
+        "one-phase, true",
+        "persistent, true"
+    })
+    void aTimeoutOrAnInterruptEndsABlockedCall(String call, boolean interrupts) throws Exception {
+        String queue = call + "-" + interrupts;
+        create(queue);
+        try (Session filling = connection.createSession()) {
+            for (int i = 0; i < LIMIT; i++) {
+                filling.createProducer(filling.createQueue(queue)).send(numbered(filling, i, 1));
+            }
+        }
+        int timeoutMs = interrupts ? 3_600_000 : 1_500;
+        try (XAConnection sending = new CorduroyXAConnectionFactory(url + "?sendWindow=4&sendTimeoutMs=" + timeoutMs)
+                .createXAConnection()) {
+            AtomicInteger promised = new AtomicInteger(LIMIT);
+            Callable<?> blocked = blockedCall(sending, call, queue, promised);
+            if (interrupts) {
+                Thread.currentThread().interrupt();
+            }
+            Throwable thrown = catchThrowable(blocked::call);
+
+            assertThat(Thread.interrupted()).isEqualTo(interrupts);
+            if (thrown instanceof XAException xa) {
+                assertThat(xa.errorCode).isBetween(XAException.XA_RBBASE, XAException.XA_RBEND);
+            } else {
+                assertThat(thrown)
+                        .hasMessageContaining(call.equals("persistent") ? "may still be delivered" : "not sent");
+            }
+            assertReceives(queue, promised.get(), 2 * LIMIT);
+        }
+        assertThat(stat(queue, "messages")).isZero();
+    }
+
+    /** @param promised counts the messages that have to arrive */
+    private static Callable<?> blockedCall(XAConnection sending, String call, String queue, AtomicInteger promised)
+            throws Exception {
+        boolean global = call.equals("prepare") || call.equals("one-phase");
+        boolean local = call.endsWith("commit") || call.equals("transacted");
+        Session session = global
+                ? sending.createXASession()
+                : sending.createSession(local ? Session.SESSION_TRANSACTED : Session.AUTO_ACKNOWLEDGE);
+        MessageProducer producer =
+                session.createProducer(session.createQueue(call.equals("composite") ? "a,b," + queue + ",c" : queue));
+        Callable<?> send = () -> {
+            Message message = numbered(session, promised.get(), call.equals("large") ? 1_100_000 : 1);
+            if (call.startsWith("asynchronous") || call.equals("large")) {
+                producer.send(message, new IgnoringListener());
+            } else {
+                producer.send(message);
+            }
+            return null;
+        };
+        if (global) {
+            XAResource resource = ((XASession) session).getXAResource();
+            Xid xid = new TestXid(queue);
+            resource.start(xid, XAResource.TMNOFLAGS);
+            send.call();
+            resource.end(xid, XAResource.TMSUCCESS);
+            return () -> {
+                if (call.equals("prepare")) {
+                    return resource.prepare(xid);
+                }
+                resource.commit(xid, true);
+                return null;
+            };
+        } else if (call.endsWith("commit")) {
+            send.call();
+            return () -> {
+                session.commit();
+                return null;
+            };
+        } else if (call.equals("persistent")) { // a thread that is interrupted already would send nothing
+            Thread caller = Thread.currentThread();
+            promised.incrementAndGet();
+            return () -> {
+                Thread.interrupted();
+                var unused = inThread(() -> {
+                    awaitBlocked(queue);
+                    caller.interrupt();
+                    return null;
+                });
+                producer.send(numbered(session, LIMIT, 1));
+                return null;
+            };
+        }
+        return () -> {
+            while (true) {
+                send.call();
+                promised.addAndGet(local ? 0 : 1);
+            }
+        };
+    }
+
+    private static final class IgnoringListener implements CompletionListener {
+        @Override
+        public void onCompletion(Message message) {}
+
+        @Override
+        public void onException(Message message, Exception exception) {}
+    }
+
+    private record TestXid(String name) implements Xid {
+        @Override
+        public int getFormatId() {
+            return 1;
+        }
+
+        @Override
+        public byte[] getGlobalTransactionId() {
+            return name.getBytes(StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public byte[] getBranchQualifier() {
+            return new byte[] {1};
+        }
     }
 
     @Test

@@ -24,11 +24,13 @@ public final class CloseDeadline {
     private final ConnectionStatus status;
     private final Runnable failCalls;
     private final long progressAtStart;
+    private final long timeoutNs;
     private long deadlineNs;
 
     /** An outage ends no wait before this time. */
     private long earliestEndNs;
 
+    private long extendedNs;
     private boolean callsFailed;
 
     /** For a call after which the connection is still in use. */
@@ -45,6 +47,7 @@ public final class CloseDeadline {
         this.status = status;
         this.failCalls = failCalls;
         this.deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        this.timeoutNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         this.progressAtStart = status.progress();
         this.earliestEndNs =
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(status.isPartlyServed() ? RESPONSE_MS : 0);
@@ -105,6 +108,30 @@ public final class CloseDeadline {
             }
         }
         return true;
+    }
+
+    /**
+     * Starts the time anew for sends that are getting through: at their latest confirmation, or at the end of the pause that the
+     * broker has announced.
+     *
+     * @param sendTimeoutMs limits all such extensions together; 0 is unlimited
+     * @return false if that limit or an interrupt has cut the extension short
+     */
+    public boolean extendForSends(long confirmedNs, long sendTimeoutMs) {
+        long sinceNs = status.throttledUntilNs() - confirmedNs > 0 ? status.throttledUntilNs() : confirmedNs;
+        long wantedNs = timeoutNs == 0 || status.outageMs() > 0 ? 0 : Math.max(0, timeoutNs - (deadlineNs - sinceNs));
+        if (Thread.currentThread().isInterrupted()) {
+            wantedNs += extendedNs;
+            deadlineNs -= extendedNs;
+            extendedNs = 0;
+            return wantedNs == 0;
+        }
+        long grantedNs = sendTimeoutMs == 0
+                ? wantedNs
+                : Math.min(wantedNs, TimeUnit.MILLISECONDS.toNanos(sendTimeoutMs) - extendedNs);
+        deadlineNs += grantedNs;
+        extendedNs += grantedNs;
+        return grantedNs == wantedNs;
     }
 
     /** Extends the deadline by the time that a listener has run, unless the broker is unreachable. */

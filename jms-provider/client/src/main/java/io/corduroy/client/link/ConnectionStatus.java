@@ -33,6 +33,9 @@ public final class ConnectionStatus {
     /** The progress at which a close last ran out of time. */
     private final AtomicLong closeOverdueAt = new AtomicLong(-1);
 
+    /** The end of the latest pause that the rate limit has caused. */
+    private volatile long throttledUntilNs = System.nanoTime();
+
     private boolean everConnected;
     private long failures;
 
@@ -95,6 +98,19 @@ public final class ConnectionStatus {
     /** Whether a close has run out of time, and the broker has not come back since. */
     boolean isCloseOverdue() {
         return closeOverdueAt.get() == progress.get();
+    }
+
+    void onThrottled(long pauseMs) {
+        throttledUntilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
+    }
+
+    long throttledUntilNs() {
+        return throttledUntilNs;
+    }
+
+    /** Whether the broker is not reading because of the user's rate limit. */
+    public boolean isThrottled() {
+        return !inOutage && throttledUntilNs - System.nanoTime() > 0;
     }
 
     /** An application thread has given up waiting for a response. */

@@ -248,6 +248,8 @@ final class EngineLinks {
                             welcome.timeMs(), nowMs() - openedMs, connector.wallClockMs(), nowMs());
                 } else if (received instanceof ServerFrame.Clock clock) {
                     brokerClock = brokerClock.withSample(clock.timeMs(), 0, connector.wallClockMs(), nowMs());
+                } else if (received instanceof ServerFrame.Throttled throttled) {
+                    status.onThrottled(throttled.pauseMs());
                 }
                 plannedLoss =
                         received instanceof ServerFrame.Refused refused && refused.code() == ErrorCode.SHUTTING_DOWN;

@@ -82,19 +82,19 @@ public final class PendingResponse<T> implements Completion<T>, SendCompletion, 
 
     /** Gives up shortly after an interrupt. Only for requests whose outcome changes no state of the session. */
     public T awaitInterruptibly() throws JMSException {
-        BrokerWait wait = new BrokerWait();
-        Object end = result;
-        while (end == null) {
-            if (Thread.currentThread().isInterrupted()) {
-                return awaitQuietly(INTERRUPT_GRACE_MS)
-                        .orElseThrow(() -> new JMSException(
-                                "interrupted while waiting for the broker; the request may still take effect",
-                                "INTERRUPTED"));
-            }
-            LockSupport.park(wait);
-            end = result;
-        }
-        return valueOf(end);
+        return awaitInterruptibly(0)
+                .orElseThrow(() -> new JMSException(
+                        "interrupted while waiting for the broker; the request may still take effect", "INTERRUPTED"));
+    }
+
+    /**
+     * Waits until the timeout, or until shortly after an interrupt.
+     *
+     * @param timeoutMs 0 is unlimited
+     * @return empty if it has given up
+     */
+    public Optional<T> awaitInterruptibly(long timeoutMs) throws JMSException {
+        return await(timeoutMs == 0 ? Long.MAX_VALUE : timeoutMs, true);
     }
 
     /**
@@ -103,17 +103,29 @@ public final class PendingResponse<T> implements Completion<T>, SendCompletion, 
      * @return empty on timeout
      */
     public Optional<T> awaitQuietly(long timeoutMs) throws JMSException {
+        return await(timeoutMs, false);
+    }
+
+    private Optional<T> await(long timeoutMs, boolean interruptible) throws JMSException {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        boolean unlimited = timeoutMs == Long.MAX_VALUE;
         BrokerWait wait = new BrokerWait();
         boolean interrupted = false;
         Object end = result;
-        while (end == null && deadlineNs - System.nanoTime() > 0) {
-            if (timeoutMs == Long.MAX_VALUE) {
+        while (end == null && (unlimited || deadlineNs - System.nanoTime() > 0)) {
+            if (unlimited) {
                 LockSupport.park(wait);
             } else {
                 LockSupport.parkNanos(wait, deadlineNs - System.nanoTime());
             }
-            interrupted |= Thread.interrupted();
+            if (Thread.interrupted()) {
+                interrupted = true;
+                long graceEndNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(INTERRUPT_GRACE_MS);
+                if (interruptible && (unlimited || deadlineNs - graceEndNs > 0)) {
+                    deadlineNs = graceEndNs;
+                    unlimited = false;
+                }
+            }
             end = result;
         }
         if (interrupted) {

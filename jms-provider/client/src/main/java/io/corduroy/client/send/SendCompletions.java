@@ -1,8 +1,9 @@
 package io.corduroy.client.send;
 
+import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.error.JmsExceptions;
-import io.corduroy.client.link.BrokerWait;
 import io.corduroy.transport.Log;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.Message;
@@ -51,6 +52,7 @@ public final class SendCompletions {
 
     // Guarded by this
     private final ArrayDeque<Call> calls = new ArrayDeque<>();
+    private final List<Completion<Nothing>> whenQueued = new ArrayList<>(0);
     private int completed;
     private long completedBytes;
 
@@ -123,8 +125,14 @@ public final class SendCompletions {
         while (!calls.isEmpty() && calls.element().done) {
             due.add(calls.remove());
         }
-        notifyAll();
-        sessionThread.execute(() -> runAll(due));
+        try {
+            sessionThread.execute(() -> runAll(due));
+        } finally {
+            if (calls.isEmpty()) {
+                whenQueued.forEach(each -> each.onDone(Nothing.NOTHING));
+                whenQueued.clear();
+            }
+        }
     }
 
     /** An interrupt that one listener leaves behind must not fail the next, but is kept for the thread's owner. */
@@ -139,18 +147,12 @@ public final class SendCompletions {
         }
     }
 
-    /** Waits until the call of every listener is queued. An interrupt is kept for later. */
-    public synchronized void awaitQueued() {
-        boolean interrupted = false;
-        while (!calls.isEmpty()) {
-            try {
-                BrokerWait.on(this);
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+    /** Completes when the call of every listener is queued. */
+    public synchronized void whenQueued(Completion<Nothing> completion) {
+        if (calls.isEmpty()) {
+            completion.onDone(Nothing.NOTHING);
+        } else {
+            whenQueued.add(completion);
         }
     }
 

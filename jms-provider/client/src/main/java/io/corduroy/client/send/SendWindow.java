@@ -22,6 +22,7 @@ public final class SendWindow {
     private int count;
     private long bytes;
     private boolean closed;
+    private long releasedNs = System.nanoTime();
     /** Whether nothing was confirmed since a sender began to yield. */
     private boolean stalled;
 
@@ -105,10 +106,16 @@ public final class SendWindow {
     }
 
     public synchronized void release(int messages, long totalBytes) {
+        releasedNs = System.nanoTime();
         stalled = false;
         count -= messages;
         bytes -= totalBytes;
         notifyAll();
+    }
+
+    /** When a send was last confirmed or has failed. */
+    public synchronized long releasedNs() {
+        return releasedNs;
     }
 
     /** Waits until all sends are confirmed or have failed; returns false on timeout. */

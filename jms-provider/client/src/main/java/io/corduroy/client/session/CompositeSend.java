@@ -1,8 +1,8 @@
 package io.corduroy.client.session;
 
 import io.corduroy.client.CorduroyDestination;
+import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.message.CorduroyBytesMessage;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MessageIdentity;
@@ -12,6 +12,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.List;
+import java.util.Map;
 
 /** Sends a message to all members of a composite destination or to none: in the session's transaction, or in one of its own. */
 record CompositeSend(CorduroySession session, List<CorduroyDestination> members, Sender sender) {
@@ -57,15 +58,13 @@ record CompositeSend(CorduroySession session, List<CorduroyDestination> members,
         try {
             sendCopiesOf(sender.sendTo(members.get(0), Origin.HERE));
         } catch (JMSException | RuntimeException e) {
-            try {
-                session.core().<Nothing>ask((engine, completion) -> engine.rollback(session.id(), completion));
-            } catch (JMSException second) {
-                e.addSuppressed(second);
-            }
+            session.core().post(engine -> engine.rollback(session.id(), Completion.ignored()));
             throw e;
         }
         try {
-            session.core().<Nothing>ask((engine, completion) -> engine.commit(session.id(), completion));
+            if (!session.sends.commits.commit(Map.of())) {
+                throw session.sends.commits.unknownOutcome();
+            }
         } catch (
                 TransactionRolledBackException
                         e) { // the application has no transaction: report why the send was rejected

@@ -216,17 +216,14 @@ public class CorduroySession extends SessionOverloads {
 
     /** Blocked sends get half of the time to close, so that the broker can still store them in the other half. */
     void limitBlocking(CloseDeadline deadline) {
-        int maxWaitMs = (int) Math.min(Integer.MAX_VALUE, 1 + deadline.remainingForSendsMs() / 2);
-        core.runOrPost(engine -> engine.limitBlocking(id, maxWaitMs));
+        sends.limitBlocking(1 + deadline.remainingForSendsMs() / 2);
     }
 
     private void closeFirst(CloseDeadline deadline) throws JMSException {
         limitBlocking(deadline);
         deliveries.stop(deadline);
         boolean reachable = connection.isReachable();
-        if (reachable) {
-            sends.close(deadline);
-        }
+        boolean waitedEnough = !reachable || sends.close(deadline);
         List<CorduroyConsumer> closing = deliveries.consumers();
         closing.forEach(CorduroyConsumer::closeWithSession);
         deliveries.awaitReceives(deadline.remainingMs());
@@ -235,6 +232,9 @@ public class CorduroySession extends SessionOverloads {
         loaded().close();
         if (reachable) {
             leave(closing, deadline);
+        }
+        if (!waitedEnough) {
+            throw sends.unconfirmedAtClose();
         }
     }
 
@@ -294,6 +294,7 @@ public class CorduroySession extends SessionOverloads {
     @Override
     public void commit() throws JMSException {
         requireTransacted("commit");
+        sends.commits.awaitPrevious();
         transactions.finishCompletions();
         transactions.commit(deliveries.seen.takeAll());
     }
@@ -301,6 +302,7 @@ public class CorduroySession extends SessionOverloads {
     @Override
     public void rollback() throws JMSException {
         requireTransacted("roll back");
+        sends.commits.awaitPreviousQuietly();
         transactions.finishCompletions();
         transactions.rollback(deliveries.seen.takeAll());
     }

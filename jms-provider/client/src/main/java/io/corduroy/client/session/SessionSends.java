@@ -39,9 +39,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,12 +83,13 @@ public final class SessionSends {
     /** The latest request that a sender has made with the send lock held. */
     private volatile @Nullable PendingResponse<?> lookup;
 
-    /** Limits each wait of the send that holds the send lock; 0 is unlimited. */
-    private long waitLimitMs;
+    /** When the close ends the wait for room; null before it. */
+    private volatile @Nullable Long blocksUntilMs;
 
     final SessionRoutes routes = new SessionRoutes();
     private final ConcurrentMap<Integer, PartitionProducer> lanes = new ConcurrentHashMap<>();
     final SendCompletions completions;
+    final LocalCommits commits;
 
     SessionSends(
             ConnectionCore core, CorduroySession session, int sessionId, boolean transacted, ClientOptions options) {
@@ -96,11 +99,17 @@ public final class SessionSends {
         this.transacted = transacted;
         this.options = options;
         this.compression = options.compression();
+        this.commits = new LocalCommits(core, sessionId, options.sendTimeoutMs());
         this.window = new SendWindow(
                 () -> Math.min(options.sendWindow(), core.maxUnconfirmed()),
                 options.sendWindowBytes(),
                 core::flushDeferred);
         this.completions = new SendCompletions(window, core::afterTurn, session.deliveries.listening::callBack);
+    }
+
+    /** Limits each wait of a send; 0 is unlimited. */
+    long timeoutMs() {
+        return options.sendTimeoutMs();
     }
 
     /** Sets whether later sends are transacted. */
@@ -128,6 +137,7 @@ public final class SessionSends {
      */
     void send(Message message, SendTarget to, SendSettings settings, @Nullable CompletionListener listener)
             throws JMSException {
+        commits.awaitPrevious();
         ScheduleProperties.warnOfDifferences(message, to.members, transacted);
         if (to.members.size() == 1) {
             sendTo(message, to, Origin.HERE, settings, listener);
@@ -204,7 +214,7 @@ public final class SessionSends {
             session.fence().requireDown();
             boolean awaitable = listener == null && !transacted;
             boolean synchronous = awaitable && (settings.persistent() || options.sendSync() || chunks != null);
-            waitLimitMs = synchronous ? options.sendTimeoutMs() : 0;
+
             Route.Target target = targetOf(to, groupId, encoded);
             boolean waits = synchronous || (awaitable && !routes.isAccepting(to.name, !groupId.isEmpty()));
             if (waits && Thread.currentThread().isInterrupted()) {
@@ -233,7 +243,7 @@ public final class SessionSends {
                                     target.partition(),
                                     sequence,
                                     settings.persistent(),
-                                    waitLimitMs),
+                                    timeoutMs()),
                     origin,
                     encoded);
             id = setHeaders(ours, message, to, request, lane.identity);
@@ -266,7 +276,7 @@ public final class SessionSends {
         if (!transacted) { // a transaction's confirmations linger until its commit
             window.yieldTo(core.pacing(), persistent);
         }
-        window.acquire(bytes, waitLimitMs);
+        window.acquire(bytes, timeoutMs());
         try {
             if (listener == null) { // a listener gets the failure
                 core.status().requireAlive();
@@ -293,20 +303,23 @@ public final class SessionSends {
     }
 
     private ProducerIdentity awaitConfirmation(PendingResponse<ProducerIdentity> reply) throws JMSException {
-        long timeoutMs = options.sendTimeoutMs();
         core.sharedLoop().beginBlockingSend();
         try {
-            if (timeoutMs == 0) {
-                return reply.awaitInterruptibly();
-            }
-            return reply.awaitQuietly(timeoutMs)
-                    .orElseThrow(() -> new JMSException(
-                            "the broker did not confirm the message within " + timeoutMs
-                                    + " ms (sendTimeoutMs); it may still be delivered",
-                            "SEND_TIMEOUT"));
+            return reply.awaitInterruptibly(timeoutMs()).orElseThrow(this::unconfirmed);
         } finally {
             core.sharedLoop().endBlockingSend();
         }
+    }
+
+    private JMSException unconfirmed() {
+        return Thread.currentThread().isInterrupted()
+                ? new JMSException(
+                        "interrupted while waiting for the broker to confirm the message; it may still be delivered",
+                        "INTERRUPTED")
+                : new JMSException(
+                        "the broker did not confirm the message within " + timeoutMs()
+                                + " ms (sendTimeoutMs); it may still be delivered",
+                        "SEND_TIMEOUT");
     }
 
     private Route.Target targetOf(SendTarget to, String groupId, ByteBuffer message) throws JMSException {
@@ -360,9 +373,11 @@ public final class SessionSends {
         PendingResponse<T> response = core.requestNow(question);
         lookup = response;
         requireNotClosing();
-        return waitLimitMs == 0
-                ? response.awaitInterruptibly()
-                : response.awaitQuietly(waitLimitMs).orElseThrow(() -> SendWindow.notSentWithin(waitLimitMs));
+        return response.awaitInterruptibly(timeoutMs())
+                .orElseThrow(() -> Thread.currentThread().isInterrupted()
+                        ? new JMSException(
+                                "interrupted while waiting for the broker; the message was not sent", "INTERRUPTED")
+                        : SendWindow.notSentWithin(timeoutMs()));
     }
 
     private static MessageIdentity setHeaders(
@@ -452,11 +467,23 @@ public final class SessionSends {
         }
     }
 
+    /** After so long, or after the send timeout, the broker stores the sends that a full destination blocks. Only the first call counts. */
+    void limitBlocking(long maxWaitMs) {
+        if (blocksUntilMs == null) {
+            int limitMs =
+                    (int) Math.min(Integer.MAX_VALUE, timeoutMs() == 0 ? maxWaitMs : Math.min(maxWaitMs, timeoutMs()));
+            blocksUntilMs = ConnectionCore.nowMs() + limitMs;
+            core.runOrPost(engine -> engine.limitBlocking(sessionId, limitMs));
+        }
+    }
+
     /**
      * Rejects further sends and waits for those in progress, also on other threads (7.3.4). A sender that is still
      * blocked at the deadline fails.
+     *
+     * @return false if an interrupt or the send timeout has ended the wait for sends that were getting through
      */
-    void close(CloseDeadline deadline) {
+    boolean close(CloseDeadline deadline) {
         closing = true;
         boolean locked = false;
         try {
@@ -473,7 +500,35 @@ public final class SessionSends {
                 blocked.onFailed(Failure.closed());
             }
         }
-        awaitConfirmations(deadline);
+        AtomicBoolean extended = new AtomicBoolean(true);
+        boolean confirmed = awaitConfirmations(deadline, waitMs -> {
+            boolean empty = window.awaitEmpty(waitMs);
+            if (!empty) {
+                endBlockingIfDue();
+                // The close rolls back a transaction, so its sends need no more time.
+                extended.set(areLeftToCommit() || deadline.extendForSends(window.releasedNs(), timeoutMs()));
+            }
+            return empty;
+        });
+        return confirmed || extended.get();
+    }
+
+    /** The broker keeps the time too, but a new leader would begin it again. */
+    private void endBlockingIfDue() {
+        Long untilMs = blocksUntilMs;
+        if (Thread.currentThread().isInterrupted() || (untilMs != null && ConnectionCore.nowMs() >= untilMs)) {
+            core.post(engine -> engine.limitBlocking(sessionId, 1));
+        }
+    }
+
+    /** The exception for a close that has given up on its sends. */
+    JMSException unconfirmedAtClose() {
+        boolean interrupted = Thread.currentThread().isInterrupted();
+        return new JMSException(
+                "the session is closed, but the broker was still taking its messages when "
+                        + (interrupted ? "the thread was interrupted" : "closeTimeoutMs and sendTimeoutMs had passed")
+                        + "; the last ones may be lost",
+                interrupted ? "INTERRUPTED" : "SEND_TIMEOUT");
     }
 
     /** Waits until the end of the connection has failed the unconfirmed sends; returns whether it has. */
@@ -488,8 +543,14 @@ public final class SessionSends {
 
     /** Waits until every send has been confirmed or has failed, or the time is over. */
     void awaitConfirmations(CloseDeadline deadline) {
-        if (!deadline.awaitSends(window::awaitEmpty)) {
+        awaitConfirmations(deadline, window::awaitEmpty);
+    }
+
+    private static boolean awaitConfirmations(CloseDeadline deadline, LongPredicate confirmed) {
+        boolean all = deadline.awaitSends(confirmed);
+        if (!all) {
             LOG.warn("messages were still unconfirmed when their producer or session was closed");
         }
+        return all;
     }
 }

@@ -1,15 +1,14 @@
 package io.corduroy.client.session;
 
-import io.corduroy.client.engine.ClientEngine;
-import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.client.link.PendingResponse;
+import io.corduroy.client.link.TransactionWait;
 import io.corduroy.client.transaction.TransactionName;
 import io.corduroy.protocol.LaneRange;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 
 /** Ends a session's local transactions, and moves it into and out of transactions that a transaction manager controls. */
 public final class SessionTransactions {
@@ -44,25 +43,23 @@ public final class SessionTransactions {
     /** Acknowledgments travel with the commit, so a rollback has none to undo. */
     public void commit(Map<Integer, List<LaneRange>> seen) throws JMSException {
         long sinceNs = System.nanoTime();
-        end(seen, (engine, completion) -> {
-            seen.forEach((consumerId, ranges) ->
-                    engine.acknowledgeThrough(sessionId, consumerId, true, ranges, Completion.ignored()));
-            engine.commit(sessionId, completion);
-        });
+        boolean ended = end(seen, () -> sends.commits.commit(seen));
         core.onConsumersWaited(seen.keySet(), sinceNs);
         deliveries.loaded.onSettled(seen);
+        if (!ended) {
+            throw sends.commits.unknownOutcome();
+        }
     }
 
     public void rollback(Map<Integer, List<LaneRange>> seen) throws JMSException {
-        end(seen, (engine, completion) -> engine.rollback(sessionId, completion));
+        end(seen, () -> core.<Nothing>ask((engine, completion) -> engine.rollback(sessionId, completion)));
         deliveries.seen.release(seen);
     }
 
     /** If the request fails, the messages are redelivered. */
-    private void end(Map<Integer, List<LaneRange>> seen, BiConsumer<ClientEngine, Completion<Nothing>> request)
-            throws JMSException {
+    private <T> T end(Map<Integer, List<LaneRange>> seen, ConnectionCore.Attempt<T> request) throws JMSException {
         try {
-            core.ask(request);
+            return request.run();
         } catch (JMSException failure) {
             try {
                 deliveries.seen.release(seen);
@@ -76,6 +73,11 @@ public final class SessionTransactions {
     }
 
     // Managed transactions
+
+    /** Waits for the requests about the session's work in a branch. */
+    public TransactionWait waitOf(int work) {
+        return new TransactionWait(core, sends.timeoutMs(), (engine, why) -> engine.giveUpBranch(sessionId, work, why));
+    }
 
     /** Sends and receives are transacted from now on. */
     public void enter(String transaction) {
@@ -115,8 +117,17 @@ public final class SessionTransactions {
     }
 
     /** Waits for asynchronous sends and their completion listeners, before the transaction ends (7.3.4). */
-    void finishCompletions() {
-        sends.completions.awaitQueued();
+    void finishCompletions() throws JMSException {
+        if (!sends.completions.isEmpty()) {
+            PendingResponse<Nothing> queued = new PendingResponse<>();
+            sends.completions.whenQueued(queued);
+            new TransactionWait(
+                            core,
+                            sends.timeoutMs(),
+                            (engine, why) -> engine.giveUpTransaction(
+                                    sessionId, core.status().isThrottled(), why))
+                    .await(queued);
+        }
         deliveries.listening.finishCallbacks();
     }
 }

@@ -33,13 +33,16 @@ public record UrlOption(String name, String defaultValue, String description) {
             new UrlOption(
                     "sendTimeoutMs",
                     "0",
-                    "How long a synchronous send waits for its confirmation, in milliseconds; 0 is unlimited."
-                            + " After a timeout the message may still be delivered."),
+                    "How long a send waits for room or for its confirmation, and a commit at a limit, in milliseconds; 0 is unlimited."
+                            + " The exception says whether the message may still be delivered."),
             new UrlOption(
                     "heartbeatMs",
                     "10000",
                     "Longest interval of the client's heartbeats on an idle connection, in milliseconds: 100 to 3600000. The server's interval is used if it is shorter."),
-            new UrlOption("closeTimeoutMs", "10000", "How long close waits for the broker, in milliseconds."),
+            new UrlOption(
+                    "closeTimeoutMs",
+                    "10000",
+                    "How long close waits for the broker, in milliseconds. It starts again while sends are getting through."),
             new UrlOption(
                     "prefetch",
                     "1024",

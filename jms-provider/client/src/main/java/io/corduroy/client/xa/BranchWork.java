@@ -18,7 +18,12 @@ record BranchWork(CorduroyXASession session, int number, Map<Integer, List<LaneR
     private static final Log LOG = Log.of(BranchWork.class);
 
     void addTo(BranchCompletion branch) {
-        branch.add(new XACalls(session.core()), session.id(), number, seen, this::release);
+        branch.add(
+                new XACalls(session.core(), session.transactions().waitOf(number)),
+                session.id(),
+                number,
+                seen,
+                this::release);
     }
 
     /** Releases the received messages that the session still holds after a rollback. */

@@ -5,6 +5,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.EngineCalls;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.client.link.TransactionWait;
 import io.corduroy.protocol.frame.ServerFrame.BranchEntry;
 import jakarta.jms.JMSException;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import javax.transaction.xa.XAException;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the requests of XA steps over one connection, and waits for each on the transaction manager's thread. */
 final class XACalls implements EngineCalls {
@@ -20,9 +22,16 @@ final class XACalls implements EngineCalls {
     private static final long FOR_EVER_MS = TimeUnit.DAYS.toMillis(1);
 
     private final ConnectionCore core;
+    private final @Nullable TransactionWait wait;
     private volatile long identity;
 
     XACalls(ConnectionCore core) {
+        this(core, null);
+    }
+
+    /** @param wait for requests about one session's work, whose sends a full destination may block */
+    XACalls(ConnectionCore core, @Nullable TransactionWait wait) {
+        this.wait = wait;
         this.core = core;
     }
 
@@ -62,8 +71,11 @@ final class XACalls implements EngineCalls {
         }
     }
 
-    /** Waits uninterruptibly: an interrupt of the transaction manager's thread must not affect the outcome. */
+    /** Always waits for the outcome. An interrupt affects it only if a full destination blocks the work's sends. */
     private <T> T await(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
+        if (wait != null) {
+            return wait.await(core.requestNow(question));
+        }
         Optional<T> response = core.askQuietly(FOR_EVER_MS, question);
         return response.orElseThrow(() -> new JMSException("no response from the broker", "CONNECTION_LOST"));
     }
