@@ -9,6 +9,10 @@
     </parent>
     <artifactId>corduroy-compatibility</artifactId>
     <name>Corduroy: compatibility with the releases</name>
+    <properties>
+        <!-- "all" adds the releases between the first and the newest. -->
+        <releases>first-and-newest</releases>
+    </properties>
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>
@@ -53,7 +57,44 @@
             <artifactId>qpid-jms-client</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- What the releases' resource adapter and starter need to compile. -->
+        <!-- Only their class files are read. -->
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-ra-wildfly</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-ra-glassfish</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-ra-tomee</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <!-- The supertypes of the resource adapter and the starter, for the comparison of APIs. -->
         <dependency>
             <groupId>jakarta.resource</groupId>
             <artifactId>jakarta.resource-api</artifactId>
@@ -114,6 +155,12 @@
                         <configuration>
                             <systemPropertyVariables>
                                 <checkout>${maven.multiModuleProjectDirectory}</checkout>
+                                <releases>${releases}</releases>
+                                <!-- For the Maven process that resolves a release's libraries. -->
+                                <releases.maven>${maven.home}</releases.maven>
+                                <releases.repository>${settings.localRepository}</releases.repository>
+                                <releases.settings>${session.request.userSettingsFile.path}</releases.settings>
+                                <releases.offline>offline=${session.offline}</releases.offline>
                             </systemPropertyVariables>
                         </configuration>
                     </execution>
@@ -121,4 +168,12 @@
             </plugin>
         </plugins>
     </build>
+    <profiles>
+        <profile>
+            <id>full</id>
+            <properties>
+                <releases>all</releases>
+            </properties>
+        </profile>
+    </profiles>
 </project>

@@ -42,11 +42,17 @@ record Build(Path root) {
     }
 
     Command corduroy(String... arguments) throws IOException, InterruptedException {
-        return Command.java(Stream.concat(Stream.of("-jar", jar().toString()), Stream.of(arguments))
-                .toList());
+        List<String> line = new ArrayList<>();
+        Path archive = jar().resolveSibling("corduroy.jsa");
+        if (Files.exists(archive)) {
+            line.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds*=off"));
+        }
+        line.addAll(List.of("-jar", jar().toString()));
+        line.addAll(List.of(arguments));
+        return Command.java(line);
     }
 
-    /** A server of this build with three partitions, not yet started. */
+    /** A server of this build with three partitions, not yet started. A setting that begins with {@code --} is an option. */
     BrokerProcess server(Path data, String... settings) throws IOException {
         return server(1, data, settings);
     }
@@ -55,7 +61,7 @@ record Build(Path root) {
     BrokerProcess server(int compilerTier, Path data, String... settings) throws IOException {
         List<String> options = Stream.concat(
                         Stream.of("node.partitions=3", "log.segment-size=8MiB"), Stream.of(settings))
-                .map(setting -> "--set=" + setting)
+                .map(setting -> setting.startsWith("--") ? setting : "--set=" + setting)
                 .toList();
         BrokerProcess server = new BrokerProcess(
                 data, List.of("-Xmx512m", "-XX:TieredStopAtLevel=" + compilerTier, "-XX:+UseSerialGC"), options);

@@ -9,23 +9,28 @@ import japicmp.config.Options;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javassist.ClassPool;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares all shipped classes at once, so that a class may move to another module. */
 @Tag("slow")
 final class PublicApiTest {
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(Release.TESTED)
     void keepsEveryPromisedPublicClassAndMember(Release release) throws Exception {
         PromisedTypes promised = new PromisedTypes(release);
         Options options = Options.newDefault();
@@ -85,9 +90,52 @@ final class PublicApiTest {
                 .toList();
     }
 
-    @Test
-    void onlyLaterTypesOfInternalPackagesAreFreeToChange() throws Exception {
-        PromisedTypes promised = new PromisedTypes(Release.SECOND);
+    /** The configurations of users' application servers name these classes. */
+    @ParameterizedTest
+    @MethodSource(Release.TESTED)
+    void keepsThePublicClassesForApplicationServers(Release release) throws Exception {
+        List<String> released = new ArrayList<>();
+        for (String server : List.of("wildfly", "glassfish", "tomee")) {
+            released.addAll(publicTypesIn(release.build().root().resolve("ra-adapter/" + server + "/src/main/java")));
+        }
+
+        assertThat(released).contains("io.corduroy.ra.tomee.Recovery");
+        if (release.level() >= 6) {
+            assertThat(released)
+                    .contains("io.corduroy.ra.wildfly.CorduroyExtension", "io.corduroy.ra.glassfish.DefaultProvider");
+        }
+        // The servers' own classes are missing here, so these cannot be loaded.
+        ClassPool classFiles = new ClassPool(true);
+        for (String name : released) {
+            assertThat(Modifier.isPublic(classFiles.get(name).getModifiers()))
+                    .as("%s is public", name)
+                    .isTrue();
+        }
+    }
+
+    private static List<String> publicTypesIn(Path sources) throws IOException {
+        List<String> names = new ArrayList<>();
+        if (Files.exists(sources)) {
+            try (Stream<Path> files = Files.walk(sources)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    if (Files.readAllLines(file).stream().anyMatch(line -> line.startsWith("public "))) {
+                        String path = sources.relativize(file).toString();
+                        names.add(path.replace(".java", "").replace(File.separatorChar, '.'));
+                    }
+                }
+            }
+        }
+        return names;
+    }
+
+    static Stream<Release> laterReleases() {
+        return Release.testedFromLevel(2);
+    }
+
+    @ParameterizedTest
+    @MethodSource("laterReleases")
+    void onlyLaterTypesOfInternalPackagesAreFreeToChange(Release release) throws Exception {
+        PromisedTypes promised = new PromisedTypes(release);
 
         assertThat(List.of(
                         "io.corduroy.transport.TcpTransport",

@@ -1,11 +1,8 @@
 package io.corduroy.compatibility;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The released commits, oldest first. */
 enum Release {
@@ -15,6 +12,9 @@ enum Release {
     FOURTH("ac352db0", 4, "0.1.0-SNAPSHOT"),
     FIFTH("fcea3de4", 5, "0.5.0"),
     SIXTH("f9ac8af8", 6, "0.6.0");
+
+    /** For {@code @MethodSource}. */
+    static final String TESTED = "io.corduroy.compatibility.Release#tested";
 
     private final String commit;
     private final int level;
@@ -40,6 +40,15 @@ enum Release {
         return values()[values().length - 1];
     }
 
+    /** The first and the newest release, so that a build does not grow with each release. {@code -Dreleases=all} selects all. */
+    static Stream<Release> tested() {
+        return "all".equals(System.getProperty("releases")) ? Stream.of(values()) : Stream.of(FIRST, newest());
+    }
+
+    static Stream<Release> testedFromLevel(int level) {
+        return tested().filter(release -> release.level >= level);
+    }
+
     /** Whether it has the OpenWire, AMQP and STOMP listeners. */
     boolean hasGateway() {
         return level >= 4;
@@ -52,45 +61,9 @@ enum Release {
                 : List.of("ra-adapter/adapter", "jms-provider/junit", "jms-provider/spring-boot-starter");
     }
 
-    /** Compiles the commit from the git history, once; its jar also has the libraries. Without that history the test is skipped, or fails in CI. */
-    synchronized Build build() throws IOException, InterruptedException {
-        Path root = Path.of("target", "release-" + commit).toAbsolutePath();
-        Build build = new Build(root);
-        Path built = root.resolve("compiled");
-        if (!Files.exists(built)) {
-            extractTo(root);
-            ReleaseCompiler.compile(root, version, build.jar());
-            Files.createFile(built);
-        }
-        return build;
-    }
-
-    private void extractTo(Path root) throws IOException, InterruptedException {
-        Path checkout = Build.current().root();
-        boolean present = Files.exists(checkout.resolve(".git"))
-                && Command.run(checkout, List.of("git", "cat-file", "-e", commit))
-                                .status()
-                        == 0;
-        String missing = "the released commit " + commit + " is not in the git history of this tree";
-        if (!present && System.getenv("CI") != null) {
-            throw new AssertionError(missing + "; run git fetch --unshallow");
-        }
-        assumeTrue(present, missing);
-        String archive = Files.createDirectories(root).resolve("source.tar").toString();
-        Command.run(
-                        checkout,
-                        List.of(
-                                "git",
-                                "archive",
-                                "-o",
-                                archive,
-                                commit,
-                                "log-engine",
-                                "cluster",
-                                "jms-provider",
-                                "ra-adapter/adapter"))
-                .succeeded();
-        Command.run(root, List.of("tar", "xf", archive)).succeeded();
+    /** The release's command, compiled from the git history. Its jar also has the classes of {@link #libraries}. */
+    Build build() throws IOException, InterruptedException {
+        return ReleaseCache.buildOf(commit, version);
     }
 
     @Override

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 
 /**
- * Makes one jar of all shipped classes of a source tree, with a single call of javac. The tree is compiled and runs with this
- * build's third-party libraries, which the manifest names.
+ * Makes one jar of all shipped classes of a source tree, with a single call of javac. The tree is compiled and runs with its
+ * own third-party libraries, which the manifest names.
  */
 final class ReleaseCompiler {
     private static final String SOURCES = "/src/main/java/";
@@ -30,18 +30,19 @@ final class ReleaseCompiler {
 
     private ReleaseCompiler() {}
 
-    static void compile(Path root, String version, Path jar) throws IOException {
-        List<String> libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(entry ->
-                        entry.endsWith(".jar") && !new File(entry).getName().startsWith("corduroy"))
-                .toList();
+    static void compile(Path root, String version, Path jar) throws IOException, InterruptedException {
         List<Path> files = filesIn(root);
+        ReleaseLibraries libraries = ReleaseLibraries.resolve(root, jar.getParent());
+        String classPath = Stream.concat(libraries.ofCommand().stream(), libraries.ofStarter().stream())
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
         Path classes = Files.createTempDirectory(root, "classes");
         List<String> arguments = new ArrayList<>(List.of("--release", "17", "-encoding", "UTF-8", "-proc:none"));
-        arguments.addAll(List.of("-d", classes.toString(), "-cp", String.join(File.pathSeparator, libraries)));
+        arguments.addAll(List.of("-d", classes.toString(), "-cp", classPath));
+        arguments.add("-XDstringConcat=inline"); // a command then starts sooner
         for (Path file : files) {
             String name = "/" + slashed(root.relativize(file));
-            if (name.contains("/src/test/")) {
+            if (!isCompiled(root.relativize(file))) {
                 continue;
             }
             if (name.contains(SOURCES) && name.endsWith(".java")) {
@@ -59,7 +60,12 @@ final class ReleaseCompiler {
         if (Files.exists(versionFile)) {
             Files.writeString(versionFile, version);
         }
-        pack(classes, libraries, version, jar);
+        pack(classes, libraries.ofCommand(), version, jar);
+    }
+
+    /** Whether a file belongs to a compiled module. The extensions for application servers would need those servers. */
+    static boolean isCompiled(Path file) {
+        return !file.startsWith("ra-adapter") || file.startsWith("ra-adapter/adapter");
     }
 
     /** Several modules provide the same service. */
@@ -68,16 +74,18 @@ final class ReleaseCompiler {
         Files.write(target, Files.readAllBytes(resource), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    private static void pack(Path classes, List<String> libraries, String version, Path jar) throws IOException {
+    private static void pack(Path classes, List<Path> libraries, String version, Path jar) throws IOException {
         Manifest manifest = new Manifest();
         Attributes main = manifest.getMainAttributes();
         main.put(Attributes.Name.MANIFEST_VERSION, "1.0");
         main.put(Attributes.Name.MAIN_CLASS, "io.corduroy.cli.Main");
         main.put(Attributes.Name.IMPLEMENTATION_VERSION, version);
+        // With relative paths, the libraries' classes can be in a class data archive.
         main.put(
                 Attributes.Name.CLASS_PATH,
-                libraries.stream().map(each -> Path.of(each).toUri().toString()).collect(Collectors.joining(" ")));
-        Files.createDirectories(jar.getParent());
+                libraries.stream()
+                        .map(each -> slashed(jar.getParent().relativize(each)))
+                        .collect(Collectors.joining(" ")));
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
             out.setLevel(Deflater.NO_COMPRESSION);
             for (Path file : filesIn(classes)) {

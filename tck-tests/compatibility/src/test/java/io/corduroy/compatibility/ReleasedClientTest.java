@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Connections that stay open through a restore or a silence, with a release on one side. */
 @Timeout(900)
@@ -27,7 +27,7 @@ final class ReleasedClientTest {
     Path directory;
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(Release.TESTED)
     void aReleasedBackupIsRecognizedAndTheReleasedClientGivesUp(Release release) throws Exception {
         Build released = release.build();
         Path data = directory.resolve("data");
@@ -64,7 +64,7 @@ final class ReleasedClientTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(Release.TESTED)
     @Tag("full")
     void anIdleConnectionOutlivesAShortTimeoutInBothDirections(Release release) throws Exception {
         Build released = release.build();

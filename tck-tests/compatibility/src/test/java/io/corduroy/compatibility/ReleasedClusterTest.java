@@ -40,7 +40,7 @@ final class ReleasedClusterTest {
     }
 
     static Stream<Release> olderReleases() {
-        return Stream.of(Release.values()).filter(release -> release != Release.newest());
+        return Release.tested().filter(release -> release != Release.newest());
     }
 
     @ParameterizedTest

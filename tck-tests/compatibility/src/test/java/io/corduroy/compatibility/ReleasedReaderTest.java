@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The second release, which was built for streams without gaps, reads a compacted stream. */
 @Timeout(900)
-@Tag("slow")
+@Tag("full")
 final class ReleasedReaderTest {
     private static final int MESSAGES = 1_000;
     private static final long TIMEOUT_MS = 60_000;

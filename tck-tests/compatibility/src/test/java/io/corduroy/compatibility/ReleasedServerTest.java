@@ -14,12 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A standalone server, its files and its clients, from each release and from this build. */
 @Timeout(900)
@@ -34,7 +35,7 @@ final class ReleasedServerTest {
     Path directory;
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(Release.TESTED)
     void opensReleasedCheckpointsLogsAndBackupsForBothClients(Release release) throws Exception {
         Build released = release.build();
         Workload inCheckpoint = new Workload("checkpoint", release);
@@ -99,7 +100,7 @@ final class ReleasedServerTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(Release.TESTED)
     void acceptsReleasedSettingsAndUsers(Release release) throws Exception {
         Build released = release.build();
         Path config = Files.writeString(
@@ -122,8 +123,12 @@ final class ReleasedServerTest {
         }
     }
 
+    static Stream<Release> releasesThatStoreUsers() {
+        return Release.testedFromLevel(5);
+    }
+
     @ParameterizedTest
-    @EnumSource(from = "FIFTH")
+    @MethodSource("releasesThatStoreUsers")
     void aStoredUserLogsInAfterTheUpgrade(Release release) throws Exception {
         Build released = release.build();
         assertThat(released.corduroy("--version").succeeded()).contains(release.version());

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.BrokerProcess;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** This build splits what a release has stored on one log, and the release's clients go on. */
+/** This build or the release splits what the release has stored on one log. This build serves it, and the release's clients go on. */
 @Timeout(900)
 @Tag("full")
 final class ReleasedSplitTest {
@@ -20,7 +21,7 @@ final class ReleasedSplitTest {
     Path directory;
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(Release.TESTED)
     void releasedDataAndClientsWorkAfterASplit(Release release) throws Exception {
         Build released = release.build();
         Workload before = new Workload("before", release);
@@ -28,13 +29,13 @@ final class ReleasedSplitTest {
             server.start();
             before.write(released, server.url());
             server.terminate(60_000);
-            assertThat(split().errors()).contains("XA branch", "is prepared");
+            assertThat(split(current).errors()).contains("XA branch", "is prepared");
             server.start();
             before.commitBranch(released, server.url());
             server.kill();
         }
 
-        split().succeeded();
+        split(current).succeeded();
 
         try (BrokerProcess server = current.server(directory.resolve("new"))) {
             server.start();
@@ -45,8 +46,36 @@ final class ReleasedSplitTest {
         }
     }
 
-    private Command split() throws Exception {
-        return current.corduroy(
+    static Stream<Release> releasesThatSplit() {
+        return Release.testedFromLevel(6);
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesThatSplit")
+    @Tag("ci")
+    void opensADirectoryThatAReleaseHasSplit(Release release) throws Exception {
+        Build released = release.build();
+        Workload before = new Workload("before", release);
+        try (BrokerProcess server = released.server(directory.resolve("old"), "node.partitions=1")) {
+            server.start();
+            before.write(released, server.url());
+            before.commitBranch(released, server.url());
+            server.terminate(60_000);
+        }
+        split(released).succeeded();
+
+        try (BrokerProcess server = current.server(directory.resolve("new"))) {
+            server.start();
+
+            before.checkMessages(current, server.url());
+            Workload after = new Workload("after", Release.FIRST);
+            after.write(released, server.url());
+            after.check(current, server.url());
+        }
+    }
+
+    private Command split(Build build) throws Exception {
+        return build.corduroy(
                 "server",
                 "split",
                 "--data=" + directory.resolve("old"),

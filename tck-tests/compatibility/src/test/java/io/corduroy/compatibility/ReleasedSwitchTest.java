@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A released client whose URL lists both sites keeps its sessions through a planned switch to a mirror. */
 @Tag("full")
@@ -36,7 +36,7 @@ final class ReleasedSwitchTest {
     Path directory;
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(Release.TESTED)
     void aReleasedClientContinuesAtTheOtherSite(Release release) throws Exception {
         Build released = release.build();
         String mirrored = directory.resolve("west").toString();

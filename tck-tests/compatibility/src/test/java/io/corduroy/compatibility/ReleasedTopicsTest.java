@@ -32,6 +32,7 @@ final class ReleasedTopicsTest {
     Path directory;
 
     @Test
+    @Tag("full")
     void clientsOfBothReleasesShareTheTopicsThatTheyCreate() throws Exception {
         Build first = Release.FIRST.build();
         Build second = Release.SECOND.build();
@@ -52,6 +53,7 @@ final class ReleasedTopicsTest {
     }
 
     @Test
+    @Tag("full")
     void aGroupKeepsItsOrderForClientsOfTheSecondReleaseOnGatheredTopics() throws Exception {
         Build released = Release.SECOND.build();
         try (BrokerProcess server = current.server(directory)) {
@@ -79,7 +81,7 @@ final class ReleasedTopicsTest {
             server.start();
             try (JMSContext routing =
                     current.client(server.url() + "?routing=true").createContext()) {
-                for (Release release : Release.values()) {
+                for (Release release : Release.tested().toList()) {
                     String prefix = release + ".";
                     sendGroup(routing, prefix);
                     try (JMSContext old = release.build().client(server.url()).createContext()) {
@@ -98,6 +100,7 @@ final class ReleasedTopicsTest {
     }
 
     @Test
+    @Tag("full")
     void clientsOfTheSecondReleaseFollowTopicsThatANewPatternHasGathered() throws Exception {
         try (BrokerProcess server = current.server(directory)) {
             server.start();
@@ -146,6 +149,7 @@ final class ReleasedTopicsTest {
     }
 
     @Test
+    @Tag("full")
     void clientsOfAllReleasesShareTheTopicsThatTheThirdHasGathered() throws Exception {
         try (BrokerProcess server = Release.THIRD.build().server(directory, "node.partitions=4")) {
             server.start();

@@ -39,6 +39,9 @@ final class Workload {
         if (level >= 5) {
             new AdministeredWorkload(name).write(client, url);
         }
+        if (level >= 6) {
+            new DelayedWorkload(name).write(client, url);
+        }
         try (JMSContext context = client.client(url).createContext(JMSContext.SESSION_TRANSACTED)) {
             context.createSharedDurableConsumer(context.createTopic(name), name, "number >= " + CONSUMED)
                     .close();
@@ -95,6 +98,9 @@ final class Workload {
         }
         if (level >= 5) {
             new AdministeredWorkload(name).check(client, url);
+        }
+        if (level >= 6) {
+            new DelayedWorkload(name).check(client, url);
         }
         try (JMSContext context = client.client(url).createContext()) {
             List<JMSConsumer> consumers = new ArrayList<>();
