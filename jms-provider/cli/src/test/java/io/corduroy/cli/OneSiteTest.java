@@ -188,7 +188,8 @@ class OneSiteTest extends MirrorFixture {
 
     @Test
     void whatRootCreatesInAPromotionBelongsToTheMirrorsAccount() throws Exception {
-        Assumptions.assumeTrue(System.getProperty("user.name").equals("root"));
+        Assumptions.assumeTrue(
+                System.getProperty("user.name").equals("root"), "SKIPPED: changing the owner of a file needs root");
         serve("source");
         new Running().awaitCut().close();
         for (Path file : mirrorFiles()) {

@@ -1,7 +1,6 @@
 package io.corduroy.conformance.section;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -11,6 +10,8 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Tag;
@@ -72,15 +73,27 @@ class Section7_9DeliveryDelayTest extends SectionTest {
         Session session = session();
         Queue queue = queue();
         MessageProducer producer = session.createProducer(queue);
-        long firstMs = System.currentTimeMillis();
-        for (long delay : new long[] {150, 50, 100, 0}) {
+        record Sent(String text, long deliveryTime, long storedMs, long delay) {}
+        List<Sent> sent = new ArrayList<>();
+        for (long delay : new long[] {300, 100, 200, 0}) {
             producer.setDeliveryDelay(delay);
-            producer.send(session.createTextMessage("after " + delay));
+            Message message = session.createTextMessage("after " + delay);
+            producer.send(message);
+            sent.add(new Sent("after " + delay, message.getJMSDeliveryTime(), System.currentTimeMillis(), delay));
         }
-        assumeThat(System.currentTimeMillis()).as("a machine that is not stuck").isLessThan(firstMs + 50);
 
-        assertThat(receiveTexts(session.createConsumer(queue), 4))
-                .containsExactly("after 0", "after 50", "after 100", "after 150");
+        List<String> received = receiveTexts(session.createConsumer(queue), 4);
+
+        assertThat(received).containsExactlyInAnyOrder("after 0", "after 100", "after 200", "after 300");
+        // A slow send changes the expected order. Only a message that was due on arrival has no certain place.
+        for (Sent later : sent) {
+            for (Sent earlier : sent) {
+                if (later.storedMs() < later.deliveryTime()
+                        && earlier.storedMs() + earlier.delay() < later.deliveryTime()) {
+                    assertThat(received).containsSubsequence(earlier.text(), later.text());
+                }
+            }
+        }
     }
 
     @Test
