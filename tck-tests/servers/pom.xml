@@ -116,15 +116,6 @@
 
     <profiles>
         <profile>
-            <id>ci</id>
-            <properties>
-                <tests>**/ApplicationServerTest.java</tests>
-            </properties>
-            <modules>
-                <module>wildfly</module>
-            </modules>
-        </profile>
-        <profile>
             <id>full</id>
             <modules>
                 <module>wildfly</module>

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each application runs with the library versions of its own parent POM, once embedded and once over TCP. */
 @Tag("slow")
@@ -169,16 +168,16 @@ class ExamplesTest {
                 .doesNotContain(LINKAGE_PROBLEMS);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"corduroy-client", "corduroy-client-shaded"})
-    void theApplicationsNetty41AndOurTlsBothWork(String client, @TempDir Path directory) throws Exception {
-        assertSharesTheProcess(client, "1.2.18", "4.1.", directory);
+    @Test
+    void theApplicationsNetty41AndOurTlsBothWork(@TempDir Path directory) throws Exception {
+        assertSharesTheProcess("corduroy-client", "1.2.18", "4.1.", directory);
     }
 
     @ParameterizedTest
     @Tag("full")
     @CsvSource({
         "corduroy-client,1.3.0,4.2.",
+        "corduroy-client-shaded,1.2.18,4.1.",
         "corduroy-client-javax,1.2.18,4.1.",
         "corduroy-client-javax-shaded,1.2.18,4.1."
     })

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the Streams example over JMS messages on three nodes, with the rights that the manual names. */
 @Tag("full")
-@Tag("ci")
 class StreamsJobTest {
     private static final int ORDERS_BEFORE_STATE_LOSS = MESSAGES / 10 * 9;
 

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the pages of the WebSocket manual in Chromium, from a listed and a foreign origin. Only the port is changed. */
 @Tag("full")
-@Tag("ci")
 class BrowserExamplesTest {
     private static final String LIBRARIES = """
             {"dependencies": {"@stomp/stompjs": "7.5.0", "rhea": "3.0.5"}, "overrides": {"debug": "4.4.3", "ms": "2.1.3"}}

@@ -1,5 +1,6 @@
 package io.corduroy.model;
 
+import io.corduroy.harness.Sizes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class CorduroyModelTest {
     private static final int HISTORIES =
-            Integer.getInteger("model.histories", Integer.getInteger("test.scale", 1) > 1 ? 600 : 300);
+            Integer.getInteger("model.histories", Integer.getInteger("model.corduroy-histories", Sizes.of(120, 600)));
 
     /** Keeps the patterns below their limit, and the data directory small. */
     private static final int PER_SERVER = 2000;

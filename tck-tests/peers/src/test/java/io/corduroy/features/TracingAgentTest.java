@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs an application of the simplified API under the OpenTelemetry Java agent, which logs its spans. */
 @Tag("full")
-@Tag("ci")
 class TracingAgentTest {
     /** Sends and receives three messages. */
     static final class Application {

@@ -41,7 +41,6 @@ import org.slf4j.LoggerFactory;
  * partitions or on none, as its response says. {@code -Doperations=200} sets how many must have been under way at a fault.
  */
 @Tag("full")
-@Tag("ci")
 class AtomicOperationsTest {
     private static final Logger LOG = LoggerFactory.getLogger(AtomicOperationsTest.class);
     private static final int OPERATIONS = Integer.getInteger("operations", Sizes.of(12, 24));

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Timeout;
  * grows, and loses each zone again.
  */
 @Tag("full")
-@Tag("ci")
 class ZoneLossTest {
     /** By node. The last node joins later. */
     private static final List<String> ZONES =

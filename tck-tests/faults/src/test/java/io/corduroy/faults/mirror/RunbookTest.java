@@ -32,7 +32,6 @@ class RunbookTest {
 
     @Test
     @Tag("full")
-    @Tag("ci")
     void aStandaloneServerMovesToTheOtherSiteAndBack() throws Exception {
         followTheRunbook(1, 3);
     }

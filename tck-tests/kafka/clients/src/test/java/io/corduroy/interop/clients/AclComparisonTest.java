@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** After the same {@code kafka-acls} commands, each user's calls have the same outcomes on Apache Kafka and Corduroy. */
 @Tag("full")
-@Tag("ci")
 class AclComparisonTest {
     private static final String PASSWORD = "user-of-a-test";
     private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
