@@ -8,6 +8,7 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -119,7 +120,8 @@ final class ReleasedLevel6Test {
 
     /** Sends as a failover client does. A number stands for the same message ID, whoever sends it. */
     private static void send(Listeners server, User user, int... numbers) throws IOException {
-        try (OpenWireClient client = new OpenWireClient(new InetSocketAddress("127.0.0.1", server.openWire()), 0)) {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.openWire());
+        try (OpenWireClient client = new OpenWireClient(address, 0)) {
             ConnectionInfo login = client.login();
             login.setUserName(user.name());
             login.setPassword(user.password());
