@@ -59,6 +59,7 @@ class SimulationTest {
                 "turns that read pages",
                 "states compared with a paged schedule",
                 "sends refused at a memory limit",
+                "sends stored beyond a limit",
                 "states compared",
                 "messages owed to retention",
                 "deliveries judged for order",
