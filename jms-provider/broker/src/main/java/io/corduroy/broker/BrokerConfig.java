@@ -5,6 +5,7 @@ import io.corduroy.log.Durability;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -27,6 +28,7 @@ import java.util.function.Predicate;
  *     agree
  * @param memoryBytes the partition's heap budget, from which all limits on client-driven memory derive
  * @param exemptFromDefaultRetention the topics for which no retention time is a choice, and holds for a new stream too
+ * @param extras all later settings
  */
 public record BrokerConfig(
         Durability durability,
@@ -42,10 +44,54 @@ public record BrokerConfig(
         int entriesPerChunk,
         Function<DestinationName, DestinationSettings> newDestinations,
         long memoryBytes,
-        Predicate<DestinationName> exemptFromDefaultRetention)
+        Predicate<DestinationName> exemptFromDefaultRetention,
+        Extras extras)
         implements PartitionSettings {
 
+    /**
+     * The settings from release 0.7.0 on. Another one needs no further constructor of the configuration.
+     *
+     * @param settingSources by key, the part of the configuration that gives a destination a setting: "defaults", or "rule" and its pattern
+     */
+    public record Extras(Function<DestinationName, Map<String, String>> settingSources) {
+        static final Extras NONE = new Extras(name -> Map.of());
+    }
+
     private static final long DEFAULT_MEMORY_BYTES = 1L << 30;
+
+    /** A configuration that does not name the sources of its destination settings. */
+    public BrokerConfig(
+            Durability durability,
+            boolean autoCreate,
+            int maxMessageBytes,
+            long maxBodyBytes,
+            long maxPendingBytes,
+            long graceMs,
+            int readAheadBytes,
+            long checkpointBytes,
+            long relocationBytesPerSecond,
+            long laneMemoryBytes,
+            int entriesPerChunk,
+            Function<DestinationName, DestinationSettings> newDestinations,
+            long memoryBytes,
+            Predicate<DestinationName> exemptFromDefaultRetention) {
+        this(
+                durability,
+                autoCreate,
+                maxMessageBytes,
+                maxBodyBytes,
+                maxPendingBytes,
+                graceMs,
+                readAheadBytes,
+                checkpointBytes,
+                relocationBytesPerSecond,
+                laneMemoryBytes,
+                entriesPerChunk,
+                newDestinations,
+                memoryBytes,
+                exemptFromDefaultRetention,
+                Extras.NONE);
+    }
 
     /** A configuration in which every new stream has a retention time. */
     public BrokerConfig(
@@ -109,6 +155,11 @@ public record BrokerConfig(
                 DEFAULT_MEMORY_BYTES);
     }
 
+    @Override
+    public Function<DestinationName, Map<String, String>> settingSources() {
+        return extras.settingSources;
+    }
+
     /** The default settings, which match {@link LogConfig#durable()}. */
     public static BrokerConfig defaults() {
         return new BrokerConfig(
@@ -166,6 +217,7 @@ public record BrokerConfig(
         private long memoryBytes;
         private Function<DestinationName, DestinationSettings> newDestinations;
         private Predicate<DestinationName> exemptFromDefaultRetention;
+        private Function<DestinationName, Map<String, String>> settingSources;
 
         private Builder(BrokerConfig from) {
             durability = from.durability;
@@ -182,6 +234,7 @@ public record BrokerConfig(
             memoryBytes = from.memoryBytes;
             newDestinations = from.newDestinations;
             exemptFromDefaultRetention = from.exemptFromDefaultRetention;
+            settingSources = from.settingSources();
         }
 
         public Builder durability(Durability value) {
@@ -254,6 +307,11 @@ public record BrokerConfig(
             return this;
         }
 
+        public Builder settingSources(Function<DestinationName, Map<String, String>> value) {
+            settingSources = value;
+            return this;
+        }
+
         /** Builds the configuration. */
         public BrokerConfig build() {
             return new BrokerConfig(
@@ -270,7 +328,8 @@ public record BrokerConfig(
                     entriesPerChunk,
                     newDestinations,
                     memoryBytes,
-                    exemptFromDefaultRetention);
+                    exemptFromDefaultRetention,
+                    new Extras(settingSources));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.corduroy.broker.admin.IdleSweep;
 import io.corduroy.broker.admin.IncrementalTasks;
 import io.corduroy.broker.admin.OldestMessages;
 import io.corduroy.broker.admin.PolicyReplication;
+import io.corduroy.broker.admin.RuleDifferences;
 import io.corduroy.broker.admin.TransactionTable;
 import io.corduroy.broker.attachment.WorkScheduler;
 import io.corduroy.broker.command.CommandRouter;
@@ -45,6 +46,7 @@ import io.corduroy.broker.port.Logs;
 import io.corduroy.broker.relay.Relay;
 import io.corduroy.broker.replay.ReplayService;
 import io.corduroy.broker.send.Sends;
+import io.corduroy.broker.settings.SettingWarnings;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.storage.EarlyDiscards;
 import io.corduroy.broker.storage.FlushScheduler;
@@ -54,9 +56,9 @@ import io.corduroy.broker.storage.LogMaintenance;
 import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.broker.timer.DropOldest;
 import io.corduroy.broker.timer.Expiry;
+import io.corduroy.broker.timer.Measurement;
 import io.corduroy.broker.timer.PartitionTimers;
 import io.corduroy.broker.timer.Redelivery;
-import io.corduroy.broker.timer.RetentionMeasure;
 import io.corduroy.broker.timer.RetentionSweep;
 import io.corduroy.broker.timer.SelectorSweep;
 import io.corduroy.broker.transaction.InDoubtTransactions;
@@ -94,6 +96,7 @@ final class PartitionComponents {
     final ReplayService replays;
     final Compactor compactor;
     final AdminTables tables;
+    final RuleDifferences rules;
     final PartitionTimers timers;
     final Outboxes outboxes;
     final VirtualTopics virtualTopics;
@@ -137,7 +140,7 @@ final class PartitionComponents {
         outboxes = new Outboxes(context, placement, deletions);
         BoundQueueDepths depths = new BoundQueueDepths(state, journal, outboxes, effects);
 
-        wildcards = new WildcardTopics(partition, config, state, journal);
+        wildcards = new WildcardTopics(partition, state, journal);
         wildcardCopies = new WildcardReplication(
                 partition,
                 state,
@@ -160,22 +163,24 @@ final class PartitionComponents {
         Quotas quotas = new Quotas(placement, state, journal, depths);
         sends = new Sends(context, deletions, placement, quotas, transactions, clients, limits.memory);
         SelectorSweep selectors = new SelectorSweep(state, journal, port, dispatcher);
-        virtualTopics = new VirtualTopics(state, journal, outboxes, depths, quotas, selectors::sweptBelow);
+        virtualTopics = new VirtualTopics(state, journal, outboxes, depths, selectors::sweptBelow);
         Expiry expiry = new Expiry(state, journal, dispatcher, removals, selectors);
         port.use(expiry);
         deliveries = new Deliveries(state, journal, dispatcher, transactions, redelivery, clients);
         EarlyDiscards earlyDiscards = new EarlyDiscards(partition, state);
         RetentionSweep retention = new RetentionSweep(state, journal, earlyDiscards);
-        RetentionMeasure measure = new RetentionMeasure(state, journal, port, dispatcher);
-        DropOldest dropOldest = new DropOldest(state, journal, dispatcher, quotas, removals, selectors);
+        Measurement measure = new Measurement(state, journal, port, dispatcher);
+        DropOldest dropOldest = new DropOldest(state, journal, dispatcher, removals, selectors);
         timers = new PartitionTimers(state, journal, redelivery, selectors, expiry, dropOldest, retention, measure);
         replays = new ReplayService(state, journal, dispatcher, port, log);
         compactor = new Compactor(context, logs, dispatcher, shell.messagesPerSlice());
-        tables = new AdminTables(partition, state, dispatcher, log);
+        SettingWarnings warnings = new SettingWarnings(config, replicated && config.durability() == Durability.FORCED);
+        rules = new RuleDifferences(context, placement, warnings);
+        tables = new AdminTables(partition, state, dispatcher, log, rules);
         TransactionTable transactionTable = new TransactionTable(partition, state, inDoubt);
-        FrameRules rules = new FrameRules(config, state, placement, branches);
-        streams = new StreamReads(context, log, dispatcher, rules::denialToRead);
-        Revocations revocations = new Revocations(partition, journal, clients, deliveries, rules);
+        FrameRules frameRules = new FrameRules(config, state, placement, branches);
+        streams = new StreamReads(context, log, dispatcher, frameRules::denialToRead);
+        Revocations revocations = new Revocations(partition, journal, clients, deliveries, frameRules);
         policies = new PolicyReplication(context, revocations::onPolicyApplied);
         deletedTopics = new DeletedTopics(
                 state,
@@ -194,7 +199,7 @@ final class PartitionComponents {
                 context,
                 clients,
                 tasks,
-                new DestinationParts(dispatcher, port, tables, placement, deletions, fence, outboxes),
+                new DestinationParts(dispatcher, port, tables, placement, deletions, fence, outboxes, quotas, rules),
                 transactionTable,
                 branches,
                 kafka,
@@ -215,7 +220,7 @@ final class PartitionComponents {
                 administration,
                 new DestinationOpener(context, placement, fence, wildcards, moves, relay),
                 idle.destinations(),
-                rules);
+                frameRules);
         clients.use(new SessionCleanup(sends, transactions, inDoubt, deliveries));
         flushes = new FlushScheduler(
                 logs, journal, effects, replicated, replicated && config.durability() == Durability.FORCED);

@@ -188,6 +188,7 @@ public final class PartitionEngine {
         journal.whenApplied(() -> {
             turns.start();
             clients.onEpochStarted(earlier);
+            parts.rules.warnOfDifferences(parts.tasks);
         });
         parts.awaited.onEpochStarting();
     }

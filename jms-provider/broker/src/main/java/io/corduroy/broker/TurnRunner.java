@@ -132,7 +132,7 @@ final class TurnRunner {
             dueMs = Math.min(Math.min(dueMs, parts.timers.nextDueMs()), parts.dispatcher.nextDueMs());
             dueMs = Math.min(dueMs, Math.min(parts.groups.nextDueMs(), parts.sends.nextDueMs()));
             dueMs = Math.min(dueMs, parts.compactor.nextDueMs());
-            dueMs = Math.min(dueMs, parts.idle.nextDueMs());
+            dueMs = Math.min(dueMs, Math.min(parts.idle.nextDueMs(), parts.virtualTopics.nextDueMs()));
             dueMs = Math.min(dueMs, parts.kafka.nextDueMs());
             dueMs = Math.min(dueMs, parts.deliveries.receipts.nextDueMs());
         }

@@ -182,7 +182,7 @@ class AdministrationTest {
         client.sendAt(4, false, producer, queue, "not persistent");
 
         assertThat(client.rows("message.move", Map.of("from", "orders", "to", "bills")))
-                .containsExactly(Map.of("affected", "3"));
+                .containsExactly(Map.of("affected", "3", "skipped", "0", "detail", ""));
         client.consume(1, bills, 10);
 
         List<ServerFrame.Deliver> moved = client.takeDeliveries();

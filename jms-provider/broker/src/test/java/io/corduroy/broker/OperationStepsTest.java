@@ -13,7 +13,9 @@ import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.operation.OperationCall;
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -268,6 +270,56 @@ class OperationStepsTest {
         partition.advance(600_000);
         application.consume(1, queue, 4);
         assertThat(application.takeTexts()).containsExactly("later");
+    }
+
+    @Test
+    void aPurgeThatTheNextLeaderCommitsLeavesADelayedMessageThatWasCommittedAfterIt() {
+        partition = TestPartition.atLevel(ClusterLevel.L6);
+        connect();
+        long producer = application.producer(1);
+        sendDelayed(producer, "earlier");
+        application.tell(application
+                .draft(producer, queue, "committed later")
+                .deliveryDelayMs(600_000)
+                .transaction(1)
+                .frame());
+        partition.settle();
+        prepared("message.purge", Map.of());
+        application.done(application.commit(1, 1, 0));
+        restart();
+
+        tell(OperationCall.COMMIT, STEP);
+
+        partition.advance(600_000);
+        application.consume(1, queue, 4);
+        assertThat(application.takeTexts()).containsExactly("committed later");
+    }
+
+    @Test
+    void aDelayedMessageThatIsMovedInDuringAPurgeGoesThroughAnOutbox() {
+        partition = TestPartition.atLevel(ClusterLevel.L6);
+        connect();
+        int other = application.open(new DestinationName(DestinationName.Kind.QUEUE, "other"));
+        application.tell(application
+                .draft(application.producer(1), other, "moved")
+                .deliveryDelayMs(600_000)
+                .frame());
+        partition.settle();
+        prepared("message.purge", Map.of());
+        List<DestinationName> forwardedTo = new ArrayList<>();
+        partition.forwarder = Optional.of((Forwarder) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Forwarder.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("forward")) {
+                        forwardedTo.add((DestinationName) arguments[1]);
+                    }
+                    return null;
+                }));
+
+        service.tell(service.admin("message.move", Map.of("from", "other", "to", "orders", "delayed", "true")));
+        partition.advance(1_000);
+
+        assertThat(forwardedTo).containsExactly(TestClient.ORDERS);
+        assertThat(partition.engine.state().destination(queue).scheduledCount()).isZero();
     }
 
     private void sendDelayed(long producer, String text) {

@@ -14,6 +14,7 @@ final class SendDraft {
     private long deliveryDelayMs;
     private String groupId;
     private int chunks;
+    private long transaction;
     private ByteBuffer message;
 
     private SendDraft(ClientFrame.Send like) {
@@ -24,6 +25,7 @@ final class SendDraft {
         deliveryDelayMs = like.deliveryDelayMs();
         groupId = like.groupId();
         chunks = like.pieces();
+        transaction = like.transaction();
         message = like.message();
     }
 
@@ -61,6 +63,11 @@ final class SendDraft {
         return this;
     }
 
+    SendDraft transaction(long value) {
+        transaction = value;
+        return this;
+    }
+
     SendDraft chunks(int value) {
         chunks = value;
         return this;
@@ -72,7 +79,7 @@ final class SendDraft {
                 like.producer(),
                 like.sequence(),
                 like.destinationId(),
-                like.transaction(),
+                transaction,
                 persistent,
                 repeated,
                 like.priority(),

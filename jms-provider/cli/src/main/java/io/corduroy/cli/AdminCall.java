@@ -9,6 +9,7 @@ import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.KafkaTransactionName;
 import io.corduroy.server.config.ValueType;
+import io.corduroy.server.text.Printable;
 import jakarta.jms.JMSException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -28,6 +29,8 @@ final class AdminCall implements Callable<Integer> {
     /** A table omits these columns unless the server fills them; JSON keeps every field. */
     private static final List<AdminColumn> OPTIONAL_COLUMNS = List.of(
             AdminColumn.BYTES,
+            AdminColumn.SOURCES,
+            AdminColumn.WARNINGS,
             AdminColumn.PASSWORD_USED,
             AdminColumn.PROBLEMS,
             AdminColumn.ZONE,
@@ -75,6 +78,9 @@ final class AdminCall implements Callable<Integer> {
         if (MovesWatch.isOf(verb)) {
             new MovesWatch(connection, spec.commandLine().getErr()).await();
         }
+        if (verb.takesSettings() && arguments.size() > verb.required().size()) {
+            reportWarnings(connection, new AdminRequest(verb, arguments));
+        }
         if (verb.columns().isEmpty()) {
             return ExitCode.OK;
         }
@@ -98,7 +104,47 @@ final class AdminCall implements Callable<Integer> {
         }
         ClusterCheck.run(spec, rows, connection);
         reportDelayed(connection, new AdminRequest(verb, arguments));
+        return verb.isReadOnly() || "true".equals(arguments.get(AdminArgument.DRY_RUN.key()))
+                ? ExitCode.OK
+                : statusOf(rows);
+    }
+
+    /** A script must not go on as if a change were complete, for example by deleting the source of a move. */
+    private int statusOf(List<Map<String, String>> rows) {
+        for (Map<String, String> row : rows) {
+            String detail = row.getOrDefault(AdminColumn.DETAIL.key(), "");
+            if ("failed".equals(row.get(AdminColumn.CHANGE.key()))) {
+                throw new CommandFailure(ExitCode.FAILED, "not all destinations were changed: " + detail);
+            }
+            if (detail.startsWith(AdminColumn.STOPPED)) {
+                throw new CommandFailure(
+                        ExitCode.CONFLICT,
+                        row.get(AdminColumn.SKIPPED.key()) + " messages were not moved: "
+                                + detail.substring(AdminColumn.STOPPED.length()));
+            }
+        }
         return ExitCode.OK;
+    }
+
+    /** Says which settings of a destination have no effect, or are capped. */
+    private void reportWarnings(AdminConnection connection, AdminRequest request) {
+        PrintWriter err = spec.commandLine().getErr();
+        try {
+            String warnings = connection
+                    .administer(
+                            verb.isOfOneQueue() ? AdminVerb.QUEUE_STAT : AdminVerb.TOPIC_STAT,
+                            Map.of(
+                                    AdminArgument.NAME.key(),
+                                    request.destination().name()))
+                    .get(0)
+                    .getOrDefault(AdminColumn.WARNINGS.key(), "");
+            if (!warnings.isEmpty()) {
+                err.println("warning: " + Printable.line(warnings));
+            }
+        } catch (JMSException e) { // the change is done, so the command must not fail
+            err.println(
+                    "cannot tell whether all settings take effect: " + Printable.line(String.valueOf(e.getMessage())));
+        }
     }
 
     /** A purge or move of a whole queue says so if it has left delayed messages. */
@@ -136,6 +182,12 @@ final class AdminCall implements Callable<Integer> {
                 columns.remove(key);
                 shown.forEach(row -> row.remove(key));
             }
+        }
+        if (verb == AdminVerb.MESSAGE_MOVE
+                && !output.isJson()
+                && rows.get(0).getOrDefault(AdminColumn.DETAIL.key(), "").isEmpty()) {
+            columns.retainAll(List.of(AdminColumn.AFFECTED.key()));
+            shown.forEach(row -> row.keySet().retainAll(columns));
         }
         output.print(columns, shown, spec);
     }

@@ -21,6 +21,7 @@ final class AdminCommands {
     private static final Map<String, String> GROUPS = Map.ofEntries(
             Map.entry("queue", "List, create, alter, delete and inspect queues."),
             Map.entry("topic", "List, create, alter, delete and inspect topics."),
+            Map.entry("destination", "Apply changed rules to existing queues and topics."),
             Map.entry("stream", "Create, inspect and read streams; the topic commands list, alter and delete them."),
             Map.entry("subscription", "List, create, delete and inspect topic subscriptions."),
             Map.entry("transaction", "List transactions, resolve in-doubt XA branches and abort Kafka transactions."),
@@ -48,6 +49,9 @@ final class AdminCommands {
             corduroy stream trim orders 2026-03-01T08:00:00Z --dry-run
             corduroy stream trim orders 1500 --stream-partition 2
             corduroy queue stat orders
+            corduroy queue alter orders --unset max-deliveries,redelivery-delay
+            corduroy destination apply-rules --dry-run
+            corduroy destination apply-rules --pattern 'orders.*'
             corduroy queue delete orders --force
             corduroy message move DLQ orders --limit 100
             corduroy message purge orders --selector "country = 'NZ'"
@@ -66,6 +70,7 @@ final class AdminCommands {
             corduroy connection close-all --of-user billing --dry-run
             corduroy producer list --pattern orders
             corduroy topic bind orders billing --selector "region = 'EU'"
+            corduroy topic bind orders billing --selector "region = 'US'" --replace
             corduroy topic unbind orders billing
             corduroy topic bindings --queue billing
             corduroy queue delete-idle 'test.*' 30d --dry-run

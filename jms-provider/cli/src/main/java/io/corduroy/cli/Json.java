@@ -31,6 +31,8 @@ final class Json {
             "subscription",
             "client-id",
             "selector",
+            "stored-value",
+            "configured-value",
             "dead-letter-queue",
             "expiry-queue",
             "id",

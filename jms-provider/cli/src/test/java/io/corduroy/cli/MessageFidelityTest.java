@@ -221,12 +221,12 @@ class MessageFidelityTest {
 
     @Test
     void onlyJsonHasTheEmptySizeColumn() {
-        run("message", "send", "sized", "--text", "body");
+        run("message", "send", "unsized", "--text", "body");
 
-        assertThat(run("queue", "stat", "sized").out())
+        assertThat(run("queue", "stat", "unsized").out())
                 .containsIgnoringCase("messages")
                 .doesNotContainPattern("(?i)\\sbytes\\s");
-        assertThat(stat("sized")).contains("\"bytes\":");
+        assertThat(stat("unsized")).contains("\"bytes\":");
     }
 
     /** Runs a script whose arguments are the command; returns its output and errors. */

@@ -5,7 +5,10 @@ import static io.corduroy.cli.ReferencePage.prose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.url.UrlOption;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.DestinationType;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.SettingTable;
 import io.corduroy.server.config.Setting;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -13,6 +16,7 @@ import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -52,6 +56,46 @@ class ReferenceTest {
                     description);
         }
         assertCurrent("settings.md", page);
+    }
+
+    @Test
+    void destinationSettings() throws IOException {
+        ReferencePage page = new ReferencePage(
+                "Destination settings",
+                "This page says where each setting of a destination applies. [Settings](settings.md#destinationsdefaults) has the values and their meanings,"
+                        + " and [configuration](../configuration.md#destination-rules) explains how to set them.");
+        page.table("Entry", "Meaning");
+        page.row("yes", "A command, a rule or `destinations.defaults` sets it");
+        page.row(
+                "by command",
+                "Only `topic alter` sets it. A configured value is meant for the topics that the pattern matches");
+        page.row("ignored", "A command may set it, and gets a warning. A configured value is left out");
+        page.row(
+                "no",
+                "A command that sets it fails. A configured value is left out, because a rule may match any destination");
+        page.block(
+                "A *wildcard* is the topic that holds the subscriptions to a pattern. A setting *follows rules* if `--unset` and `destination apply-rules` can change it.");
+        page.table(Stream.of(
+                        Stream.of("Setting"),
+                        Stream.of(DestinationType.values()).map(DestinationType::noun),
+                        Stream.of("follows rules"))
+                .flatMap(cells -> cells)
+                .toArray(String[]::new));
+        for (DestinationSetting setting : DestinationSetting.values()) {
+            List<String> cells = new ArrayList<>(List.of(code(setting.key())));
+            for (DestinationType type : DestinationType.values()) {
+                cells.add(
+                        switch (SettingTable.effectOf(setting, type)) {
+                            case APPLIES -> "yes";
+                            case BY_COMMAND -> "by command";
+                            case IGNORED -> "ignored";
+                            case REFUSED -> "no";
+                        });
+            }
+            cells.add(SettingTable.followsRules(setting) ? "yes" : "no");
+            page.row(cells.toArray(String[]::new));
+        }
+        assertCurrent("destination-settings.md", page);
     }
 
     @Test

@@ -93,7 +93,19 @@ public enum AdminArgument {
     ONLY_NODE("node", Type.COUNT, "Only this node. Default: all that are online."),
     QUEUE("queue", Type.DESTINATION, "Name of the queue."),
     DELAYED_ONLY("delayed", Type.FLAG, "Only messages that wait for a delivery or redelivery delay."),
-    AVAILABLE_ONLY("available-only", Type.FLAG, "Leave delayed messages. A purge with a limit leaves them too.");
+    AVAILABLE_ONLY("available-only", Type.FLAG, "Leave delayed messages. A purge with a limit leaves them too."),
+    UNSET(
+            "unset",
+            Type.RESTRICTION,
+            "Settings that take their values from the configuration again, separated by commas. Requires cluster level 7."),
+    REPLACE(
+            "replace",
+            Type.FLAG,
+            "If the binding exists, change its selector without missing a message. Requires cluster level 7."),
+    OVERRIDE_UNKNOWN(
+            "override-unknown",
+            Type.FLAG,
+            "Also change configured settings whose values date from before cluster level 7, and may come from a command.");
 
     private enum Type {
         POINT,

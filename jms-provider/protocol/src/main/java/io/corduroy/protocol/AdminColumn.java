@@ -13,7 +13,9 @@ public enum AdminColumn {
     MESSAGES("messages", "Unacknowledged messages, including in-flight and delayed ones."),
     IN_FLIGHT("in-flight", "Messages dispatched to a consumer and not yet acknowledged."),
     DELAYED("delayed", "Messages waiting for a delivery or redelivery delay."),
-    BYTES("bytes", "Always empty: the size of a backlog is not tracked. Kept in JSON for compatibility."),
+    BYTES(
+            "bytes",
+            "Size of the unacknowledged messages. Empty without max-bytes, and while a backlog is being counted."),
     OLDEST_MS("oldest-ms", "Age of the oldest message in milliseconds; empty if there is none."),
     RETAINED("retained", "Acknowledged messages that are retained; not counted in messages."),
     RETAINED_BYTES("retained-bytes", "Size of the retained messages that no subscription still needs."),
@@ -163,7 +165,19 @@ public enum AdminColumn {
     LOOP("loop", "Event loop that runs the partition."),
     LOOP_BUSY_MS(
             "loop-busy-ms",
-            "Milliseconds for which each event loop of the node has used or awaited a processor, as LOOP:MS.");
+            "Milliseconds for which each event loop of the node has used or awaited a processor, as LOOP:MS."),
+    SOURCES(
+            "sources",
+            "Where the settings come from, as SETTING=SOURCE: command, a rule, defaults, stream default, creation, earlier configuration or unknown. The others have their built-in values."),
+    WARNINGS("warnings", "Settings that have no effect, are capped, or differ from the present configuration."),
+    SETTING("setting", "Name of the destination setting."),
+    STORED_VALUE("stored-value", "The value that the destination had."),
+    CONFIGURED_VALUE("configured-value", "The value that the present rules and defaults give."),
+    SOURCE("source", "Where the stored value came from: earlier configuration, command or unknown."),
+    CHANGE("change", "changed, would-change, kept, or failed.");
+
+    /** Begins the {@link #DETAIL} of a move or retry that has left messages behind because its target has no room. */
+    public static final String STOPPED = "stopped: ";
 
     private final String key;
     private final String description;
@@ -192,7 +206,7 @@ public enum AdminColumn {
     /** The column keys of each kind of result, in order; {@link AdminVerb} assigns them to the verbs. */
     static final class Columns {
         static final List<String> QUEUE_LIST =
-                keys(NAME, KIND, PARTITION, MESSAGES, IN_FLIGHT, CONSUMERS, PAUSED, DELAYED, IDLE_MS);
+                keys(NAME, KIND, PARTITION, MESSAGES, IN_FLIGHT, CONSUMERS, PAUSED, DELAYED, IDLE_MS, BYTES);
         static final List<String> QUEUE_STAT = withSettings(
                 keys(
                         NAME,
@@ -215,7 +229,7 @@ public enum AdminColumn {
                         BLOCKED_PRODUCERS,
                         IDLE_MS,
                         LAST_USED),
-                DestinationSetting.keys());
+                withSources());
         static final List<String> TOPIC_LIST = keys(NAME, KIND, PARTITION, SUBSCRIPTIONS, SENT, BYTES, IDLE_MS);
         static final List<String> TOPIC_STAT = withSettings(
                 keys(
@@ -236,7 +250,7 @@ public enum AdminColumn {
                         BLOCKED_PRODUCERS,
                         IDLE_MS,
                         LAST_USED),
-                DestinationSetting.keys());
+                withSources());
         static final List<String> SUBSCRIPTION_LIST =
                 keys(TOPIC, SUBSCRIPTION, CLIENT_ID, KIND, MESSAGES, CONSUMERS, IDLE_MS);
         static final List<String> SUBSCRIPTION_STAT = keys(
@@ -256,6 +270,7 @@ public enum AdminColumn {
                 LAST_USED);
         static final List<String> BINDINGS = keys(TOPIC, QUEUE, SELECTOR, MESSAGES);
         static final List<String> AFFECTED_COUNT = keys(AFFECTED);
+        static final List<String> MESSAGE_MOVE = keys(AFFECTED, SKIPPED, DETAIL);
         static final List<String> MIRROR_LIST = keys(MIRROR, CUT_AGE_MS, LAST_CONTACT_MS, COPYING);
         static final List<String> TRANSACTION_LIST = keys(
                 TRANSACTION,
@@ -350,6 +365,8 @@ public enum AdminColumn {
         static final List<String> IDLE_DESTINATIONS = keys(NAME, KIND, IDLE_MS, MESSAGES, OUTCOME, DETAIL);
         static final List<String> IDLE_SUBSCRIPTIONS =
                 keys(TOPIC, SUBSCRIPTION, CLIENT_ID, KIND, IDLE_MS, MESSAGES, OUTCOME, DETAIL);
+        static final List<String> APPLIED_RULES =
+                keys(NAME, KIND, SETTING, STORED_VALUE, CONFIGURED_VALUE, SOURCE, CHANGE, DETAIL);
         static final List<String> LOG_LEVELS = keys(NODE, LOGGER, LOG_LEVEL, UNTIL, DETAIL);
         static final List<String> USER_LIST =
                 keys(USER_NAME, LOCAL, SUPERUSER, IN_CLUSTER, DISABLED, OLD_PASSWORD, SCRAM);
@@ -400,6 +417,10 @@ public enum AdminColumn {
 
         private static List<String> keys(AdminColumn... columns) {
             return Stream.of(columns).map(AdminColumn::key).toList();
+        }
+
+        private static List<String> withSources() {
+            return withSettings(DestinationSetting.keys(), keys(SOURCES, WARNINGS));
         }
 
         private static List<String> withSettings(List<String> columns, List<String> settings) {

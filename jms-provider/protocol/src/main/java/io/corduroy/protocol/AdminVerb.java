@@ -111,7 +111,10 @@ public enum AdminVerb {
     QUEUE_ALTER(
             "queue.alter",
             "Change settings of a queue.",
-            changes(ONE_QUEUE, MANAGE, STEPS, FREE).requires(NAME).acceptsSettings()),
+            changes(ONE_QUEUE, MANAGE, STEPS, FREE)
+                    .requires(NAME)
+                    .accepts(AdminArgument.UNSET)
+                    .acceptsSettings()),
     /** A row per queue, by name. */
     QUEUE_LIST(
             "queue.list",
@@ -139,7 +142,10 @@ public enum AdminVerb {
     TOPIC_ALTER(
             "topic.alter",
             "Change settings of a topic.",
-            changes(ONE_TOPIC, MANAGE, STEPS, FREE).requires(NAME).acceptsSettings()),
+            changes(ONE_TOPIC, MANAGE, STEPS, FREE)
+                    .requires(NAME)
+                    .accepts(AdminArgument.UNSET)
+                    .acceptsSettings()),
     /** A row per topic, by name. */
     TOPIC_LIST(
             "topic.list",
@@ -166,7 +172,7 @@ public enum AdminVerb {
             "Create a durable subscription.",
             changes(ONE_TOPIC, MANAGE_AND_FILL, STEPS, FREE)
                     .requires(TOPIC, SUBSCRIPTION)
-                    .accepts(CLIENT_ID, SHARED, SELECTOR, NO_LOCAL)),
+                    .accepts(CLIENT_ID, SHARED, SELECTOR, NO_LOCAL, AdminArgument.REPLACE)),
     /** Deletes a durable subscription with its messages; an error if it has consumers, unless forced. */
     SUBSCRIPTION_DELETE(
             "subscription.delete",
@@ -191,14 +197,14 @@ public enum AdminVerb {
                     .requires(NAME)
                     .accepts(SELECTOR, LIMIT, AdminArgument.DELAYED_ONLY, AdminArgument.AVAILABLE_ONLY)
                     .returns(Columns.AFFECTED_COUNT)),
-    /** Moves messages that are not in flight, oldest first, to another queue. One row. */
+    /** Moves messages that are not in flight, oldest first, to another queue, as far as its limits allow. One row. */
     MESSAGE_MOVE(
             "message.move",
             "Move messages from one queue to another.",
             changes(ONE_QUEUE, MANAGE_AND_FILL, STEPS, CHARGED)
                     .requires(FROM, TO)
                     .accepts(SELECTOR, LIMIT, AdminArgument.DELAYED_ONLY)
-                    .returns(Columns.AFFECTED_COUNT)),
+                    .returns(Columns.MESSAGE_MOVE)),
 
     /**
      * A row per transaction and participating partition, and per commit that other partitions have not yet confirmed. A
@@ -609,13 +615,13 @@ public enum AdminVerb {
                     .accepts(LOGGER, FOR, ONLY_NODE)
                     .returns(Columns.LOG_LEVELS)),
 
-    /** Both must exist; an error if they are bound already. Returns nothing. */
+    /** Both must exist; an error if they are bound already, unless the binding is to be replaced. Returns nothing. */
     TOPIC_BIND(
             "topic.bind",
             "Copy the new messages of a topic or stream to a queue.",
             changes(ONE_TOPIC, MANAGE_AND_FILL, STEPS, FREE)
                     .requires(TOPIC, AdminArgument.QUEUE)
-                    .accepts(SELECTOR)),
+                    .accepts(SELECTOR, AdminArgument.REPLACE)),
 
     /** Earlier messages still reach the queue. Returns nothing. */
     TOPIC_UNBIND(
@@ -637,7 +643,15 @@ public enum AdminVerb {
             changes(ONE_QUEUE, MANAGE, STEPS, CHARGED)
                     .requires(NAME)
                     .accepts(SELECTOR, LIMIT)
-                    .returns(Columns.AFFECTED_COUNT));
+                    .returns(Columns.AFFECTED_COUNT)),
+
+    /** A row per setting that differs from the configuration. Each destination changes atomically; it can be repeated. */
+    DESTINATION_APPLY_RULES(
+            "destination.apply-rules",
+            "Give existing queues and topics the settings of the present rules and defaults.",
+            changes(ALL_PARTITIONS, ADMIN, SERVICE, FREE)
+                    .accepts(PATTERN, DRY_RUN, AdminArgument.OVERRIDE_UNKNOWN)
+                    .returns(Columns.APPLIED_RULES));
 
     private final String key;
     private final String description;

@@ -124,7 +124,7 @@ public enum DestinationSetting {
     MAX_BYTES(
             "max-bytes",
             "unlimited, or a size such as 10GiB",
-            "Maximum queued bytes, estimated from the recent average message size. See overflow.",
+            "Maximum size of the queued messages, with their headers and properties. See overflow.",
             settings -> orUnlimited(settings.maxBytes(), SettingText::formatSizeBytes),
             (text, draft) -> {
                 OptionalLong bytes = unlimitedOr(text, SettingText.parseStoredSizeBytes(text));

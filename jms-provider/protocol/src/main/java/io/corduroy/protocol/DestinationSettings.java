@@ -16,7 +16,7 @@ import java.util.Map;
  * @param exclusive whether only one consumer of a subscription is active and the others stand by
  * @param durability what a confirmation waits for
  * @param maxMessages backlog at which {@code overflow} applies; 0: unlimited
- * @param maxBytes estimated backlog size at which {@code overflow} applies; 0: unlimited
+ * @param maxBytes backlog size at which {@code overflow} applies; 0: unlimited
  * @param retentionMs how long after arrival persistent messages are retained for replay; 0: no time limit
  * @param retentionBytes maximum size of retained acknowledged messages; 0: no size limit. Nothing is retained if both
  *     limits are 0; otherwise the oldest messages are removed when either is exceeded

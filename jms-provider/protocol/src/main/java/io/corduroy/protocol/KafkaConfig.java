@@ -107,6 +107,22 @@ public enum KafkaConfig {
         return key;
     }
 
+    /** Whether it changes anything here. Those that are stream settings count; the others are only stored and reported. */
+    public boolean hasEffect() {
+        return switch (this) {
+            case CLEANUP_POLICY, RETENTION_MS, RETENTION_BYTES, MIN_COMPACTION_LAG_MS, DELETE_RETENTION_MS -> true;
+            case MAX_MESSAGE_BYTES,
+                    COMPRESSION_TYPE,
+                    MESSAGE_TIMESTAMP_TYPE,
+                    MIN_INSYNC_REPLICAS,
+                    FLUSH_MESSAGES,
+                    FLUSH_MS -> true;
+            case MESSAGE_TIMESTAMP_AFTER_MAX_MS, MESSAGE_TIMESTAMP_BEFORE_MAX_MS, MESSAGE_TIMESTAMP_DIFFERENCE_MAX_MS ->
+                true;
+            default -> false;
+        };
+    }
+
     /** Kafka's type. */
     public Type type() {
         return values.type();

@@ -3,6 +3,7 @@ package io.corduroy.protocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What an {@link AdminVerb} acts on, takes and returns, and the check of a command against that. It is built once, by
@@ -128,6 +129,13 @@ public final class VerbSpec {
         }
         for (Map.Entry<String, String> given : arguments.entrySet()) {
             check(verb, given.getKey(), given.getValue());
+        }
+        String unset = arguments.get(AdminArgument.UNSET.key());
+        for (DestinationSetting setting :
+                unset == null ? Set.<DestinationSetting>of() : SettingTable.parseUnset(unset)) {
+            if (arguments.containsKey(setting.key())) {
+                throw new InvalidArgumentException("setting \"" + setting.key() + "\" cannot be both set and unset");
+            }
         }
         boolean ifIdle = arguments.containsKey(AdminArgument.IF_IDLE.key());
         if (ifIdle

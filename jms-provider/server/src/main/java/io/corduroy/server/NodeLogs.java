@@ -133,6 +133,7 @@ final class NodeLogs {
                 .memoryBytes(config.get(Settings.NODE_PARTITION_MEMORY))
                 .newDestinations(config::settingsOf)
                 .exemptFromDefaultRetention(config::hasRetentionRule)
+                .settingSources(config::sourcesOf)
                 .build();
     }
 

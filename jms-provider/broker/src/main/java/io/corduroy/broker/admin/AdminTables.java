@@ -28,10 +28,13 @@ public final class AdminTables {
     private final PartitionState state;
     private final Dispatcher dispatcher;
     private final PartitionLog log;
+    private final RuleDifferences rules;
     private long batches;
     private long fsyncs;
 
-    public AdminTables(int partition, PartitionState state, Dispatcher dispatcher, PartitionLog log) {
+    public AdminTables(
+            int partition, PartitionState state, Dispatcher dispatcher, PartitionLog log, RuleDifferences rules) {
+        this.rules = rules;
         this.partition = partition;
         this.state = state;
         this.dispatcher = dispatcher;
@@ -59,6 +62,7 @@ public final class AdminTables {
         cells.put(AdminColumn.KIND, kind(destination.name().kind()));
         cells.put(AdminColumn.PARTITION, destination.isOnlyLayoutOn(partition) ? "" : Integer.toString(partition));
         cells.put(AdminColumn.MESSAGES, text(destination.scheduledCount() + totals.messages));
+        cells.put(AdminColumn.BYTES, destination.hasCountedBytes() ? text(destination.waitingBytes()) : "");
         cells.put(AdminColumn.IN_FLIGHT, text(totals.inFlight));
         cells.put(AdminColumn.DELAYED, text(destination.scheduledCount() + totals.delayed));
         cells.put(AdminColumn.CONSUMERS, text(totals.consumers));
@@ -79,6 +83,7 @@ public final class AdminTables {
         row.set(AdminColumn.PAUSED.key(), String.valueOf(destination.settings().paused()));
         if (row.containsKey(DestinationSetting.MAX_DELIVERIES.key())) { // lists have no other setting
             destination.settings().toMap().forEach(row::set);
+            rules.describe(destination, row);
         }
         return row;
     }
@@ -130,6 +135,18 @@ public final class AdminTables {
 
     Map<String, String> affected(AdminVerb verb, long count) {
         return row(verb, Map.of(AdminColumn.AFFECTED, Long.toString(count)));
+    }
+
+    Map<String, String> moved(AdminVerb verb, long count, long skipped, String detail) {
+        return row(
+                verb,
+                Map.of(
+                        AdminColumn.AFFECTED,
+                        Long.toString(count),
+                        AdminColumn.SKIPPED,
+                        text(skipped),
+                        AdminColumn.DETAIL,
+                        detail));
     }
 
     /** The shell supplies the busy times and the node's number. */

@@ -62,6 +62,7 @@ public final class Administration {
     private final BranchVerbs branchVerbs;
     private final MirrorVerbs mirrors;
     private final Operations operations;
+    private final RuleDifferences rules;
 
     public Administration(
             PartitionContext context,
@@ -94,7 +95,8 @@ public final class Administration {
         this.replays = replays;
         this.shell = context.shell();
         this.destinations = new DestinationVerbs(context, clients, parts, layouts);
-        this.subscriptions = new SubscriptionVerbs(context, parts, destinations);
+        this.subscriptions = new SubscriptionVerbs(context, parts, destinations, chores);
+        this.rules = parts.rules();
         this.messages = new MessageVerbs(context, parts, chores, destinations);
         this.mirrors = new MirrorVerbs(partition, journal, new MirrorContacts(state.mirrors(), journal));
         this.branchVerbs = new BranchVerbs(journal, transactions, branches, kafka);
@@ -187,8 +189,7 @@ public final class Administration {
         switch (call.verb()) {
             case QUEUE_CREATE -> destinations.createDestination(call, DestinationName.Kind.QUEUE);
             case TOPIC_CREATE -> destinations.createDestination(call, DestinationName.Kind.TOPIC);
-            case QUEUE_ALTER, TOPIC_ALTER ->
-                destinations.alter(call, call.request().settings());
+            case QUEUE_ALTER, TOPIC_ALTER -> destinations.alter(call, destinations.changesOf(call));
             case QUEUE_PAUSE -> destinations.alter(call, Map.of(DestinationSetting.PAUSED.key(), "true"));
             case QUEUE_RESUME -> destinations.alter(call, Map.of(DestinationSetting.PAUSED.key(), "false"));
             case QUEUE_DIAGNOSE ->
@@ -201,6 +202,12 @@ public final class Administration {
             // The administration service deletes what these list.
             case QUEUE_DELETE_IDLE, TOPIC_DELETE_IDLE, SUBSCRIPTION_DELETE_IDLE ->
                 listings.add(user, call, new IdleCandidates(idle, call.request()));
+            case DESTINATION_APPLY_RULES -> {
+                if (!call.link().isInternal()) {
+                    throw Refused.invalid(call.verb().key() + " must be sent to the administration service");
+                }
+                listings.add(user, call, rules.list()); // the service alters what this lists
+            }
             case QUEUE_DELETE, TOPIC_DELETE -> destinations.delete(call);
             case QUEUE_LIST, TOPIC_LIST -> listings.add(user, call, destinations.list(call));
             case QUEUE_STAT, TOPIC_STAT -> destinations.statDestination(user, call, listings);
@@ -235,7 +242,7 @@ public final class Administration {
             case SUBSCRIPTION_REWIND ->
                 replays.replay(call.request(), subscriptions.subscription(call), call.response());
             case MESSAGE_TRACE -> replays.trace(call.request(), call.response());
-            case MESSAGE_RETRY -> chores.add(messages.retry(call));
+            case MESSAGE_RETRY -> chores.add(messages.retry(call, true));
             case TRANSACTION_LIST -> listings.add(user, call, transactions.all(journal::wallClockMs));
             case TRANSACTION_COMMIT, TRANSACTION_ROLLBACK -> branchVerbs.decide(call);
             case TRANSACTION_FORGET -> branchVerbs.forget(call);

@@ -43,6 +43,7 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
     private DelayedScan scan;
     private DelayedScan sliceStart;
     private long changed;
+    private @Nullable MoveRoom room;
 
     /** What to do, and who gets the number of changed messages. */
     record Order(
@@ -73,13 +74,22 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         this.sliceStart = scan.copy();
     }
 
+    /** Takes only the messages that fit into the target of a move. */
+    DelayedRemoval within(MoveRoom given) {
+        room = given;
+        return this;
+    }
+
     @Override
     public boolean step() {
-        if (parts.dispatcher().replayWaits.defer(subscription, this::onReadEnded)) {
+        if (parts.dispatcher().replayWaits.defer(subscription, this::onReadEnded)
+                || (room != null && room.defers(this))) {
             return false;
         }
         long size = Math.min(limit - changed, Math.min(MAX_SLICE, DelayedChange.maxEntries(journal.maxRecordBytes())));
-        for (int looked = 0; slice.size() < size; looked++) {
+        for (int looked = 0;
+                slice.size() < size && changed + slice.size() + (room == null ? 0 : room.skipped()) < limit;
+                looked++) {
             DelayedScan.Found found = scan.peek();
             if (scan.hasEnded()) {
                 break;
@@ -94,7 +104,12 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         if (slice.isEmpty()) {
             order.outcome.onRemoved(changed);
         } else if (order.target.isPresent()) {
-            parts.outboxes().moveBy(order.target.get(), to -> append(Optional.of(to)));
+            // A purge that outlives its leader knows later messages by their position, which only an outbox renews.
+            DestinationName wanted = order.target.get();
+            parts.outboxes()
+                    .moveBy(
+                            state.operations().purges(wanted) ? parts.outboxes().open(wanted) : wanted,
+                            to -> append(Optional.of(to)));
         } else {
             append(Optional.empty());
         }
@@ -104,19 +119,21 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
     /** Adds a message to the slice if it matches; false if its bytes have to be read first. */
     private boolean look(DelayedScan.Found found) {
         Verdict verdict = Verdict.MATCH;
-        boolean beyondEnd = !found.entry().isRedelivery() && found.position() >= order.ends.position();
-        if (selector != null || beyondEnd) {
+        long bytes = 0;
+        boolean mayBeLater = !found.entry().isRedelivery() && order.ends.position() != Long.MAX_VALUE;
+        if (selector != null || mayBeLater || (room != null && room.needsLength())) {
             RecordBatch batch = parts.port().cached(found.lane(), found.position());
             if (batch == null) {
                 parts.dispatcher().awaitRead(this, found.lane(), found.position(), false);
                 return false;
             }
-            if (beyondEnd && !wasRelocatedFromBelowEnd(batch.record(found.recordIndex()))) {
+            MessageRecord message = new MessageRecord();
+            message.read(batch.record(found.recordIndex()), batch.baseTimestampMs());
+            if (mayBeLater && isLater(found, batch, message)) {
                 scan.pass(found);
                 return true;
             }
-            MessageRecord message = new MessageRecord();
-            message.read(batch.record(found.recordIndex()), batch.baseTimestampMs());
+            bytes = parts.port().largeMessages(found.lane()).lengthOf(batch, found.position(), found.recordIndex());
             SelectorView view = new SelectorView()
                     .of(message, state.logId())
                     .movedFrom(state.delayed().originOf(order.queue, found, message));
@@ -127,10 +144,17 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         if (verdict != Verdict.UNDECIDED) {
             scan.pass(found);
         }
-        if (verdict == Verdict.MATCH) {
+        if (verdict == Verdict.MATCH && (room == null || room.admits(bytes))) {
             slice.add(found.entry());
         }
         return true;
+    }
+
+    /** Whether a message may have reached the queue after an earlier leader began this purge. */
+    private boolean isLater(DelayedScan.Found found, RecordBatch batch, MessageRecord message) {
+        return message.transaction() >= order.ends.firstUndecided()
+                || (found.position() >= order.ends.position()
+                        && !wasRelocatedFromBelowEnd(batch.record(found.recordIndex())));
     }
 
     private boolean wasRelocatedFromBelowEnd(ByteBuffer record) {
@@ -150,6 +174,9 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         if (!durable.entries().isEmpty()) {
             state.delayed().awaitCount(count -> changed += count);
             journal.append(durable.encode());
+        }
+        if (room != null) {
+            room.onAppended();
         }
         journal.whenApplied(() -> {
             changed += state.delayed().applyTransient(transients);

@@ -6,6 +6,7 @@ import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.Quotas;
 
 /** The components through which verbs read and change destinations and their messages. */
 public record DestinationParts(
@@ -15,4 +16,6 @@ public record DestinationParts(
         Placement placement,
         Deletions deletions,
         LayoutFence fence,
-        Outboxes outboxes) {}
+        Outboxes outboxes,
+        Quotas quotas,
+        RuleDifferences rules) {}

@@ -14,8 +14,9 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.Feature;
-import io.corduroy.broker.record.IdleSettings;
-import io.corduroy.broker.record.StreamSettings;
+import io.corduroy.broker.record.SettingOrigins;
+import io.corduroy.broker.settings.SettingChecks;
+import io.corduroy.broker.settings.SettingsResolver;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.OperationState;
 import io.corduroy.broker.state.PartitionState;
@@ -24,8 +25,10 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.DestinationType;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.SettingTable;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.routing.TopicPattern;
@@ -49,6 +52,7 @@ final class DestinationVerbs {
     private final Deletions deletions;
     private final LayoutFence fence;
     private final LayoutChanges layouts;
+    private final RuleDifferences rules;
 
     DestinationVerbs(PartitionContext context, AttachedClients clients, DestinationParts parts, LayoutChanges layouts) {
         this.state = context.state();
@@ -61,16 +65,22 @@ final class DestinationVerbs {
         this.deletions = parts.deletions();
         this.fence = parts.fence();
         this.layouts = layouts;
+        this.rules = parts.rules();
     }
 
     void createDestination(AdminCall call, DestinationName.Kind kind) throws Refused, InvalidArgumentException {
         DestinationName name = new DestinationName(kind, call.request().required(AdminArgument.NAME));
-        Map<String, String> settings = checkCreation(call, kind);
+        checkCreation(call, kind);
         if (state.operations().blocks(name)) {
             throw new Refused(ErrorCode.IN_USE, name + OperationState.BLOCKED);
         }
-        journal.createDestination(name, 0, settings);
+        create(call, name);
         journal.doneWhenApplied(call.link(), call.requestId());
+    }
+
+    void create(AdminCall call, DestinationName name) throws Refused, InvalidArgumentException {
+        journal.createDestination(name, 0, checkCreation(call, name.kind()));
+        rules.warnOfEffects(name);
     }
 
     /** Returns the settings to record. */
@@ -85,43 +95,24 @@ final class DestinationVerbs {
         }
         Map<String, String> settings = new LinkedHashMap<>(
                 layouts.forCreation(name, call.request().settings(), call.link().protocolVersion()));
-        if (journal.configured(name).extras().deleteAfterIdleMs() > 0) { // that is for automatic creation
-            settings.putIfAbsent(DestinationSetting.DELETE_AFTER_IDLE.key(), "never");
-        }
-        requireValid(name, settings, journal.configured(name));
+        // A configured value is for automatic creation, and so is one that a later rule brings.
+        settings.putIfAbsent(DestinationSetting.DELETE_AFTER_IDLE.key(), "never");
+        requireValid(name, journal.settings.typeOf(name, settings), settings, journal.configured(name));
         return TopicGathering.settingsFor(name, forLevel(settings), call.link().protocolVersion(), state, journal);
     }
 
-    private void requireValid(DestinationName name, Map<String, String> settings, DestinationSettings before)
+    private void requireValid(
+            DestinationName name, DestinationType type, Map<String, String> settings, DestinationSettings before)
             throws Refused {
         if (name.isOutbox() || namesOutbox(settings)) {
             throw Refused.invalid(Outboxes.RESERVED);
         }
-        Optional<String> problem =
-                StreamSettings.problemOf(name, settings).or(() -> IdleSettings.problemOf(name, settings, before));
+        Optional<String> problem = SettingChecks.problemOf(name, type, settings, before, journal.configured(name));
         if (problem.isPresent()) {
             throw Refused.invalid(problem.get());
-        }
-        String limits = settings.getOrDefault(DestinationSetting.SUBSCRIPTION_LIMITS.key(), "");
-        if (name.kind().isQueue()
-                && !limits.isEmpty()
-                && !limits.equals(journal.configured(name).subscriptionLimits())) {
-            throw Refused.invalid(
-                    "subscription-limits applies to topics; limit " + name + " with max-messages and overflow");
         }
         boolean partitioned =
                 !settings.getOrDefault(DestinationSetting.PARTITIONS.key(), "1").equals("1");
-        boolean stream = Boolean.parseBoolean(settings.getOrDefault(
-                DestinationSetting.STREAM.key(), String.valueOf(journal.configured(name).stream())));
-        problem = stream && name.kind() == DestinationName.Kind.TOPIC
-                ? Optional.empty()
-                : StreamSettings.problemOfNonStream(name, settings, journal.configured(name));
-        if (problem.isPresent()) {
-            throw Refused.invalid(problem.get());
-        }
-        if (partitioned && name.kind() != DestinationName.Kind.QUEUE && !stream) {
-            throw Refused.invalid(name + " must have one partition: only queues and streams can be partitioned");
-        }
         if (partitioned && name.kind().isQueue() && "true".equals(settings.get(DestinationSetting.EXCLUSIVE.key()))) {
             throw Refused.invalid(
                     name + " cannot be partitioned and exclusive: an exclusive consumer requires a single partition");
@@ -148,16 +139,46 @@ final class DestinationVerbs {
         return recorded;
     }
 
+    /** The values that an alteration gives, and for the settings that it unsets the configured ones. */
+    Map<String, String> changesOf(AdminCall call) throws Refused, InvalidArgumentException {
+        Map<String, String> changes = call.request().settings();
+        Set<DestinationSetting> unset = unsetBy(call);
+        if (!unset.isEmpty()) {
+            Feature.SETTING_SOURCES.require(journal.level(), Refused::invalid);
+            Destination destination = destination(call, AdminArgument.NAME);
+            DestinationSettings resolved = journal.settings.resolve(destination.name(), typeOf(destination));
+            unset.forEach(setting -> changes.put(setting.key(), setting.textIn(resolved)));
+        }
+        return changes;
+    }
+
+    private static Set<DestinationSetting> unsetBy(AdminCall call) throws InvalidArgumentException {
+        Optional<String> keys = call.request().text(AdminArgument.UNSET);
+        return keys.isPresent() ? SettingTable.parseUnset(keys.get()) : Set.of();
+    }
+
+    private static DestinationType typeOf(Destination destination) {
+        return SettingsResolver.typeOf(destination.name(), destination.settings().stream());
+    }
+
+    /** What an alteration changes in the origins of the settings; empty if nothing, or if the cluster level has none. */
+    private String originsOf(AdminCall call, Map<String, String> changes) throws InvalidArgumentException {
+        return Feature.SETTING_SOURCES.isAt(journal.level())
+                ? SettingOrigins.ofChange(changes.keySet(), unsetBy(call))
+                : "";
+    }
+
     /** Returns all settings as they will be. */
     Map<String, String> checkAlteration(AdminCall call, Map<String, String> changes) throws Refused {
         Destination destination = destination(call, AdminArgument.NAME);
         Map<String, String> settings = destination.settings().toMap();
-        Optional<String> problem = StreamSettings.problemOfChange(destination.name(), destination.settings(), changes);
-        if (problem.isPresent()) {
-            throw Refused.invalid(problem.get());
+        String stream = changes.get(DestinationSetting.STREAM.key());
+        if (stream != null && Boolean.parseBoolean(stream) != destination.settings().stream()) {
+            throw Refused.invalid(
+                    "setting \"stream\" of " + destination.name() + " cannot be changed; delete and recreate it");
         }
         settings.putAll(changes);
-        requireValid(destination.name(), settings, destination.settings());
+        requireValid(destination.name(), typeOf(destination), settings, destination.settings());
         return settings;
     }
 
@@ -176,7 +197,13 @@ final class DestinationVerbs {
             announceRepartitioning(call, destination);
         } else if (sameCount || isCountForShare(call, destination, changes)) {
             fence.cancelChanges(destination);
-            journal.append(journal.write.destinationAltered(destination.id(), forLevel(changes)));
+            Map<String, String> recorded = forLevel(changes);
+            String origins = originsOf(call, changes);
+            if (!origins.isEmpty()) {
+                recorded.put(SettingOrigins.KEY, origins);
+            }
+            journal.append(journal.write.destinationAltered(destination.id(), recorded));
+            rules.warnOfEffects(destination.name());
             if ("false".equals(changes.get(DestinationSetting.PAUSED.key()))
                     || changes.containsKey(DestinationSetting.EXCLUSIVE.key())) {
                 journal.whenApplied(() -> destination
@@ -190,12 +217,9 @@ final class DestinationVerbs {
         } else if (call.link().isInternal()
                 && !destination.settings().stream()
                 && Feature.LAYOUTS.isAt(journal.level())) {
-            deletions.replace(
-                    destination,
-                    layouts.forReplacement(destination, forLevel(changes)),
-                    announcement(destination),
-                    call.link(),
-                    call.requestId());
+            Map<String, String> recorded = layouts.forReplacement(destination, forLevel(changes));
+            destination.origins().with(originsOf(call, changes)).putInto(recorded);
+            deletions.replace(destination, recorded, announcement(destination), call.link(), call.requestId());
         } else {
             throw new Refused(
                     ErrorCode.IN_USE,

@@ -2,6 +2,8 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.broker.state.SelectorBudget;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Runs long tasks in steps across turns, so that they do not block other work. */
 public final class IncrementalTasks {
@@ -12,6 +14,8 @@ public final class IncrementalTasks {
     final SelectorBudget budget = new SelectorBudget();
 
     private final ArrayDeque<SteppedTask> ready = new ArrayDeque<>();
+
+    private final List<SteppedTask> parked = new ArrayList<>();
 
     /** A task that runs in steps. */
     interface SteppedTask {
@@ -28,6 +32,11 @@ public final class IncrementalTasks {
         ready.add(chore);
     }
 
+    /** Schedules a task that waits for other work of the partition, without asking for a turn. */
+    void addAtNextTurn(SteppedTask chore) {
+        parked.add(chore);
+    }
+
     /**
      * Runs the next steps.
      *
@@ -35,6 +44,10 @@ public final class IncrementalTasks {
      */
     public boolean run() {
         budget.renew();
+        if (!parked.isEmpty()) {
+            ready.addAll(parked);
+            parked.clear();
+        }
         for (int i = 0; i < STEPS_PER_TURN && !budget.isSpent(); i++) {
             SteppedTask next = ready.poll();
             if (next == null) {

@@ -45,6 +45,7 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
     private final SelectorProgress evaluation = new SelectorProgress();
     private @Nullable Predicate<Origin> origins;
     private @Nullable BiConsumer<long[], Long> counted;
+    private @Nullable MoveRoom room;
     private boolean includesWithheld;
     private long left;
     private long removed;
@@ -93,6 +94,12 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         return this;
     }
 
+    /** Takes only the messages that fit into the target of a move. */
+    MessageRemoval within(MoveRoom given) {
+        room = given;
+        return this;
+    }
+
     /** Also takes the messages from the stable offset on. Only for a removal that passes nothing on. */
     MessageRemoval includingWithheld() {
         includesWithheld = true;
@@ -124,7 +131,7 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
 
     @Override
     public boolean step() {
-        if (dispatcher.replayWaits.defer(subscription, this::onReadEnded)) {
+        if (dispatcher.replayWaits.defer(subscription, this::onReadEnded) || (room != null && room.defers(this))) {
             return false;
         }
         @Nullable RangeBuilder[] taken = new RangeBuilder[LaneRange.LANES];
@@ -139,6 +146,9 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
             looked++;
         }
         remove(taken);
+        if (room != null) {
+            room.onAppended();
+        }
         if (waiting) {
             return false;
         }
@@ -189,7 +199,8 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         }
         long sequence = next[lane];
         Verdict verdict = Verdict.MATCH;
-        if (selector != null || origins != null) {
+        long bytes = 0;
+        if (selector != null || origins != null || (room != null && room.needsLength())) {
             long position = progress.lane().positionOf(sequence);
             RecordBatch batch = port.cached(lane, position);
             if (batch == null) {
@@ -199,11 +210,17 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
             MessageRecord message = new MessageRecord();
             message.read(batch.record(progress.lane().recordIndexOf(sequence)), batch.baseTimestampMs());
             verdict = test(lane, progress, sequence, message);
+            bytes = port.largeMessages(lane)
+                    .lengthOf(batch, position, progress.lane().recordIndexOf(sequence));
         }
         next[lane] = verdict == Verdict.UNDECIDED ? sequence : sequence + 1;
         if (verdict == Verdict.MATCH) {
             if (counted != null) {
                 removed++;
+                left--;
+                return true;
+            }
+            if (room != null && !room.admits(bytes)) {
                 left--;
                 return true;
             }

@@ -26,6 +26,7 @@ import java.util.function.Predicate;
 
 /** Purges, moves and retries the messages of a queue on one partition. */
 final class MessageVerbs {
+    private final PartitionContext context;
     private final int partition;
     private final PartitionState state;
     private final Journal journal;
@@ -40,6 +41,7 @@ final class MessageVerbs {
 
     MessageVerbs(
             PartitionContext context, DestinationParts parts, IncrementalTasks chores, DestinationVerbs destinations) {
+        this.context = context;
         this.partition = context.partition();
         this.state = context.state();
         this.journal = context.journal();
@@ -65,7 +67,7 @@ final class MessageVerbs {
     IncrementalTasks.SteppedTask move(AdminCall call) throws Refused {
         return call.request().flag(AdminArgument.DELAYED_ONLY)
                 ? changeDelayed(call, DelayedChange.Action.MOVE)
-                : move(call, AdminArgument.FROM, AdminArgument.TO);
+                : move(call, AdminArgument.FROM, AdminArgument.TO, true);
     }
 
     /** The delayed messages that a request removes beside the available ones; empty if it leaves them. */
@@ -112,19 +114,25 @@ final class MessageVerbs {
             throw new Refused(ErrorCode.IN_USE, queue.name() + " has " + obstacle.get());
         }
         Optional<DestinationName> to = moves ? Optional.of(targetOf(call, queue, AdminArgument.TO)) : Optional.empty();
+        Optional<MoveRoom> room = to.map(local -> roomAt(call, AdminArgument.TO, local));
         MessageRemoval.Outcome outcome =
-                to.isPresent() ? respondWhenForwarded(call, to.get()) : count -> respondAffected(call, count);
-        return new DelayedRemoval(
+                to.isPresent() ? respondWhenForwarded(call, to.get(), room) : count -> respondAffected(call, count);
+        DelayedRemoval removal = new DelayedRemoval(
                 state,
                 journal,
                 parts,
                 chores,
                 call,
                 new DelayedRemoval.Order(queue, state.delayed().endsOf(queue), action, to, outcome));
+        return room.map(removal::within).orElse(removal);
     }
 
-    /** One step of a retry: a count by origin, or the move to one queue. */
-    MessageRemoval retry(AdminCall call) throws Refused {
+    /**
+     * One step of a retry: a count by origin, or the move to one queue.
+     *
+     * @param withinLimits as for a move
+     */
+    MessageRemoval retry(AdminCall call, boolean withinLimits) throws Refused {
         if (state.replays().isFork(destinations.destination(call, AdminArgument.NAME))) {
             throw Refused.invalid(
                     "a fork holds copies, so a retry would duplicate messages; use \"corduroy message move\"");
@@ -146,7 +154,8 @@ final class MessageVerbs {
         if (only.isEmpty()) {
             throw Refused.invalid("a retry on one partition requires dry-run or only-to");
         }
-        return move(call, AdminArgument.NAME, AdminArgument.ONLY_TO).restrictTo(wanted);
+        return move(call, AdminArgument.NAME, AdminArgument.ONLY_TO, withinLimits)
+                .restrictTo(wanted);
     }
 
     MessageRemoval purge(AdminCall call, MessageRemoval.Outcome outcome) throws Refused {
@@ -163,7 +172,10 @@ final class MessageVerbs {
         return removal(call, from, outcome, new MessageRemoval.Removal() {
             @Override
             public void remove(Subscription subscription, List<LaneRange> ranges) {
-                journal.append(ranges, part -> journal.write.acknowledged(subscription.id(), 0, part));
+                journal.append(
+                        ranges,
+                        part -> journal.write.acknowledged(subscription.id(), 0, part),
+                        journal.fsyncs(subscription.destination()));
             }
 
             @Override
@@ -186,14 +198,26 @@ final class MessageVerbs {
         return to;
     }
 
-    private MessageRemoval.Outcome respondWhenForwarded(AdminCall call, DestinationName to) {
+    private MoveRoom roomAt(AdminCall call, AdminArgument goal, DestinationName local) {
+        DestinationName target =
+                new DestinationName(DestinationName.Kind.QUEUE, call.request().required(goal));
+        return new MoveRoom(context, parts, chores, target, local);
+    }
+
+    private MessageRemoval.Outcome respondWhenForwarded(AdminCall call, DestinationName to, Optional<MoveRoom> room) {
         return count -> outboxes.whenForwarded(
                 to,
                 stuck -> stuck.ifPresentOrElse(
-                        why -> call.fail(ErrorCode.INTERNAL, why), () -> respondAffected(call, count)));
+                        why -> call.fail(ErrorCode.INTERNAL, why),
+                        () -> call.respond(List.of(tables.moved(
+                                call.verb(),
+                                count,
+                                room.map(MoveRoom::skipped).orElse(0L),
+                                room.map(MoveRoom::detail).orElse(""))))));
     }
 
-    MessageRemoval move(AdminCall call, AdminArgument source, AdminArgument goal) throws Refused {
+    /** @param withinLimits false for a step of an atomic operation, which is used only for a target without limits */
+    MessageRemoval move(AdminCall call, AdminArgument source, AdminArgument goal, boolean withinLimits) throws Refused {
         Destination from = destinations.destination(call, source);
         DestinationName to = targetOf(call, from, goal);
         if (dispatcher.of(from.subscriptions().get(0)).isWithholding()) {
@@ -203,17 +227,24 @@ final class MessageVerbs {
                             + " is waiting for its consumers to reconnect, which may be processing these messages; retry after delivery.grace-period");
         }
 
-        return removal(call, from.subscriptions().get(0), respondWhenForwarded(call, to), new MessageRemoval.Removal() {
-            @Override
-            public void remove(Subscription subscription, List<LaneRange> ranges) {
-                outboxes.move(MoveReason.COMMAND, subscription, ranges, List.of(), to);
-            }
+        // The messages of a stray queue partition are in their queue already.
+        Optional<MoveRoom> room =
+                withinLimits && !from.name().name().equals(call.request().required(goal))
+                        ? Optional.of(roomAt(call, goal, to))
+                        : Optional.empty();
+        MessageRemoval removal = removal(
+                call, from.subscriptions().get(0), respondWhenForwarded(call, to, room), new MessageRemoval.Removal() {
+                    @Override
+                    public void remove(Subscription subscription, List<LaneRange> ranges) {
+                        outboxes.move(MoveReason.COMMAND, subscription, ranges, List.of(), to);
+                    }
 
-            @Override
-            public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
-                outboxes.move(MoveReason.COMMAND, subscription, List.of(), ranges, to);
-            }
-        });
+                    @Override
+                    public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
+                        outboxes.move(MoveReason.COMMAND, subscription, List.of(), ranges, to);
+                    }
+                });
+        return room.map(removal::within).orElse(removal);
     }
 
     /** Only the administration service moves to other partitions: it has checked that the target exists. */

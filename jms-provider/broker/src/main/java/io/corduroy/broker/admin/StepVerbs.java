@@ -2,9 +2,9 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.broker.attachment.Refused;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.state.DelayedScan;
+import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.AdminArgument;
@@ -14,14 +14,13 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.LaneRange;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Checks and idempotently executes each verb as a step of an operation. */
@@ -42,7 +41,7 @@ record StepVerbs(
     /** The epoch of those sequences: the transient lanes begin anew with each leader. */
     private static final String EPOCH = "step.epoch";
 
-    /** Where the delayed messages of a purge end: the ordinals of both schedules in that epoch, and the log position for a later one. */
+    /** Where the delayed messages of a purge end: the ordinals of both schedules in that epoch, and for a later one the log position and the first undecided transaction. */
     private static final String DELAYED_ENDS = "step.delayed-ends";
 
     private static final int RELEASED_AT_ONCE = 8_192;
@@ -70,10 +69,16 @@ record StepVerbs(
             case MESSAGE_PURGE, MESSAGE_MOVE, MESSAGE_RETRY -> {
                 MessageRemoval removal = removal(call);
                 Map<String, String> findings = new HashMap<>(Map.of(EPOCH, Long.toString(state.epoch())));
+                long undecided = firstUndecidedIn(destinations.destination(
+                        call, call.verb().destinationArgument().orElseThrow()));
                 messages.delayedEnds(call)
                         .ifPresent(ends -> findings.put(
                                 DELAYED_ENDS,
-                                textOf(ends.durableOrdinal(), ends.transientOrdinal(), journal.endPosition())));
+                                textOf(
+                                        ends.durableOrdinal(),
+                                        ends.transientOrdinal(),
+                                        journal.appliedPosition(),
+                                        undecided)));
                 BiConsumer<long[], Long> found = (ends, count) -> {
                     findings.put(ENDS, textOf(ends));
                     then.accept(findings, List.of(Map.of(AdminColumn.AFFECTED.key(), String.valueOf(count))));
@@ -88,10 +93,16 @@ record StepVerbs(
         }
     }
 
+    private long firstUndecidedIn(Destination queue) {
+        return state.uncommittedSendsTo(Set.of(queue)).keySet().stream()
+                .min(Long::compare)
+                .orElse(Long.MAX_VALUE);
+    }
+
     private MessageRemoval removal(AdminCall call) throws Refused {
         return switch (call.verb()) {
-            case MESSAGE_MOVE -> messages.move(call, AdminArgument.FROM, AdminArgument.TO);
-            case MESSAGE_RETRY -> messages.retry(call);
+            case MESSAGE_MOVE -> messages.move(call, AdminArgument.FROM, AdminArgument.TO, false);
+            case MESSAGE_RETRY -> messages.retry(call, false);
             default -> messages.purge(call, count -> messages.respondAffected(call, count));
         };
     }
@@ -107,8 +118,7 @@ record StepVerbs(
                     destinations.checkDeletion(call);
                 }
             }
-            case QUEUE_ALTER, TOPIC_ALTER ->
-                destinations.checkAlteration(call, call.request().settings());
+            case QUEUE_ALTER, TOPIC_ALTER -> destinations.checkAlteration(call, destinations.changesOf(call));
             case QUEUE_PAUSE, QUEUE_RESUME ->
                 destinations.checkAlteration(call, Map.of(DestinationSetting.PAUSED.key(), "true"));
             case SUBSCRIPTION_DELETE -> {
@@ -150,7 +160,7 @@ record StepVerbs(
             case QUEUE_DELETE, TOPIC_DELETE -> executor.execute(with(call, AdminArgument.FORCE));
             case SUBSCRIPTION_DELETE -> deleteSubscription(call);
             case SUBSCRIPTION_CREATE -> {
-                if (subscriptions.exists(call)) {
+                if (subscriptions.exists(call) && !call.request().flag(AdminArgument.REPLACE)) {
                     call.respond(List.of());
                 } else {
                     executor.execute(call);
@@ -174,32 +184,12 @@ record StepVerbs(
             journal.doneWhenApplied(call.link(), call.requestId());
         };
         if (subscription.binding().isPresent() && !call.request().flag(AdminArgument.FORCE)) {
-            whenMoved(subscription, delete);
+            subscriptions.whenMoved(subscription, delete);
         } else if (isDeep(subscription)) {
             chores.add(messages.purge(call, subscription, count -> delete.run()).includingWithheld());
         } else {
             delete.run();
         }
-    }
-
-    /** Waits until a binding has passed on the messages that it holds now. */
-    private void whenMoved(Subscription binding, Runnable then) {
-        journal.applyTransient();
-        List<BooleanSupplier> waiting = new ArrayList<>();
-        for (int lane = 0; lane < LaneRange.LANES; lane++) {
-            LaneProgress progress = binding.lane(lane);
-            if (progress != null) {
-                long end = progress.lane().nextSequence();
-                waiting.add(() -> progress.nextAvailable(0) >= 0 && progress.nextAvailable(0) < end);
-            }
-        }
-        chores.add(() -> {
-            boolean waits = !binding.isDeleted() && waiting.stream().anyMatch(BooleanSupplier::getAsBoolean);
-            if (!waits) {
-                journal.whenApplied(then);
-            }
-            return waits;
-        });
     }
 
     /** Whether a backlog is too deep to be released in one turn. */
@@ -221,8 +211,13 @@ record StepVerbs(
         return Optional.ofNullable(findings.get(DELAYED_ENDS))
                 .map(StepVerbs::numbersIn)
                 .map(ends -> sameEpoch
-                        ? new DelayedScan.Ends(sequences, ends[0], ends[1], Long.MAX_VALUE)
-                        : new DelayedScan.Ends(sequences, state.delayed().nextDurableOrdinal(), 0, ends[2]));
+                        ? new DelayedScan.Ends(sequences, ends[0], ends[1])
+                        : new DelayedScan.Ends(
+                                sequences,
+                                state.delayed().nextDurableOrdinal(),
+                                0,
+                                ends[2],
+                                ends.length > 3 ? ends[3] : Long.MAX_VALUE));
     }
 
     private long[] endsIn(Map<String, String> findings) {
@@ -237,7 +232,7 @@ record StepVerbs(
     private void createWithShares(AdminCall call) throws Refused, InvalidArgumentException {
         DestinationName name = DestinationVerbs.shareOf(call);
         if (state.destination(name) == null) {
-            journal.createDestination(name, 0, destinations.checkCreation(call, name.kind()));
+            destinations.create(call, name);
         }
         journal.whenApplied(() -> shell.forwarder()
                 .orElseThrow()

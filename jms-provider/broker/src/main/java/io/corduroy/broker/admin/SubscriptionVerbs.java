@@ -6,6 +6,7 @@ import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.destination.DurableSelectors;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
@@ -15,11 +16,14 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.routing.Binding;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Finds, creates, deletes and lists the subscriptions of one partition. */
@@ -30,8 +34,11 @@ final class SubscriptionVerbs {
     private final DeliveryPort port;
     private final AdminTables tables;
     private final DestinationVerbs destinations;
+    private final IncrementalTasks chores;
 
-    SubscriptionVerbs(PartitionContext context, DestinationParts parts, DestinationVerbs destinations) {
+    SubscriptionVerbs(
+            PartitionContext context, DestinationParts parts, DestinationVerbs destinations, IncrementalTasks chores) {
+        this.chores = chores;
         this.state = context.state();
         this.journal = context.journal();
         this.dispatcher = parts.dispatcher();
@@ -158,16 +165,24 @@ final class SubscriptionVerbs {
         if (Binding.of(call.request()).isPresent()) {
             Feature.BINDINGS.require(journal.level(), Refused::invalid);
         }
+        boolean replaces = call.request().flag(AdminArgument.REPLACE);
+        if (replaces && Binding.of(call.request()).isEmpty()) {
+            throw Refused.invalid(
+                    "only a binding can be replaced; the consumers of a subscription depend on its selector");
+        }
+        if (replaces) {
+            Feature.SELECTOR_CHANGES.require(journal.level(), Refused::invalid);
+        }
         String text = call.request().text(AdminArgument.SELECTOR).orElse("");
         for (Subscription each : state.subscriptionsNamed(spec)) {
             boolean same = each.spec().equals(spec)
-                    && each.selectorText().equals(text)
+                    && (replaces || each.selectorText().equals(text))
                     && each.destination().name().name().equals(topic.name().name());
-            if (!same || !call.address().given()) {
+            if (!same || (!call.address().given() && !replaces)) {
                 throw new Refused(
                         ErrorCode.SUBSCRIPTION_CONFLICT, "subscription \"" + spec.name() + "\" exists already");
             }
-            if (each.destination() == topic) {
+            if (each.destination() == topic && !replaces) {
                 return true;
             }
         }
@@ -205,12 +220,40 @@ final class SubscriptionVerbs {
         Destination topic = destinations.destination(call, AdminArgument.TOPIC);
         SubscriptionSpec spec = spec(call);
         String text = call.request().text(AdminArgument.SELECTOR).orElse("");
+        if (exists(call)) { // it is to be replaced. Earlier messages pass by the former selector.
+            Subscription binding = subscription(call);
+            whenMoved(binding, () -> {
+                journal.append(journal.write.selectorChanged(binding.id(), text));
+                journal.doneWhenApplied(call.link(), call.requestId());
+            });
+            return;
+        }
         journal.append(journal.write.subscriptionCreated(topic.id(), spec, text));
         if (call.link().isInternal() && !call.address().owner().isEmpty()) {
             journal.append(journal.write.subscriptionOwner(
                     spec.clientId(), spec.name(), call.address().owner()));
         }
         journal.doneWhenApplied(call.link(), call.requestId());
+    }
+
+    /** Waits until a binding has passed on the messages that it holds now. */
+    void whenMoved(Subscription binding, Runnable then) {
+        journal.applyTransient();
+        List<BooleanSupplier> waiting = new ArrayList<>();
+        for (int lane = 0; lane < LaneRange.LANES; lane++) {
+            LaneProgress progress = binding.lane(lane);
+            if (progress != null) {
+                long end = progress.lane().nextSequence();
+                waiting.add(() -> progress.nextAvailable(0) >= 0 && progress.nextAvailable(0) < end);
+            }
+        }
+        chores.add(() -> {
+            boolean waits = !binding.isDeleted() && waiting.stream().anyMatch(BooleanSupplier::getAsBoolean);
+            if (!waits) {
+                journal.whenApplied(then);
+            }
+            return waits;
+        });
     }
 
     Subscription subscription(AdminCall call) throws Refused {

@@ -120,7 +120,7 @@ public final class PartitionDeliveryPort implements DeliveryPort {
 
     @Override
     public Origin origin(Destination destination, Lane lane, long sequence, MessageRecord message) {
-        return origins.of(destination, lane, sequence, message);
+        return origins.forDelivery(destination, lane, sequence, message);
     }
 
     @Override

@@ -1,43 +1,77 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Load;
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.OverflowPolicy;
+import io.corduroy.protocol.InvalidArgumentException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The number of messages that wait in a destination, with the settings that limit it. */
-record Backlog(DestinationName name, DestinationSettings settings, long count) {
+/** The messages that wait in a destination or are on their way there, with the settings that limit them. */
+public record Backlog(DestinationName name, DestinationSettings settings, Load load) {
+    private static final List<String> REPORTED_SETTINGS = List.of(
+            DestinationSetting.MAX_MESSAGES.key(),
+            DestinationSetting.MAX_BYTES.key(),
+            DestinationSetting.OVERFLOW.key(),
+            DestinationSetting.DURABILITY.key());
+
     static Backlog of(Destination destination) {
-        return new Backlog(
-                destination.name(), destination.settings(), destination.waitingCount() - destination.discardingCount());
+        return new Backlog(destination.name(), destination.settings(), destination.backlog());
     }
 
-    boolean isLimited() {
-        return settings.maxMessages() > 0 || settings.maxBytes() > 0;
+    /** From a queue's statistics. It has only the settings that concern arrivals. */
+    public static Backlog parse(DestinationName queue, Map<String, String> row) {
+        Map<String, String> settings = new LinkedHashMap<>(row);
+        settings.keySet().retainAll(REPORTED_SETTINGS);
+        try {
+            return new Backlog(
+                    queue,
+                    DestinationSettings.DEFAULTS.with(settings),
+                    new Load(number(row, AdminColumn.MESSAGES), number(row, AdminColumn.BYTES)));
+        } catch (InvalidArgumentException e) {
+            throw new IllegalStateException(queue + " reported invalid limits", e);
+        }
     }
 
-    /** The limit that leaves no room for one more message behind those that are arriving; null if there is room. */
-    @Nullable
-    Overflow overflow(long arriving, double averageBytes, int bytes) {
-        if (settings.overflow() == OverflowPolicy.DROP_OLDEST) {
+    private static long number(Map<String, String> row, AdminColumn column) {
+        String text = row.getOrDefault(column.key(), "");
+        return text.isEmpty() ? 0 : Long.parseLong(text);
+    }
+
+    public Backlog plus(Load more) {
+        return new Backlog(name, settings, load.plus(more));
+    }
+
+    /** Whether it has a limit that can keep such a message out. */
+    public boolean limits(Arrival arrival) {
+        return (settings.maxMessages() > 0 || settings.maxBytes() > 0) && arrival.isStoppedBy(settings.overflow());
+    }
+
+    /** The limit that leaves no room for one more message; null if there is room. An empty backlog takes any message. */
+    public @Nullable Overflow overflow(Arrival arrival, long bytes) {
+        if (!limits(arrival)) {
             return null;
         }
-        long waiting = count + arriving;
-        if (settings.maxMessages() > 0 && waiting >= settings.maxMessages()) {
-            return full(waiting + " messages wait, its max-messages is " + settings.maxMessages());
+        if (settings.maxMessages() > 0 && load.count() >= settings.maxMessages()) {
+            return full(arrival, load.count() + " messages wait, its max-messages is " + settings.maxMessages());
         }
-        long waitingBytes = (long) (waiting * averageBytes);
-        if (settings.maxBytes() > 0 && waiting > 0 && waitingBytes + bytes > settings.maxBytes()) {
-            return full(waiting + " messages of about " + waitingBytes + " bytes wait, its max-bytes is "
-                    + settings.maxBytes());
+        if (settings.maxBytes() > 0 && load.count() > 0 && load.bytes() + bytes > settings.maxBytes()) {
+            return full(
+                    arrival,
+                    load.count() + " messages of " + load.bytes() + " bytes wait, the next has " + bytes
+                            + ", its max-bytes is " + settings.maxBytes());
         }
         return null;
     }
 
-    private Overflow full(String metrics) {
+    private Overflow full(Arrival arrival, String metrics) {
         return new Overflow(
                 name + " is full: " + metrics + "; consume some, or raise the limit",
-                settings.overflow() == OverflowPolicy.BLOCK);
+                arrival.atLimit(settings.overflow()) == Arrival.AtLimit.WAITS);
     }
 }

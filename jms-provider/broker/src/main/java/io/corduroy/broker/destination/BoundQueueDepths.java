@@ -3,39 +3,64 @@ package io.corduroy.broker.destination;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Subscription;
-import io.corduroy.protocol.AdminColumn;
+import io.corduroy.log.Durability;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.InvalidArgumentException;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How full the queues of this partition's virtual topics are. A queue that is reached through an outbox is polled while
- * messages go there, and then for as long as it has both a limit and messages.
+ * How full the queues are that this partition's bindings reach on other partitions, and how durable.
+ *
+ * <p>Such a queue is polled while messages go there, and then for as long as it has both a limit and messages. Its last report
+ * and the messages that have left since give an upper bound. A send is admitted while that bound leaves room. Otherwise it
+ * waits for a new report, so that a queue whose consumers keep up refuses nothing.
  */
 public final class BoundQueueDepths {
     private static final int POLL_MS = 500;
+
+    /** The interval while sends meet the limit. */
+    private static final int QUICK_POLL_MS = 50;
+
+    /** A send that waits for a report asks for it at once, but no more often than this. */
+    private static final int QUICKEST_POLL_MS = 2;
+
+    /** How long a report is current, how long polls stay quick, and how long a send waits for a response. */
+    private static final int CURRENT_MS = 2_000;
 
     private final PartitionState state;
     private final Journal journal;
     private final Outboxes outboxes;
     private final Effects shell;
-    private final Map<DestinationName, Watch> watched = new LinkedHashMap<>();
-    private long nextPollMs;
+    private final Map<DestinationName, Watch> watches = new HashMap<>(); // for look-ups only
+    private final Set<Watch> polled = new LinkedHashSet<>();
+    private long nextPollMs = Long.MAX_VALUE;
 
     private static final class Watch {
-        /** Null unless the queue reported a limit and messages. */
-        @Nullable
+        /** The configured settings and no messages, until there is a report. */
         Backlog reported;
 
-        boolean changed;
+        long reportedMs = Long.MIN_VALUE;
+        long askedMs = Long.MIN_VALUE;
+        long quickFromMs = Long.MAX_VALUE;
+        long quickUntilMs = Long.MIN_VALUE;
         boolean asking;
+        boolean changed;
+
+        /** All that the bindings have passed on. */
+        Load moved = Load.NONE;
+
+        /** The part of it that the report is sure to reflect. */
+        Load reflected = Load.NONE;
+
+        Watch(Backlog assumed) {
+            reported = assumed;
+        }
     }
 
     public BoundQueueDepths(PartitionState state, Journal journal, Outboxes outboxes, Effects shell) {
@@ -45,63 +70,135 @@ public final class BoundQueueDepths {
         this.shell = shell;
     }
 
-    /** Null if the subscription is not a binding, or nothing is known about its queue. */
+    /** The queue, if this partition holds all of it. */
     @Nullable
-    Backlog ofQueueBoundBy(Subscription subscription) {
-        DestinationName queue = subscription.boundQueue();
-        if (queue == null) {
-            return null;
-        }
-        Watch watch = watched.get(queue);
-        if (watch != null && watch.reported != null) {
-            return watch.reported;
-        }
+    Destination wholeHere(DestinationName queue) {
         Destination here = state.destination(queue);
-        return here == null ? null : Backlog.of(here);
+        return here != null && !here.hasLayout() && here.settings().partitions() == 1 ? here : null;
     }
 
-    /** Messages for a queue have entered its outbox. */
-    void watch(DestinationName queue) {
-        watched.computeIfAbsent(queue, any -> new Watch()).changed = true;
+    private Watch watchOf(DestinationName queue) {
+        return watches.computeIfAbsent(
+                queue, any -> new Watch(new Backlog(queue, journal.configured(queue), Load.NONE)));
+    }
+
+    /** The durability that a queue elsewhere requires. Without a current report, that may be an fsync. */
+    Durability durabilityOf(DestinationName queue) {
+        Watch watch = watchOf(queue);
+        return isCurrent(watch) ? journal.durabilityOf(watch.reported.settings()) : Durability.FORCED;
+    }
+
+    private boolean isCurrent(Watch watch) {
+        return watch.reportedMs > journal.nowMs() - CURRENT_MS;
+    }
+
+    /**
+     * The limit of a queue elsewhere that leaves no room for a message; null if there is room.
+     *
+     * @param sure the messages on this partition that will enter it, apart from those in its outbox
+     * @param possible further ones that may
+     */
+    @Nullable
+    Overflow overflow(Arrival arrival, DestinationName queue, Load sure, Load possible, long bytes) {
+        Watch watch = watchOf(queue);
+        boolean limited = watch.reported.limits(arrival);
+        if ((!limited && watch.reportedMs != Long.MIN_VALUE) || !outboxes.canForward()) {
+            return null;
+        }
+        Backlog atMost = watch.reported.plus(sure).plus(possible).plus(watch.moved.minus(watch.reflected));
+        if (isCurrent(watch) && atMost.overflow(arrival, bytes) == null) {
+            return null;
+        }
+        hurry(watch, limited);
+        Destination outbox = outboxes.existingOutboxOf(queue);
+        Load forwarding =
+                outbox == null ? Load.NONE : outbox.subscriptions().get(0).untaken();
+        Overflow full = watch.reported.plus(sure).plus(forwarding).overflow(arrival, bytes);
+        boolean unresponsive = watch.asking && watch.askedMs <= journal.nowMs() - CURRENT_MS;
+        boolean confirmed = full != null && watch.reportedMs >= watch.quickFromMs;
+        return arrival != Arrival.SEND || unresponsive || confirmed ? full : Overflow.untilKnown(queue);
+    }
+
+    private void hurry(Watch watch, boolean staysQuick) {
+        if (staysQuick) {
+            watch.quickFromMs = watch.quickUntilMs < journal.nowMs() ? journal.nowMs() : watch.quickFromMs;
+            watch.quickUntilMs = journal.nowMs() + CURRENT_MS;
+        }
+        if (!watch.asking && watch.askedMs <= journal.nowMs() - QUICKEST_POLL_MS) {
+            poll(watch);
+        }
+    }
+
+    /** A binding has appended a move of some messages toward a queue. */
+    void onMoved(DestinationName queue, Load load) {
+        if (wholeHere(queue) == null) {
+            Watch watch = watchOf(queue);
+            journal.whenApplied(() -> {
+                watch.moved = watch.moved.plus(load);
+                watch.changed = true;
+                schedule(watch);
+            });
+        }
+    }
+
+    /** Forgets the queues that are no longer bound. */
+    void retainAll(Set<DestinationName> bound) {
+        watches.keySet().retainAll(bound);
+        polled.removeIf(watch -> watches.get(watch.reported.name()) != watch);
+    }
+
+    private void schedule(Watch watch) {
+        if (!watch.asking) {
+            polled.add(watch);
+            nextPollMs = Math.min(nextPollMs, dueMs(watch));
+        }
+    }
+
+    private long dueMs(Watch watch) {
+        return watch.askedMs + (watch.quickUntilMs >= journal.nowMs() ? QUICK_POLL_MS : POLL_MS);
+    }
+
+    /** When {@link #run} is due without any other event. */
+    long nextDueMs() {
+        return nextPollMs == Long.MAX_VALUE ? nextPollMs : Math.max(nextPollMs, journal.nowMs());
     }
 
     void run() {
-        if (watched.isEmpty() || journal.nowMs() < nextPollMs) {
+        if (journal.nowMs() < nextPollMs) {
             return;
         }
-        nextPollMs = journal.nowMs() + POLL_MS;
-        watched.values().removeIf(watch -> !watch.asking && !watch.changed && watch.reported == null);
-        watched.forEach(this::poll);
+        List<Watch> candidates = List.copyOf(polled);
+        polled.clear();
+        nextPollMs = Long.MAX_VALUE;
+        for (Watch each : candidates) {
+            if (dueMs(each) <= journal.nowMs() + QUICK_POLL_MS / 2) { // together, to visit the set less often
+                poll(each);
+            } else {
+                schedule(each);
+            }
+        }
     }
 
-    private void poll(DestinationName queue, Watch watch) {
-        if (watch.asking) {
-            return;
-        }
+    private void poll(Watch watch) {
+        DestinationName queue = watch.reported.name();
+        Destination outbox = outboxes.existingOutboxOf(queue);
+        Load arrived = outbox == null ? watch.moved : watch.moved.minus(outbox.backlog());
+        polled.remove(watch);
         watch.asking = true;
+        watch.askedMs = journal.nowMs();
         watch.changed = outboxes.isForwardingTo(queue);
         shell.forwarder().orElseThrow().readFullestShare(queue, row -> {
             watch.asking = false;
-            watch.reported = row.map(cells -> parse(queue, cells))
-                    .filter(backlog -> backlog.isLimited() && backlog.count() > 0)
-                    .orElse(null);
+            watch.reportedMs = journal.nowMs();
+            watch.reflected = arrived;
+            // A missing queue is about to be created, and one that did not respond keeps its settings.
+            watch.reported = row.map(cells -> Backlog.parse(queue, cells))
+                    .orElse(new Backlog(queue, watch.reported.settings(), Load.NONE));
+            boolean mayBeFull =
+                    watch.reported.limits(Arrival.SEND) && watch.reported.load().count() > 0;
+            if (watch.changed || mayBeFull || watch.quickUntilMs >= journal.nowMs()) {
+                schedule(watch);
+            }
         });
-    }
-
-    private static Backlog parse(DestinationName queue, Map<String, String> row) {
-        Map<String, String> limits = new LinkedHashMap<>(row);
-        limits.keySet()
-                .retainAll(List.of(
-                        DestinationSetting.MAX_MESSAGES.key(),
-                        DestinationSetting.MAX_BYTES.key(),
-                        DestinationSetting.OVERFLOW.key()));
-        try {
-            return new Backlog(
-                    queue,
-                    DestinationSettings.DEFAULTS.with(limits),
-                    Long.parseLong(row.getOrDefault(AdminColumn.MESSAGES.key(), "0")));
-        } catch (InvalidArgumentException e) {
-            throw new IllegalStateException(queue + " reported invalid limits", e);
-        }
     }
 }

@@ -126,7 +126,7 @@ public final class Deletions {
         if (destination.relay() != null && !destination.isRelayHome()) {
             return Optional.of("had subscribers of release 1 in the last seconds; try again");
         }
-        if (RelayOutbox.backlog(destination, placement, state) > 0) {
+        if (RelayOutbox.backlog(destination, placement, state).count() > 0) {
             return Optional.of("messages that are still being relayed; try again");
         }
         for (Subscription each : destination.subscriptions()) {

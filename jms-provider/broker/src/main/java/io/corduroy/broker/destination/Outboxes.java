@@ -165,7 +165,7 @@ public final class Outboxes {
             DestinationName wanted) {
         moveBy(wanted, to -> {
             if (!durable.isEmpty()) {
-                journal.append(durable, part -> journal.write.moved(reason, from.id(), to, part));
+                journal.append(durable, part -> journal.write.moved(reason, from.id(), to, part), needsFsync(from, to));
             }
             if (!volatiles.isEmpty()) {
                 state.volatileChanges().beginMove(from);
@@ -175,6 +175,13 @@ public final class Outboxes {
                 });
             }
         });
+    }
+
+    /** A binding needs none: its message was stored as durably as its queue requires, and a lost move is repeated. */
+    private boolean needsFsync(Subscription from, DestinationName to) {
+        Destination target = to.isOutbox() ? null : state.destination(to);
+        return from.boundQueue() == null
+                && (journal.fsyncs(from.destination()) || (target != null && journal.fsyncs(target)));
     }
 
     /** Lets a caller append a move of its own. It is given the queue that takes the messages. */
@@ -360,6 +367,12 @@ public final class Outboxes {
                         && IntStream.range(0, source.kind().isQueue() ? Spread.MOST : ShareLayout.MAX_SHARES)
                                 .allMatch(share -> state.destination(source.withShare(share)) == null))
                 .isPresent();
+    }
+
+    /** The outbox of a target; null if there is none. */
+    @Nullable
+    Destination existingOutboxOf(DestinationName target) {
+        return state.destination(outboxOf(target));
     }
 
     /** Whether messages are on their way to a target. */

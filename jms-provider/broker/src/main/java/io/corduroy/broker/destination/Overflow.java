@@ -1,6 +1,7 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.DestinationName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,11 +10,20 @@ import org.jspecify.annotations.Nullable;
  * @param text names the limit and the remedy
  * @param blocks whether the producer is to wait; otherwise the send is rejected
  * @param selective the subscription or binding whose limit it is, if that takes only some messages
+ * @param provisional whether there may be room after all, and the producer waits only until that is known
  */
 public record Overflow(
-        String text, boolean blocks, @Nullable Subscription selective) {
+        String text, boolean blocks, @Nullable Subscription selective, boolean provisional) {
     /** A limit for all messages. */
     public Overflow(String text, boolean blocks) {
-        this(text, blocks, null);
+        this(text, blocks, null, false);
+    }
+
+    static Overflow untilKnown(DestinationName name) {
+        return new Overflow("the backlog of " + name + " is being counted", true, null, true);
+    }
+
+    Overflow onlyFor(Subscription subscription) {
+        return new Overflow(text, blocks, subscription, provisional);
     }
 }

@@ -1,6 +1,7 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.Origins;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.RelayDirection;
@@ -33,21 +34,21 @@ final class RelayOutbox {
     }
 
     /** The messages that have yet to reach the other partition. */
-    static long backlog(Destination topic, Placement placement, PartitionState state) {
+    static Load backlog(Destination topic, Placement placement, PartitionState state) {
         Subscription relay = topic.relay();
         if (relay == null) {
-            return 0;
+            return Load.NONE;
         }
         Destination outbox = state.destination(nameOf(topic, placement));
-        return relay.depth() + (outbox == null ? 0 : outbox.waitingCount());
+        return outbox == null ? relay.pending() : relay.pending().plus(outbox.backlog());
     }
 
     /** A backlog counts against the topic's limits and a fixed one; null if there is room. */
-    static @Nullable Overflow overflow(Destination topic, long backlog, double averageBytes, int bytes) {
-        return backlog < MAX_MESSAGES
-                ? new Backlog(topic.name(), topic.settings(), backlog).overflow(0, averageBytes, bytes)
+    static @Nullable Overflow overflow(Arrival arrival, Destination topic, Load backlog, long bytes) {
+        return backlog.count() < MAX_MESSAGES
+                ? new Backlog(topic.name(), topic.settings(), backlog).overflow(arrival, bytes)
                 : new Overflow(
-                        topic.name() + " is full: " + backlog
+                        topic.name() + " is full: " + backlog.count()
                                 + " messages wait to be relayed from or to clients of release 1;"
                                 + " send more slowly, let its subscribers catch up, or upgrade those clients",
                         true);

@@ -5,12 +5,15 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.TopicRoutes;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +32,7 @@ public final class VirtualTopics {
     private final Journal journal;
     private final Outboxes outboxes;
     private final BoundQueueDepths depths;
-    private final Quotas quotas;
+
     private final Set<Destination> due = new LinkedHashSet<>();
     private final ToLongBiFunction<Subscription, Integer> filteredBelow;
     /** Topics with messages that a binding's selector has yet to see. */
@@ -43,11 +46,10 @@ public final class VirtualTopics {
             Journal journal,
             Outboxes outboxes,
             BoundQueueDepths depths,
-            Quotas quotas,
             ToLongBiFunction<Subscription, Integer> filteredBelow) {
         this.filteredBelow = filteredBelow;
         this.depths = depths;
-        this.quotas = quotas;
+
         this.state = state;
         this.journal = journal;
         this.outboxes = outboxes;
@@ -63,11 +65,17 @@ public final class VirtualTopics {
         }
         if (journal.nowMs() >= nextScanMs) { // for messages from a checkpoint, or whose queue vanished during the move
             nextScanMs = journal.nowMs() + SCAN_MS;
+            Set<DestinationName> bound = new HashSet<>();
             state.destinations().forEach(each -> {
                 if (TopicRoutes.feedsQueues(each)) {
                     due.add(each);
+                    each.subscriptions().stream()
+                            .map(Subscription::boundQueue)
+                            .filter(Objects::nonNull)
+                            .forEach(bound::add);
                 }
             });
+            depths.retainAll(bound);
         }
         if (due.isEmpty() || !outboxes.canForward()) {
             due.clear();
@@ -88,11 +96,17 @@ public final class VirtualTopics {
         return moves > 0;
     }
 
+    /** When {@link #run} is due without any other event. */
+    public long nextDueMs() {
+        return depths.nextDueMs();
+    }
+
     /** The queue is null for a relay. */
     private boolean moveSome(Subscription binding, @Nullable DestinationName queue) {
         RangeBuilder durable = new RangeBuilder();
         RangeBuilder volatiles = new RangeBuilder();
         int count = 0;
+        long bytesBefore = binding.untaken().bytes();
         // From the last lane: a session's PERSISTENT messages in the transient log precede its durable ones.
         for (int lane = LaneRange.LANES - 1; lane >= 0; lane--) {
             LaneProgress progress = binding.lane(lane);
@@ -112,14 +126,15 @@ public final class VirtualTopics {
             }
         }
         if (count > 0) {
+            Load moved = new Load(count, bytesBefore - binding.untaken().bytes());
             DestinationName local = queue == null
                     ? outboxes.openForRelay(binding.destination())
                     : outboxes.localQueueFor(binding.destination(), queue);
             outboxes.move(MoveReason.COMMAND, binding, durable.build(), volatiles.build(), local);
-            quotas.onFed(binding.destination(), local, count);
+
             journal.requestFlush();
-            if (queue != null && local.isOutbox()) {
-                depths.watch(queue);
+            if (queue != null) {
+                depths.onMoved(queue, moved);
             }
         }
         return count > 0;

@@ -2,13 +2,11 @@ package io.corduroy.broker.destination;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
-import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.DestinationType;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -20,8 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Creates this partition's wildcard topics on demand, and deletes those that have long been without a subscription. */
 public final class WildcardTopics {
@@ -38,26 +34,8 @@ public final class WildcardTopics {
 
     private static final int IDLE_MS = 600_000;
 
-    /** The configured settings that make sense for subscriptions; the others belong to the matching topics. */
-    private static final Set<String> INHERITED = Stream.of(
-                    DestinationSetting.MAX_DELIVERIES,
-                    DestinationSetting.REDELIVERY_DELAY,
-                    DestinationSetting.REDELIVERY_BACKOFF,
-                    DestinationSetting.REDELIVERY_MAX_DELAY,
-                    DestinationSetting.REDELIVERY_BLOCKING,
-                    DestinationSetting.DEAD_LETTER_QUEUE,
-                    DestinationSetting.EXPIRY_QUEUE,
-                    DestinationSetting.DURABILITY,
-                    DestinationSetting.MAX_MESSAGES,
-                    DestinationSetting.MAX_BYTES,
-                    DestinationSetting.OVERFLOW,
-                    DestinationSetting.SUBSCRIPTION_IDLE_TIME,
-                    DestinationSetting.SUBSCRIPTION_LIMITS)
-            .map(DestinationSetting::key)
-            .collect(Collectors.toUnmodifiableSet());
-
     private final int partition;
-    private final PartitionSettings config;
+
     private final PartitionState state;
     private final Journal journal;
 
@@ -72,9 +50,9 @@ public final class WildcardTopics {
 
     private long nextSweepMs;
 
-    public WildcardTopics(int partition, PartitionSettings config, PartitionState state, Journal journal) {
+    public WildcardTopics(int partition, PartitionState state, Journal journal) {
         this.partition = partition;
-        this.config = config;
+
         this.state = state;
         this.journal = journal;
     }
@@ -103,8 +81,7 @@ public final class WildcardTopics {
                                 + " different wildcard patterns is reached; delete unused ones, or share a pattern and use selectors");
                 return;
             }
-            journal.append(
-                    journal.write.destinationCreated(name, 0, journal.withoutNewer(name, initialSettings(name))));
+            journal.createDestination(name, 0, Map.of());
             creators.put(name, user);
             unapplied.add(user);
             journal.onceApplied(() -> unapplied.remove(user));
@@ -138,16 +115,6 @@ public final class WildcardTopics {
                         && topic.subscriptions().get(0).user().equals(user);
     }
 
-    /** Configuration rules see the pattern, so a rule for {@code orders.*} applies to {@code orders.>}. */
-    private Map<String, String> initialSettings(DestinationName topic) {
-        DestinationName pattern =
-                new DestinationName(topic.kind(), topic.name().substring(TopicPattern.PREFIX.length()));
-        Map<String, String> settings =
-                config.newDestinations().apply(pattern).differencesFrom(DestinationSettings.DEFAULTS);
-        settings.keySet().retainAll(INHERITED);
-        return settings;
-    }
-
     /** Called on every turn. A topic that an operator has altered is kept. */
     public void sweep() {
         if (journal.nowMs() < nextSweepMs || !Feature.WILDCARDS.isAt(journal.level())) {
@@ -161,9 +128,7 @@ public final class WildcardTopics {
         idle.clear();
         for (Destination topic : state.routes().wildcards()) {
             boolean unused = topic.subscriptions().isEmpty()
-                    && topic.settings()
-                            .differencesFrom(DestinationSettings.DEFAULTS)
-                            .equals(initialSettings(topic.name()));
+                    && topic.settings().equals(journal.settings.resolve(topic.name(), DestinationType.WILDCARD));
             if (unused && idleBefore.contains(topic.name())) {
                 journal.append(journal.write.destinationDeleted(topic.id()));
             } else if (unused) {

@@ -12,7 +12,7 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.record.RelocatedRecord;
-import io.corduroy.broker.record.StreamSettings;
+import io.corduroy.broker.settings.SettingsResolver;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.log.Admission;
@@ -29,6 +29,7 @@ import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,12 +37,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Appends the leader's records to the log and applies them to the state, in order, once they are committed. */
 public final class Journal {
-    private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
 
     /** More bytes than this, neither written nor applied, end the linger. */
     private static final int MAX_LINGER_BYTES = 256 << 10;
@@ -50,6 +48,7 @@ public final class Journal {
 
     public final RecordWriter write = new RecordWriter(this::level);
     public final DiskReserve space;
+    public final SettingsResolver settings;
     private final PartitionLog log;
     private final PartitionLog transientLog;
     private final PartitionState state;
@@ -89,6 +88,7 @@ public final class Journal {
         this.state = state;
         this.config = config;
         this.replication = replication;
+        this.settings = new SettingsResolver(config);
         this.space = new DiskReserve(log, replication);
         this.overflow = new OverflowBuffer(log, space);
     }
@@ -171,6 +171,12 @@ public final class Journal {
         linger.begin(nowMs);
     }
 
+    /** Appends a record with some durability and requests a flush. */
+    public void append(ByteBuffer record, Durability durability) {
+        appendLingering(record, durability);
+        linger.requestFlush();
+    }
+
     /** Appends a record with the destination's durability and requests a flush. */
     public void append(ByteBuffer record, Destination destination) {
         appendLingering(record, destination);
@@ -179,7 +185,7 @@ public final class Journal {
 
     /** Appends a record with the destination's durability; it may linger. */
     public void appendLingering(ByteBuffer record, Destination destination) {
-        appendLingering(record, durabilityOf(destination));
+        appendLingering(record, durabilityOf(destination.settings()));
     }
 
     /** Appends a step of a transaction and requests a flush. Without {@code fsync} it has the node's durability. */
@@ -188,9 +194,13 @@ public final class Journal {
         linger.requestFlush();
     }
 
-    /** Whether the destination's records are fsynced before they are confirmed. */
+    /**
+     * Whether the destination's records are fsynced before they are confirmed. That holds for every outbox: its target may require
+     * it, and would get a duplicate if the outbox forgot a transfer.
+     */
     public boolean fsyncs(Destination destination) {
-        return durabilityOf(destination) == Durability.FORCED;
+        return durabilityOf(destination.settings()) == Durability.FORCED
+                || destination.name().isOutbox();
     }
 
     /** Appends the record for some ranges, or several records in their order if one cannot hold them all. */
@@ -198,7 +208,12 @@ public final class Journal {
         split(ranges, record, this::append);
     }
 
-    /** The same with the destination's durability; the records may linger. */
+    /** The same; without {@code fsync} the records have the node's durability. */
+    public void append(List<LaneRange> ranges, Function<List<LaneRange>, ByteBuffer> record, boolean fsync) {
+        split(ranges, record, each -> appendDecision(each, fsync));
+    }
+
+    /** With the destination's durability; the records may linger. */
     public void appendLingering(
             List<LaneRange> ranges, Function<List<LaneRange>, ByteBuffer> record, Destination destination) {
         split(ranges, record, each -> appendLingering(each, destination));
@@ -216,8 +231,8 @@ public final class Journal {
         split(ranges.subList(half, ranges.size()), record, append);
     }
 
-    private Durability durabilityOf(Destination destination) {
-        return switch (destination.settings().durability()) {
+    public Durability durabilityOf(DestinationSettings settings) {
+        return switch (settings.durability()) {
             case NODE -> config.durability();
             case FSYNC -> Durability.FORCED;
             case REPLICATED, OS -> Durability.WRITTEN;
@@ -230,44 +245,26 @@ public final class Journal {
      * @param owner the client of a temporary destination, whose record lingers; else 0
      */
     public void createDestination(DestinationName name, long owner, Map<String, String> given) {
-        Map<String, String> settings =
-                config.newDestinations().apply(name).differencesFrom(DestinationSettings.DEFAULTS);
-        settings.putAll(given);
-        if (config.exemptFromDefaultRetention().test(name)) {
-            settings.putIfAbsent(DestinationSetting.RETENTION_TIME.key(), "none");
+        Map<String, String> recorded = settings.forCreation(name, given, level());
+        if (!TopicPattern.isWildcardTopic(name)) { // those exist on every partition
+            createPlaced(name, owner, recorded);
+        } else {
+            append(write.destinationCreated(name, 0, recorded));
         }
-        StreamSettings.complete(name, settings, level());
+    }
 
-        if (!Feature.PAUSING.isAt(level()) && "true".equals(settings.remove(DestinationSetting.PAUSED.key()))) {
-            LOG.warn("{} is created unpaused: {}", name, Feature.PAUSING.required());
-        }
-        boolean movable = NewLayouts.isMovable(name, settings, level(), shell);
-        Map<String, String> recorded = withoutNewer(name, withLayout(name, settings));
+    private void createPlaced(DestinationName name, long owner, Map<String, String> recorded) {
+        boolean movable = NewLayouts.isMovable(name, recorded, level(), shell);
+        withLayout(name, recorded);
         if (owner != 0) {
             appendTemporary(write.destinationCreated(name, owner, recorded));
         } else {
             append(movable ? write.movableTopicCreated(name, recorded) : write.destinationCreated(name, 0, recorded));
         }
-        if (!ShareLayout.textIn(settings).isEmpty()) {
+        if (!ShareLayout.textIn(recorded).isEmpty()) {
             unappliedLayouts++;
             onceApplied(() -> unappliedLayouts--);
         }
-    }
-
-    /** Removes the configured settings of a new destination that the cluster level does not know, with a warning. */
-    public Map<String, String> withoutNewer(DestinationName name, Map<String, String> settings) {
-        ClusterLevel.removeNewerDefaults(settings, level());
-        for (String key : List.copyOf(settings.keySet())) {
-            if (ClusterLevel.ofSetting(key) > level()) {
-                settings.remove(key);
-                LOG.warn(
-                        "{} is created without {}: {}",
-                        name,
-                        key,
-                        ClusterLevel.required("it", ClusterLevel.ofSetting(key)));
-            }
-        }
-        return settings;
     }
 
     /** Puts the layout of a new destination into its settings, and returns them. */
@@ -287,7 +284,7 @@ public final class Journal {
 
     /** The settings that the configuration gives to a new destination. */
     public DestinationSettings configured(DestinationName name) {
-        return config.newDestinations().apply(name);
+        return settings.configured(name);
     }
 
     /** Whether a destination that is missing now may have an explicit layout when the next record is applied. */
@@ -314,17 +311,19 @@ public final class Journal {
     /**
      * Appends a message to the durable log, copying its bytes once.
      *
+     * @return the length of the record's head
      * @throws LogFullException if there is no room for it
      */
-    public void appendMessage(
-            Send send, long transaction, boolean repeated, boolean hasDuplicateId, Destination destination) {
-        appendMessage(log, send, transaction, repeated, hasDuplicateId, durabilityOf(destination));
+    public int appendMessage(
+            Send send, long transaction, boolean repeated, boolean hasDuplicateId, Durability durability) {
+        int headBytes = appendMessage(log, send, transaction, repeated, hasDuplicateId, durability);
         appendedRecords++;
         if (transaction == 0) {
             linger.requestFlush();
         } else {
             linger.begin(nowMs); // the commit will request the flush
         }
+        return headBytes;
     }
 
     /**
@@ -348,10 +347,10 @@ public final class Journal {
      *
      * @throws LogFullException if there is no room for it
      */
-    public void appendKafkaBatch(ByteBuffer first, KafkaBatchRecord record, Destination stream) {
+    public void appendKafkaBatch(ByteBuffer first, KafkaBatchRecord record, Durability durability) {
         log.sealForRead();
         reserve(KafkaBatchRecord.INDEX + record.count(), record.logBytes());
-        append(first, stream);
+        append(first, durability);
         appendReserved(record.head(), record.kafkaBatch());
         log.appendEmpty(record.count() - 1);
         appendedRecords += record.count() - 1;
@@ -363,17 +362,22 @@ public final class Journal {
         return appendedRecords;
     }
 
+    /** The position after the last applied record. */
+    public long appliedPosition() {
+        return log.appliedPosition();
+    }
+
     /** The position after the last appended record. */
     public long endPosition() {
         return log.endPosition();
     }
 
-    /** Appends a message to the transient log: it is applied at the end of this turn. */
-    public void appendTransientMessage(Send send, long transaction, boolean repeated, boolean hasDuplicateId) {
-        appendMessage(transientLog, send, transaction, repeated, hasDuplicateId, Durability.WRITTEN);
+    /** Appends a message to the transient log: it is applied at the end of this turn. Returns the length of the record's head. */
+    public int appendTransientMessage(Send send, long transaction, boolean repeated, boolean hasDuplicateId) {
+        return appendMessage(transientLog, send, transaction, repeated, hasDuplicateId, Durability.WRITTEN);
     }
 
-    private void appendMessage(
+    private int appendMessage(
             PartitionLog to,
             Send send,
             long transaction,
@@ -384,7 +388,9 @@ public final class Journal {
         int bound = MessageRecord.headBound(send) + send.message().remaining();
         long base = to.baseTimestampFor(wallClockMs, bound);
         ByteBuffer head = write.messageHead(send, transaction, repeated, hasDuplicateId, base);
+        int headBytes = head.remaining();
         to.append(wallClockMs, head, send.message(), durability);
+        return headBytes;
     }
 
     /** A message must not overtake buffered records: one of them may begin its transaction. */

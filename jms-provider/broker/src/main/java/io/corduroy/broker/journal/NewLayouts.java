@@ -9,6 +9,7 @@ import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.Spread;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,8 +29,8 @@ final class NewLayouts {
         boolean divisible = stream
                 || (name.kind() == DestinationName.Kind.QUEUE
                         && !"true".equals(settings.get(DestinationSetting.EXCLUSIVE.key())));
-        if (!divisible) {
-            settings.remove(PARTITIONS);
+        if (!divisible && !"1".equals(Objects.requireNonNullElse(settings.remove(PARTITIONS), "1"))) {
+            LOG.warn("{} gets one partition, because it is exclusive", name);
         }
         String requested = ShareLayout.textIn(settings);
         settings.remove(LAYOUT);

@@ -30,8 +30,8 @@ final class Chunk extends ChunkSummary {
     private byte @Nullable [] moveReasons;
 
     private @Nullable SlotBitmaps[] marks = {};
-    /** Only in a retaining lane. */
-    private @Nullable RetentionColumns arrivals;
+    /** Only in a lane that retains, or counts bytes. */
+    private @Nullable ArrivalColumns arrivals;
 
     // Copy-on-write: a frozen copy shares these arrays.
     private boolean addressesAreShared;
@@ -316,10 +316,14 @@ final class Chunk extends ChunkSummary {
     }
 
     void setArrival(int i, long lengthBytes, long cameMs) {
+        arrivals().put(i, lengthBytes, cameMs);
+    }
+
+    private ArrivalColumns arrivals() {
         if (arrivals == null) {
-            arrivals = new RetentionColumns(recordIndexes.length);
+            arrivals = new ArrivalColumns(recordIndexes.length);
         }
-        arrivals.put(i, lengthBytes, cameMs);
+        return arrivals;
     }
 
     boolean hasArrivals() {
@@ -328,9 +332,7 @@ final class Chunk extends ChunkSummary {
 
     void setLength(int i, long lengthBytes) {
         onChange();
-        if (arrivals != null) {
-            arrivals.setLength(i, lengthBytes);
-        }
+        arrivals().setLength(i, lengthBytes);
     }
 
     /** 0 if it is not known. */

@@ -32,6 +32,7 @@ public final class Lane {
     private long liveCount;
     private long retainedFrom = NEVER;
     private long withheldFrom = NEVER;
+    private @Nullable LaneBytes bytes;
 
     /** An empty lane that is never paged. */
     public Lane() {
@@ -64,19 +65,22 @@ public final class Lane {
      * Appends an entry, and retains it if the lane has retention.
      *
      * @param needers how many subscriptions need it
-     * @param lengthBytes of its record and large-message chunks, 0 if unknown; for retention only
+     * @param lengthBytes of its record and large-message chunks, 0 if unknown; stored if the lane retains or counts bytes
      * @param cameMs arrival time in milliseconds since 1970; for retention only
      * @return its sequence
      */
     public long append(long position, int recordIndex, int needers, long expirationMs, long lengthBytes, long cameMs) {
-        if (nextSequence < retainedFrom) {
-            return appendUnretained(position, recordIndex, needers, expirationMs);
-        }
-        long sequence = appendUnretained(position, recordIndex, needers + 1, expirationMs);
-        Chunk chunk = chunkWith(sequence);
+        boolean retained = nextSequence >= retainedFrom;
+        long sequence = appendUnretained(position, recordIndex, retained ? needers + 1 : needers, expirationMs);
+        Chunk chunk = retained || (bytes != null && needers > 0 && lengthBytes > 0) ? chunkWith(sequence) : null;
         if (chunk != null) {
-            chunk.setArrival(lengthBytes, cameMs);
+            chunk.setArrival(lengthBytes, retained ? cameMs : 0);
+        }
+        if (chunk != null && retained) {
             totals.onAppended(chunk.lengthBytes(chunk.indexOf(sequence)), needers, 1);
+        }
+        if (bytes != null) {
+            bytes.onAppended(1, needers > 0);
         }
         return sequence;
     }
@@ -96,6 +100,9 @@ public final class Lane {
                 nextSequence += repeated;
                 liveCount += repeated;
                 totals.onAppended(lengthBytes, needers, repeated);
+                if (bytes != null && repeated > 0) {
+                    bytes.onAppended(repeated, needers > 0);
+                }
             }
         }
         return first;
@@ -182,6 +189,29 @@ public final class Lane {
         liveCount = 0;
         restoreRetained(0, 0, 0);
         retainedFrom = retainedFrom == NEVER ? NEVER : nextSequence;
+        if (bytes != null) {
+            bytes.restart();
+        }
+    }
+
+    // Bytes
+
+    /** Starts, changes or stops the counting of bytes. */
+    public void countBytes(ByteCounting counting) {
+        if (bytes == null || bytes.counting != counting) {
+            bytes = counting == ByteCounting.OFF ? null : new LaneBytes(this, counting);
+        }
+    }
+
+    /** Null if the lane counts no bytes. */
+    public @Nullable LaneBytes bytes() {
+        return bytes;
+    }
+
+    /** Length of any entry; 0 if it is unknown. Unless the entry is retained, another replica may know it or not. */
+    public long knownLengthOf(long sequence) {
+        Chunk chunk = chunkWith(sequence);
+        return chunk == null ? 0 : chunk.lengthBytes(chunk.indexOf(sequence));
     }
 
     // Retention
@@ -299,8 +329,7 @@ public final class Lane {
 
     /** Length of a retained entry, including large-message chunks; 0 if unknown or not retained. */
     public long lengthOf(long sequence) {
-        Chunk chunk = isRetained(sequence) ? chunkWith(sequence) : null;
-        return chunk == null ? 0 : chunk.lengthBytes(chunk.indexOf(sequence));
+        return isRetained(sequence) ? knownLengthOf(sequence) : 0;
     }
 
     /** Arrival time in milliseconds since 1970, rounded up to seconds; 0 if the entry is not retained. */
@@ -321,6 +350,9 @@ public final class Lane {
 
     /** Sets the length of a retained entry, unless it is already known. */
     public void measure(long sequence, long lengthBytes) {
+        if (bytes != null && isRetained(sequence) && lengthOf(sequence) == 0) {
+            bytes.onMeasuring(sequence);
+        }
         totals.measure(this, sequence, lengthBytes);
     }
 
@@ -331,9 +363,13 @@ public final class Lane {
         return chunks.summary(sequence) instanceof Page;
     }
 
-    /** Whether the next checkpoint should page the full chunks: some are paged already, memory is exceeded, or much is retained. */
+    /**
+     * Whether the next checkpoint should page the full chunks: some are paged already, memory is exceeded, or much is retained.
+     * A lane that counts all bytes is paged too, because only that form holds the lengths of entries that are not retained.
+     */
     public boolean isToBePaged() {
-        return chunks.isToBePaged(totals.retainedCount >= PAGED_FROM_RETAINED);
+        boolean hasLengths = bytes != null && bytes.counting == ByteCounting.ALL && waitingCount() > 0;
+        return chunks.isToBePaged(hasLengths || totals.retainedCount >= PAGED_FROM_RETAINED);
     }
 
     /**
@@ -474,6 +510,11 @@ public final class Lane {
     public int referencesOf(long sequence) {
         Chunk chunk = chunkWith(sequence);
         return chunk == null ? 0 : chunk.references(chunk.indexOf(sequence));
+    }
+
+    /** How many subscriptions need an entry. */
+    public int needersOf(long sequence) {
+        return Math.max(0, referencesOf(sequence) - (sequence >= retainedFrom ? 1 : 0));
     }
 
     /** Points an existing entry to its relocated record. */

@@ -51,6 +51,7 @@ public final class LaneProgress {
     public void onAppended(long sequence, boolean wanted) {
         if (wanted) {
             pendingCount++;
+            addBytes(sequence, 1, 0);
             return;
         }
         Chunk chunk = lane.chunkWith(sequence);
@@ -87,6 +88,7 @@ public final class LaneProgress {
         }
         marks.take(i);
         takenCount++;
+        addBytes(sequence, 0, 1);
         if (sequence == lowestAvailable) {
             lowestAvailable++;
         }
@@ -104,6 +106,7 @@ public final class LaneProgress {
         Chunk chunk = pendingChunk(sequence);
         chunk.marksForWrite(slot).clearTaken(chunk.indexOf(sequence));
         takenCount--;
+        addBytes(sequence, 0, -1);
         lowestAvailable = Math.min(lowestAvailable, sequence);
         return true;
     }
@@ -117,6 +120,10 @@ public final class LaneProgress {
         Chunk chunk = pendingChunk(sequence);
         int i = chunk.indexOf(sequence);
         SlotBitmaps marks = chunk.marksForWrite(slot);
+        LaneBytes bytes = lane.bytes();
+        if (bytes != null) {
+            bytes.onAcknowledging(slot, sequence, marks.isTaken(i));
+        }
         if (marks.isTaken(i)) {
             marks.clearTaken(i);
             takenCount--;
@@ -124,6 +131,13 @@ public final class LaneProgress {
         chunk.acknowledge(slot, i);
         pendingCount--;
         return lane.release(sequence);
+    }
+
+    private void addBytes(long sequence, int toPending, int toTaken) {
+        LaneBytes bytes = lane.bytes();
+        if (bytes != null) {
+            bytes.add(slot, sequence, toPending, toTaken);
+        }
     }
 
     private Chunk pendingChunk(long sequence) {
@@ -210,6 +224,18 @@ public final class LaneProgress {
         return pendingCount;
     }
 
+    /** The counted length of the pending entries; see {@link LaneBytes}. */
+    public long pendingBytes() {
+        LaneBytes bytes = lane.bytes();
+        return bytes == null ? 0 : bytes.pending(this);
+    }
+
+    /** The part of {@link #pendingBytes} that is not taken. */
+    public long untakenBytes() {
+        LaneBytes bytes = lane.bytes();
+        return bytes == null ? 0 : bytes.untaken(this);
+    }
+
     /** How many of the pending entries are taken. */
     public long takenCount() {
         return takenCount;
@@ -282,6 +308,10 @@ public final class LaneProgress {
             return false;
         }
         lane.unacknowledge(slot, sequence);
+        LaneBytes bytes = lane.bytes();
+        if (bytes != null) {
+            bytes.onRewound(slot, sequence);
+        }
         rewoundCount++;
         pendingCount++;
         lowestAvailable = Math.min(lowestAvailable, sequence);

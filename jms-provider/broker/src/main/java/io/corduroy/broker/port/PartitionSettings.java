@@ -3,6 +3,7 @@ package io.corduroy.broker.port;
 import io.corduroy.log.Durability;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -32,6 +33,8 @@ public interface PartitionSettings {
     Function<DestinationName, DestinationSettings> newDestinations();
 
     Predicate<DestinationName> exemptFromDefaultRetention();
+
+    Function<DestinationName, Map<String, String>> settingSources();
 
     long memoryBytes();
 }

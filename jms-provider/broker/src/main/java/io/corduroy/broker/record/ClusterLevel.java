@@ -45,6 +45,7 @@ public final class ClusterLevel {
             case RecordType.GROUP_OWNER, RecordType.DUPLICATE_ID_LIMIT -> L4;
             case RecordType.GROUP_MEMBERS -> L5;
             case RecordType.DELAYED_CHANGED, RecordType.SPLIT -> L6;
+            case RecordType.SELECTOR_CHANGED -> L7;
             default -> type < RecordType.LEVEL_RAISED ? L1 : NEWEST + 1;
         };
     }

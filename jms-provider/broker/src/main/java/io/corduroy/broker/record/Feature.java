@@ -55,7 +55,11 @@ public enum Feature {
     QUOTED_SELECTOR_NAMES(5, "a stored selector with quoted names or a prefix such as hyphenated_props:"),
     CLOCK_COMPARISON(6, "comparing the clocks of the nodes"),
     RESENDS_BY_USER(6, "keeping the resend IDs of users apart"),
-    DELAYED_CHANGES(6, "deleting, moving or delivering delayed messages");
+    DELAYED_CHANGES(6, "deleting, moving or delivering delayed messages"),
+    DELAYED_BYTES(7, "the size of delayed messages in a checkpoint"),
+    FORWARDED_STREAM_ORDER(7, "keeping the order of a stream's messages in a queue on another log partition"),
+    SELECTOR_CHANGES(7, "changing the selector of a binding"),
+    SETTING_SOURCES(7, "unsetting a setting, or applying changed rules,");
 
     private final int since;
     private final String description;

@@ -5,6 +5,7 @@ import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.message.ForeignHeader;
+import io.corduroy.protocol.stream.Streams;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -17,6 +18,12 @@ public final class MessageRecord {
 
     /** From level 6, the move reason of a message that a command has forwarded during its delivery delay. It reads as {@link MoveReason#COMMAND}. */
     public static final String STILL_DELAYED = "STILL_DELAYED";
+
+    /**
+     * From level 7, ends the move reason of a message that was forwarded from the lane of a stream. It keeps that lane whatever its
+     * priority is, as it does in a move within one partition.
+     */
+    public static final String IN_STREAM_ORDER = "/IN_STREAM_ORDER";
 
     private static final int PRIORITY_MASK = 0xF;
     private static final int PERSISTENT = 1 << 4;
@@ -43,6 +50,7 @@ public final class MessageRecord {
     private int chunks;
     private boolean hasDuplicateId;
     private boolean stillDelayed;
+    private boolean inStreamOrder;
     private boolean foreignRead;
     private @Nullable ForeignHeader foreign;
     private Origin origin = Origin.HERE;
@@ -167,6 +175,11 @@ public final class MessageRecord {
         chunks = (extras & CHUNKS) != 0 ? Varints.getInt(record) : 0;
         hasDuplicateId = (extras & DUPLICATE_ID) != 0;
         origin = (extras & FORWARDED) != 0 ? readOrigin(record) : Origin.HERE;
+        inStreamOrder = origin.isElsewhere() && origin.reason().endsWith(IN_STREAM_ORDER);
+        if (inStreamOrder) {
+            String reason = origin.reason().substring(0, origin.reason().length() - IN_STREAM_ORDER.length());
+            origin = new Origin(origin.destination(), reason, origin.identity());
+        }
         stillDelayed = origin.isElsewhere() && origin.reason().equals(STILL_DELAYED);
         if (stillDelayed) {
             origin = new Origin(origin.destination(), MoveReason.COMMAND.name(), origin.identity());
@@ -211,6 +224,11 @@ public final class MessageRecord {
 
     public int priority() {
         return flags & PRIORITY_MASK;
+    }
+
+    /** The priority that decides its place in a queue. */
+    public int rank() {
+        return inStreamOrder ? Streams.LANE : priority();
     }
 
     /** JMSDeliveryMode. */

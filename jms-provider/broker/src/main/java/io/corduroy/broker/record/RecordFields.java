@@ -7,6 +7,7 @@ import io.corduroy.protocol.SubscriptionSpec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Reads and validates the fields that records and checkpoint items have in common. */
 public final class RecordFields {
@@ -30,9 +31,9 @@ public final class RecordFields {
         return kinds[ordinal];
     }
 
-    public static DestinationSettings settings(DestinationSettings base, ByteBuffer record) {
+    public static DestinationSettings settings(DestinationSettings base, Map<String, String> recorded) {
         try {
-            return base.with(SettingsText.get(record));
+            return base.with(recorded);
         } catch (InvalidArgumentException e) {
             throw new MalformedRecordException(String.valueOf(e.getMessage()));
         }

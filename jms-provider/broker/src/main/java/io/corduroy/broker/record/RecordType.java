@@ -128,6 +128,10 @@ public final class RecordType {
     /** Deletes, moves or enqueues some delayed messages of a queue. */
     public static final int DELAYED_CHANGED = 50;
 
+    // Cluster level 7
+    /** Replaces the selector of a binding. */
+    public static final int SELECTOR_CHANGED = 51;
+
     /** Makes a copy of a log one of several partitions. */
     public static final int SPLIT = 91;
 

@@ -130,6 +130,13 @@ public final class RecordWriter {
         return out.flip();
     }
 
+    public ByteBuffer selectorChanged(int subscription, String selector) {
+        ByteBuffer out = begin(RecordType.SELECTOR_CHANGED, selector.length());
+        Varints.put(out, subscription);
+        Varints.putString(out, selector);
+        return out.flip();
+    }
+
     public ByteBuffer clientDetached(long client) {
         return numbers(RecordType.CLIENT_DETACHED, client);
     }

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScheduleCursor {
     private final Schedule schedule;
-    private final int destination;
+
+    /** A mask, as in the summary of a run. */
+    private final long destinations;
+
     private final PriorityQueue<Head> heads =
             new PriorityQueue<>(Comparator.comparing(Head::message, DelayedMessage.DELIVERY_ORDER));
     private long knownRuns;
@@ -21,13 +24,22 @@ public final class ScheduleCursor {
 
     /** Skips the runs that have no message of the destination. The caller skips the other messages. */
     public ScheduleCursor(Schedule schedule, int destination) {
+        this(1L << destination, schedule);
+    }
+
+    private ScheduleCursor(long destinations, Schedule schedule) {
         this.schedule = schedule;
-        this.destination = destination;
+        this.destinations = destinations;
+    }
+
+    /** Skips the runs that have no message of some destinations, given by the bits {@code 1L << id}. */
+    public static ScheduleCursor ofAny(Schedule schedule, long destinations) {
+        return new ScheduleCursor(destinations, schedule);
     }
 
     /** An independent cursor at the same place. */
     public ScheduleCursor copy() {
-        ScheduleCursor copy = new ScheduleCursor(schedule, destination);
+        ScheduleCursor copy = new ScheduleCursor(destinations, schedule);
         copy.passed = passed;
         return copy;
     }
@@ -36,7 +48,7 @@ public final class ScheduleCursor {
     public @Nullable DelayedMessage peek() {
         if (knownRuns < schedule.addedRuns) {
             for (Run run : schedule.runs) {
-                if (run.serial >= knownRuns && (run.summary().destinations() & (1L << destination)) != 0) {
+                if (run.serial >= knownRuns && (run.summary().destinations() & destinations) != 0) {
                     offer(run, passed == null ? run.headIndex() : run.indexAfter(passed.dueMs(), passed.ordinal()));
                 }
             }

@@ -2,6 +2,7 @@ package io.corduroy.broker.send;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.TrafficTable;
+import io.corduroy.broker.destination.Arrival;
 import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.Overflow;
 import io.corduroy.broker.destination.Quotas;
@@ -175,7 +176,10 @@ final class Appends {
             refuse(request, batch, () -> respond(request, AppendStatus.INVALID_TIMESTAMP, -1));
             return;
         }
-        String full = admit(stream, batch, append.messageBytes());
+        String full = admit(
+                stream,
+                batch,
+                keepsWhole(stream, append) ? append.kafkaBatch().orElseThrow().remaining() : append.messageBytes());
         if (full != null) {
             refuse(request, batch, new Refusal(ErrorCode.RESOURCE_EXHAUSTED, full));
             return;
@@ -273,7 +277,7 @@ final class Appends {
         if (!state.batches().producers().hasRoomFor(stream.name(), batch, journal.wallClockMs())) {
             return tooManyProducers();
         }
-        Overflow full = quotas.overflow(stream, bytes, 0);
+        Overflow full = quotas.overflow(stream, new Quotas.Request(Arrival.IMMEDIATE_SEND, bytes));
         String refusal = full != null ? full.text() : admitRange(stream, batch);
         return refusal != null ? refusal : limits.admitBatch(stream, Streams.LANE, batch.count());
     }
@@ -290,14 +294,19 @@ final class Appends {
     }
 
     /**
-     * Stores the producer's own batch, if the stream allows that. Compaction would leave few batches whole, and their
-     * survivors could take more space than they did.
+     * Whether the stream stores the producer's own batch. Compaction would leave few batches whole, and their survivors could
+     * take more space than they did.
      */
+    private boolean keepsWhole(Destination stream, Append append) {
+        return append.kafkaBatch().isPresent()
+                && Feature.KAFKA_BATCHES.isAt(journal.level())
+                && !stream.settings().compacts()
+                && stream.settings().kafkaConfigs().keepsBatches();
+    }
+
+    /** Stores the producer's own batch, if the stream allows that. */
     private boolean writeKafkaBatch(Destination stream, BatchRecord batch, Append append, Contents contents) {
-        if (append.kafkaBatch().isEmpty()
-                || !Feature.KAFKA_BATCHES.isAt(journal.level())
-                || stream.settings().compacts()
-                || !stream.settings().kafkaConfigs().keepsBatches()) {
+        if (!keepsWhole(stream, append)) {
             return false;
         }
         KafkaBatchRecord record = new KafkaBatchRecord(
@@ -309,12 +318,12 @@ final class Appends {
                 contents.highestTimestampMs,
                 contents.hasGroups,
                 append.messageBytes(),
-                append.kafkaBatch().get());
+                append.kafkaBatch().orElseThrow());
         if (record.logBytes() > journal.maxRecordBytes()) {
             return false;
         }
-        journal.appendKafkaBatch(batch.encode(), record, stream);
-        quotas.onAppended(stream, record.count(), record.bytesPerMessage(), LogKind.DURABLE, false);
+        journal.appendKafkaBatch(batch.encode(), record, quotas.durabilityOf(stream));
+        quotas.onAppended(stream, record.count(), (long) record.count() * record.bytesPerMessage(), LogKind.DURABLE);
         return true;
     }
 
@@ -323,11 +332,12 @@ final class Appends {
         // The batch producer and this number form the JMSMessageID. It is unique, since each record advances the
         // position.
         long sequence = journal.endPosition();
-        journal.append(batch.encode(), request.stream);
+        journal.append(batch.encode(), quotas.durabilityOf(request.stream));
         MessageBatch messages = new MessageBatch(entries);
         for (int i = 0; messages.next(); i++) {
             write(request, messages, sequence + i, contents.groupIds.get(i), baseMs);
         }
+        quotas.onAppended(request.stream, batch.count(), entries.remaining(), LogKind.DURABLE);
     }
 
     /** A method of its own, because the JVM compiles one after 200 calls, but a loop only after 60,000 rounds. */
@@ -349,7 +359,6 @@ final class Appends {
                 0,
                 messages.message());
         journal.appendReserved(journal.write.messageHead(send, 0, false, false, baseMs), send.message());
-        quotas.onAppended(stream, send.message().remaining(), LogKind.DURABLE, false);
     }
 
     private void refuse(Request request, BatchRecord batch, Refusal refusal) {

@@ -170,7 +170,7 @@ final class BlockedProducers {
     void block(AttachedClient client, ProducerProgress progress, Destination destination, int bytes, Overflow why) {
         end(progress.block);
         progress.block = new Block(progress, client.link, destination, bytes, why.selective());
-        if (warnings.allows(destination.id(), journal.nowMs())) {
+        if (!why.provisional() && warnings.allows(destination.id(), journal.nowMs())) {
             LOG.warn(
                     "blocking producers, as the overflow policy says: client={} reason={}",
                     client.instance,

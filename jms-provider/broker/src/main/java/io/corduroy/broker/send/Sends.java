@@ -4,6 +4,7 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.connection.TrafficTable;
+import io.corduroy.broker.destination.Arrival;
 import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.Overflow;
 import io.corduroy.broker.destination.Placement;
@@ -18,6 +19,7 @@ import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.OperationState;
 import io.corduroy.broker.state.PartitionState;
@@ -25,6 +27,7 @@ import io.corduroy.broker.state.Producer;
 import io.corduroy.broker.state.Recipients;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.transaction.Transactions;
+import io.corduroy.log.Durability;
 import io.corduroy.log.LogFullException;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
@@ -264,7 +267,7 @@ public final class Sends {
             onDuplicate(client, progress, send, destination, id);
             return;
         }
-        Overflow overflow = overflow(progress, send, kind, destination);
+        Overflow overflow = overflow(client, progress, send, kind, destination);
         if (overflow != null && overflow.blocks() && canWait(client)) {
             if (send.sequence() > decidedBefore) {
                 progress.highestDecided = decidedBefore;
@@ -295,15 +298,18 @@ public final class Sends {
         }
     }
 
-    private @Nullable Overflow overflow(ProducerProgress progress, Send send, SendKind kind, Destination destination) {
+    private @Nullable Overflow overflow(
+            AttachedClient client, ProducerProgress progress, Send send, SendKind kind, Destination destination) {
         Recipients gets = new Recipients(state, progress.producer.client(), send);
-        return switch (kind) {
-            case OWN, FOREIGN -> blocked.overflow(progress, destination, large.bytesOf(progress, send), gets);
-            // Like a move within the partition, it is not subject to the queue's limits.
-            case FORWARDED -> null;
-            // It waits in its outbox, whose backlog stops the publishers.
-            case RELAYED -> quotas.overflowHere(destination, large.bytesOf(progress, send), 0, gets);
+        int bytes = large.bytesOf(progress, send);
+        Arrival arrival = switch (kind) {
+            case OWN, FOREIGN -> canWait(client) ? Arrival.SEND : Arrival.IMMEDIATE_SEND;
+            case FORWARDED -> Arrival.FORWARD;
+            case RELAYED -> Arrival.RELAY;
         };
+        return arrival == Arrival.SEND
+                ? blocked.overflow(progress, destination, bytes, gets)
+                : quotas.overflow(destination, new Quotas.Request(arrival, bytes, Load.NONE, gets));
     }
 
     private static boolean canWait(AttachedClient client) {
@@ -378,24 +384,27 @@ public final class Sends {
             return;
         }
         repeated |= overtaken; // a transaction must store all its sends; there, this flag keeps one from the relay
-        int bytes = large.bytesOf(progress, send);
+        long bytes = large.bytesOf(progress, send);
         LogKind log = logFor(progress, send, destination);
+        Durability durability = log == LogKind.DURABLE ? quotas.durabilityOf(destination) : Durability.WRITTEN;
         if (log == LogKind.DURABLE) {
-            journal.appendMessage(send, transaction, repeated, hasDuplicateId, destination);
+            bytes += journal.appendMessage(send, transaction, repeated, hasDuplicateId, durability);
             if (!destination.isQueue()) {
                 progress.usesLogFor(destination.id(), state);
             } else if (transaction == 0 && destination.owner() != 0) {
                 markFirstReply(destination, destination.durableLane(send.priority()));
             }
         } else {
-            journal.appendTransientMessage(send, transaction, repeated, hasDuplicateId);
+            bytes += journal.appendTransientMessage(send, transaction, repeated, hasDuplicateId);
         }
         if (draft != null) {
             draft.sends++;
-            draft.needsFsync |= log == LogKind.DURABLE && journal.fsyncs(destination);
+            draft.needsFsync |= durability == Durability.FORCED;
+        } else {
+            quotas.onAppended(destination, 1, bytes, log);
         }
         large.onAccepted(progress, send);
-        quotas.onAppended(destination, bytes, log, draft != null);
+
         patternGroups.warnIfApart(send, destination);
     }
 

@@ -20,7 +20,6 @@ public final class AppendedBatches {
     private final ProducerStates producers;
     private final MessageRecord message = new MessageRecord();
     private Listener listener = (status, baseOffset) -> {};
-    boolean hasHadKafkaBatches;
 
     /** Receives the outcome of every batch, in log order. */
     @FunctionalInterface
@@ -41,7 +40,7 @@ public final class AppendedBatches {
 
     /** Whether reading this log may need the decoder of the Kafka module. */
     public boolean hasHadKafkaBatches() {
-        return hasHadKafkaBatches;
+        return state.lanes.hasHadKafkaBatches;
     }
 
     public ProducerStates producers() {
@@ -100,7 +99,7 @@ public final class AppendedBatches {
     }
 
     private void store(Destination stream, long position, KafkaBatchRecord record, boolean undecided) {
-        hasHadKafkaBatches = true;
+        state.lanes.hasHadKafkaBatches = true;
         state.traceIndex().onMessages(record, state.logId);
         if (record.hasGroups()) {
             stream.onGroup();

@@ -6,7 +6,6 @@ import io.corduroy.broker.record.DelayedChange;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.schedule.DelayedMessage;
-import io.corduroy.broker.schedule.Schedule;
 import io.corduroy.broker.schedule.ScheduleCursor;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
@@ -39,7 +38,7 @@ public final class DelayedMessages {
             sequences.add(lane == null ? 0 : lane.nextSequence());
         }
         return new DelayedScan.Ends(
-                sequences, nextDurableOrdinal(), state.schedules.of(true).nextOrdinal(), Long.MAX_VALUE);
+                sequences, nextDurableOrdinal(), state.schedules.of(true).nextOrdinal());
     }
 
     /** The ordinal that this replica gives to the next delayed message in the durable log. */
@@ -129,7 +128,7 @@ public final class DelayedMessages {
         for (Map.Entry<Long, List<Long>> group : addressesByDueMs.entrySet()) {
             for (DelayedMessage each :
                     state.schedules.of(transientLog).removeAt(queue.id(), group.getKey(), group.getValue())) {
-                queue.addScheduled(transientLog, -1);
+                state.schedules.onRemoved(queue, each);
                 changeScheduled(change.action(), queue, each, target);
                 state.schedules.releaseRecord(each);
                 count++;
@@ -170,20 +169,19 @@ public final class DelayedMessages {
             Objects.requireNonNull(target.laneIfPresent(message.lane())).setMoveReasonOfLast(Origins.STILL_DELAYED);
             return;
         }
-        Schedule schedule = state.schedules.of(transientLog);
-        state.lanes.records(message.lane()).add(message.position(), message.recordIndex());
-        target.addScheduled(transientLog, 1);
-        schedule.add(new DelayedMessage(
-                message.dueMs(),
-                schedule.nextOrdinal(),
-                message.position(),
-                message.recordIndex(),
-                message.recordBytes(),
-                target.id(),
-                message.lane(),
-                message.expirationMs(),
-                Math.toIntExact(state.destinations.nextSubscription),
-                0,
-                null));
+        state.schedules.add(
+                target,
+                new DelayedMessage(
+                        message.dueMs(),
+                        state.schedules.of(transientLog).nextOrdinal(),
+                        message.position(),
+                        message.recordIndex(),
+                        message.recordBytes(),
+                        target.id(),
+                        message.lane(),
+                        message.expirationMs(),
+                        Math.toIntExact(state.destinations.nextSubscription),
+                        0,
+                        null));
     }
 }

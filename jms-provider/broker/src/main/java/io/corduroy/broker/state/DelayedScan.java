@@ -29,8 +29,15 @@ public final class DelayedScan {
      *
      * @param sequences by lane, for redelivery delays
      * @param position in the durable log. The caller applies it, because only a record tells whether it was relocated from below it
+     * @param firstUndecided messages of this transaction and later ones may have been committed after that position
      */
-    public record Ends(List<Long> sequences, long durableOrdinal, long transientOrdinal, long position) {}
+    public record Ends(
+            List<Long> sequences, long durableOrdinal, long transientOrdinal, long position, long firstUndecided) {
+        /** Ends within one epoch, where the ordinals suffice. */
+        public Ends(List<Long> sequences, long durableOrdinal, long transientOrdinal) {
+            this(sequences, durableOrdinal, transientOrdinal, Long.MAX_VALUE, Long.MAX_VALUE);
+        }
+    }
 
     /** A delayed message and where its record is now. */
     public record Found(DelayedChange.Entry entry, long dueMs, long position, int recordIndex, long expirationMs) {

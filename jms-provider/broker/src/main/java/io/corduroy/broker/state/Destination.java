@@ -1,11 +1,14 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.lane.ByteCounting;
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.record.IdleSettings;
+import io.corduroy.broker.record.SettingOrigins;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.LaneRange;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +36,7 @@ public final class Destination {
     private final Traffic traffic = new Traffic();
     private final LaneMemory laneMemory;
     private DestinationSettings settings;
+    private SettingOrigins origins;
     private Map<String, String> storedSettings = Map.of();
     private SubscriptionLimits subscriptionLimits = SubscriptionLimits.NONE;
     private boolean dropsOldest;
@@ -44,14 +49,24 @@ public final class Destination {
     private long firstClientAfterMove;
     private long durableDelayedCount;
     private long transientDelayedCount;
+    private long durableDelayedBytes;
+    private long transientDelayedBytes;
     private long discardingCount;
+    private long discardingBytes;
     private int blockedProducerCount;
     private int bindingCount;
     private long usedMs;
     private boolean idleCandidate;
 
-    Destination(int id, DestinationName name, long owner, DestinationSettings settings, LaneMemory laneMemory) {
+    Destination(
+            int id,
+            DestinationName name,
+            long owner,
+            DestinationSettings settings,
+            SettingOrigins origins,
+            LaneMemory laneMemory) {
         this.id = id;
+        this.origins = origins;
         this.name = name;
         this.owner = owner;
         this.settings = settings;
@@ -76,19 +91,47 @@ public final class Destination {
         return settings;
     }
 
-    /** The settings that differ from the defaults. A checkpoint needs those of all destinations in one step. */
+    public SettingOrigins origins() {
+        return origins;
+    }
+
+    /** Call it before {@link #alter}. */
+    void setOrigins(SettingOrigins changed) {
+        origins = changed;
+    }
+
+    /** The settings that differ from the defaults, and their origins. A checkpoint needs those of all destinations in one step. */
     Map<String, String> storedSettings() {
         return storedSettings;
     }
 
     void alter(DestinationSettings newSettings) {
         settings = newSettings;
-        storedSettings = Map.copyOf(settings.differencesFrom(DestinationSettings.DEFAULTS));
+        Map<String, String> stored = settings.differencesFrom(DestinationSettings.DEFAULTS);
+        origins.putInto(stored);
+        storedSettings = Map.copyOf(stored);
         subscriptionLimits = isQueue()
                 ? SubscriptionLimits.NONE
                 : SubscriptionLimits.parse(settings.subscriptionLimits()).orElseThrow();
         dropsOldest = settings.overflow() == OverflowPolicy.DROP_OLDEST
                 || subscriptionLimits.uses(OverflowPolicy.DROP_OLDEST);
+        updateByteCounting();
+    }
+
+    private void updateByteCounting() {
+        for (Lane lane : lanes) {
+            if (lane != null) {
+                lane.countBytes(byteCounting());
+            }
+        }
+    }
+
+    /** Messages on their way to a queue count toward its limit, so bindings and outboxes know their bytes too. */
+    private ByteCounting byteCounting() {
+        if (settings.maxBytes() > 0) {
+            return ByteCounting.ALL;
+        }
+        return TopicRoutes.feedsQueues(this) || name.isOutbox() ? ByteCounting.ARRIVING : ByteCounting.OFF;
     }
 
     public SubscriptionLimits subscriptionLimits() {
@@ -170,16 +213,28 @@ public final class Destination {
         return durableDelayedCount + transientDelayedCount;
     }
 
+    long durableDelayedBytes() {
+        return durableDelayedBytes;
+    }
+
     long durableDelayedCount() {
         return durableDelayedCount;
     }
 
-    void addScheduled(boolean transientLog, long change) {
+    void addScheduled(boolean transientLog, long change, long changeBytes) {
+
         if (transientLog) {
             transientDelayedCount += change;
+            transientDelayedBytes += changeBytes;
         } else {
             durableDelayedCount += change;
+            durableDelayedBytes += changeBytes;
         }
+    }
+
+    /** What counts toward its limits. */
+    public Load backlog() {
+        return new Load(waitingCount() - discardingCount, Math.max(0, waitingBytes() - discardingBytes));
     }
 
     /** Number of unconsumed and delayed messages, each counted once however many subscriptions need it. */
@@ -191,12 +246,40 @@ public final class Destination {
         return count;
     }
 
-    /** Waiting messages that every selector has rejected, and whose removal is not applied yet; leader only. */
-    public long discardingCount() {
-        return discardingCount;
+    /** The length of those messages. It is too low, and never too high, unless it {@link #hasCountedBytes}. */
+    public long waitingBytes() {
+        return durableDelayedBytes + transientDelayedBytes + sumOfLanes(LaneBytes::waiting);
     }
 
-    public void addDiscarding(long change) {
+    private long sumOfLanes(ToLongFunction<LaneBytes> total) {
+        long sum = 0;
+        for (Lane lane : lanes) {
+            LaneBytes bytes = lane == null ? null : lane.bytes();
+            sum += bytes == null ? 0 : total.applyAsLong(bytes);
+        }
+        return sum;
+    }
+
+    /** Whether it has {@code max-bytes}, and {@link #waitingBytes} covers all messages. */
+    public boolean hasCountedBytes() {
+        return settings.maxBytes() > 0 && sumOfLanes(bytes -> bytes.isComplete() ? 0 : 1) == 0;
+    }
+
+    /** Whether it has {@code max-bytes}, and messages that {@link #waitingBytes} lacks. */
+    public boolean hasUncountedBytes() {
+        return settings.maxBytes() > 0 && !hasCountedBytes();
+    }
+
+    /** The progress of all subscriptions in a lane that exists. */
+    public List<LaneProgress> progressIn(int lane) {
+        return subscriptions.stream()
+                .map(each -> Objects.requireNonNull(each.lane(lane)))
+                .toList();
+    }
+
+    /** Counts waiting messages that every selector has rejected, and whose removal is not applied yet; leader only. */
+    public void addDiscarding(long change, long changeBytes) {
+        discardingBytes += changeBytes;
         discardingCount += change;
     }
 
@@ -405,6 +488,7 @@ public final class Destination {
             if (settings.retains() && number < Lanes.FIRST_TRANSIENT) {
                 lane.retain();
             }
+            lane.countBytes(byteCounting());
             lanes[number] = lane;
             for (Subscription each : subscriptions) {
                 each.addLane(number, new LaneProgress(lane, each.slot(), 0));
@@ -444,6 +528,7 @@ public final class Destination {
             relay = null;
             relayHome = false;
         }
+        updateByteCounting();
     }
 
     /** Adds a subscription that starts at the end of each lane. */
@@ -455,6 +540,7 @@ public final class Destination {
             relay = subscription;
             relayHome = fromHome;
         }
+        updateByteCounting();
         for (int number = 0; number < lanes.length; number++) {
             Lane lane = lanes[number];
             if (lane != null) {

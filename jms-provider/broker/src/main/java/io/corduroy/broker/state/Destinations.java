@@ -5,6 +5,8 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.record.NameFields;
 import io.corduroy.broker.record.RecordFields;
+import io.corduroy.broker.record.SettingOrigins;
+import io.corduroy.broker.record.SettingsText;
 import io.corduroy.broker.record.SplitRecord;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.protocol.ClientInstanceId;
@@ -139,9 +141,11 @@ final class Destinations {
     void applyCreated(ByteBuffer record) {
         DestinationName name = NameFields.get(record);
         long owner = Varints.get(record);
-        DestinationSettings settings = record.hasRemaining()
-                ? RecordFields.settings(DestinationSettings.DEFAULTS, record)
-                : DestinationSettings.DEFAULTS;
+        Map<String, String> recorded = record.hasRemaining() ? SettingsText.get(record) : new HashMap<>();
+        SettingOrigins origins = SettingOrigins.UNKNOWN.takeFrom(recorded);
+        DestinationSettings settings = recorded.isEmpty()
+                ? DestinationSettings.DEFAULTS
+                : RecordFields.settings(DestinationSettings.DEFAULTS, recorded);
         if (byName.containsKey(name) || (owner != 0 && attachments.clients.get(owner) == null)) {
             return;
         }
@@ -149,7 +153,7 @@ final class Destinations {
             nextDestination += Math.floorMod(split.partition() - nextDestination, split.count());
         }
         int id = (int) nextDestination++;
-        Destination destination = new Destination(id, name, owner, withHomeId(settings, id), laneMemory);
+        Destination destination = new Destination(id, name, owner, withHomeId(settings, id), origins, laneMemory);
         add(destination);
         rememberOwner(destination, attachments.clients.get(owner));
         if (destination.isQueue()) {
@@ -214,12 +218,18 @@ final class Destinations {
     void applyAltered(ByteBuffer record) {
         Destination destination = all.get(Varints.get(record));
         if (destination != null) {
-            alter(destination, RecordFields.settings(destination.settings(), record));
+            alter(destination, record);
         }
     }
 
-    void alter(Destination destination, DestinationSettings settings) {
-        retention.alter(destination, settings);
+    /** Changes the settings that a record or checkpoint item lists. */
+    void alter(Destination destination, ByteBuffer changes) {
+        Map<String, String> recorded = SettingsText.get(changes);
+        destination.setOrigins(destination.origins().takeFrom(recorded));
+        retention.alter(destination, RecordFields.settings(destination.settings(), recorded));
+        if (destination.hasUncountedBytes()) {
+            lanes.uncounted.add(destination);
+        }
         indexIdleTime(destination);
     }
 
@@ -253,8 +263,9 @@ final class Destinations {
             }
         }
         retention.onDeleted(destination);
-        lanes.routes.onDeleted(destination);
         schedules.removeAll(destination);
+        lanes.routes.onDeleted(destination);
+        lanes.uncounted.remove(destination);
         duplicates.onDeleted(destination);
         for (Subscription each : List.copyOf(destination.subscriptions())) {
             remove(each);
@@ -289,6 +300,14 @@ final class Destinations {
             if (destination.hasMoved() && spec.equals(RelayDirection.FROM_HOME.specFor(destination))) {
                 whenMovedTopicRelays.accept(destination.id());
             }
+        }
+    }
+
+    void applySelectorChanged(ByteBuffer record) {
+        Subscription binding = subscriptions.get(Varints.get(record));
+        String selector = Varints.getString(record);
+        if (binding != null) {
+            binding.setSelector(selector, Lanes.parsed(selector));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.KafkaBatchRecord;
@@ -10,7 +11,9 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.stream.Streams;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,11 @@ final class Lanes {
     final TopicRoutes routes = new TopicRoutes();
     /** Called when a message enters a destination with {@code drop-oldest}; set by the leader. */
     Consumer<Destination> overflowWatcher = destination -> {};
+
+    /** Destinations whose byte totals may lack some messages, until a leader has counted them. */
+    final Set<Destination> uncounted = new LinkedHashSet<>();
+
+    boolean hasHadKafkaBatches;
 
     private boolean[] wanted = new boolean[8];
     private long firstTransientSequence;
@@ -118,6 +126,7 @@ final class Lanes {
                 || queue.settings().retains()
                 || queue.settings().stream()
                 || queue.dropsOldest()
+                || queue.settings().maxBytes() > 0
                 || !isPlain(sends, from, queue.id(), number)) {
             return from;
         }
@@ -287,7 +296,8 @@ final class Lanes {
         onArrival(destination, 1);
         Lane lane = lane(destination, laneNumber);
         boolean retains = lane.retainedFrom() != Lane.NEVER;
-        long bytes = retains && recordBytes > 0
+        LaneBytes totals = lane.bytes();
+        long bytes = (retains || totals != null) && recordBytes > 0
                 ? recordBytes + records(laneNumber).large().bodyBytesAt(position, index)
                 : 0;
         long sequence = lane.append(position, index, needers, expirationMs, bytes, appliedMs);
@@ -295,6 +305,9 @@ final class Lanes {
             records(laneNumber).addEntry(position, index, destination.id(), laneNumber, sequence);
         }
         offer(destination, laneNumber, sequence, 1);
+        if (totals != null && !totals.isComplete()) {
+            uncounted.add(destination);
+        }
     }
 
     private void onArrival(Destination destination, int count) {
@@ -580,6 +593,10 @@ final class Lanes {
                     + lane.retainedFrom() + ", its settings say " + retains);
         }
         lane.assertInvariants();
+        LaneBytes bytes = lane.bytes();
+        if (bytes != null) {
+            bytes.assertInvariants(destination.progressIn(number));
+        }
         for (Subscription each : destination.subscriptions()) {
             progress(each, number).assertInvariants();
         }

@@ -1,6 +1,9 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.record.RelocatedRecord;
+import io.corduroy.log.RecordBatch;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -190,6 +193,13 @@ public final class LargeMessages {
     public long bodyBytesAt(long position, int recordIndex) {
         Reference reference = find(position, recordIndex);
         return reference == null ? 0 : reference.message.bodyBytes();
+    }
+
+    /** What a message counts for in size limits: its record, without a relocation's head, and its chunks. */
+    public long lengthOf(RecordBatch batch, long position, int recordIndex) {
+        ByteBuffer record = batch.record(recordIndex);
+        RelocatedRecord.skipHead(record);
+        return record.remaining() + bodyBytesAt(position, recordIndex);
     }
 
     /** Adds the reference of a pending send or delayed message; ignores ordinary records. */

@@ -68,7 +68,7 @@ final class MessageApplier {
         if (destination.settings().stream() && (message.transaction() != 0 || dueMs() != 0)) {
             destination.streamIndex().onDeferred(message.timestampMs());
         }
-        int lane = destination.durableLane(message.priority());
+        int lane = destination.durableLane(message.rank());
         if (message.transaction() == 0) {
             arrive(destination, lane, position, index, producer.client(), logId);
             return;

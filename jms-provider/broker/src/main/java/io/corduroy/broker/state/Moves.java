@@ -4,6 +4,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.stream.Streams;
 
 /**
  * Moves messages to the end of a queue. The new entry references the same record, so the message keeps its JMSMessageID
@@ -25,7 +26,7 @@ record Moves(Lanes lanes) {
             long bodyBytes = lanes.records(range.lane())
                     .large()
                     .bodyBytesAt(progress.lane().positionOf(s), progress.lane().recordIndexOf(s));
-            long recordBytes = progress.lane().lengthOf(s) - bodyBytes;
+            long recordBytes = lengthAt(target, from, range.lane(), s) - bodyBytes;
             lanes.enqueueUnread(
                     target,
                     range.lane(),
@@ -44,6 +45,21 @@ record Moves(Lanes lanes) {
         if (from.destination().hasHadGroups() && range.lane() < Lanes.FIRST_TRANSIENT) {
             target.onGroup();
         }
+    }
+
+    /**
+     * The length to store at the target; 0 leaves it to be measured. A retained length must be the same on every replica. A topic
+     * knows only the average for the messages of a Kafka batch, which is wrong for a queue that gets some of them.
+     */
+    private long lengthAt(Destination target, Subscription from, int number, long sequence) {
+        Lane lane = lanes.progress(from, number).lane();
+        if (target.settings().retains() && !Lanes.isTransient(number)) {
+            return lane.lengthOf(sequence);
+        }
+        boolean mayBeAverage = lanes.hasHadKafkaBatches
+                && number == Streams.LANE
+                && !from.destination().isQueue();
+        return mayBeAverage && target.settings().maxBytes() > 0 ? 0 : lane.knownLengthOf(sequence);
     }
 
     /** Discards the pending messages of a range. */

@@ -5,6 +5,7 @@ import io.corduroy.broker.record.PreparedStep;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -50,6 +51,11 @@ public final class OperationState {
     /** Whether a prepared step blocks sends to a queue or stream partition. */
     public boolean blocks(DestinationName share) {
         return !prepared.isEmpty() && preparedOn(share).stream().anyMatch(PreparedStep::blocksShare);
+    }
+
+    /** Whether a purge of a queue partition is prepared. */
+    public boolean purges(DestinationName share) {
+        return preparedOn(share).stream().anyMatch(step -> step.verb().equals(AdminVerb.MESSAGE_PURGE.key()));
     }
 
     void applyDecided(ByteBuffer in) {

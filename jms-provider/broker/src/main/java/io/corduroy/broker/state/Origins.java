@@ -1,11 +1,13 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.stream.Streams;
 import java.util.Optional;
 
 /**
@@ -33,6 +35,19 @@ public final class Origins {
                 && !message.origin().isElsewhere()
                 && !destination.name().isOutbox();
         return of(destination, unmoved ? 0 : lane.moveReasonOf(sequence), message);
+    }
+
+    /** The origin to deliver. That of an outbox's entry also tells the target which lane to use. */
+    public Origin forDelivery(Destination destination, Lane lane, long sequence, MessageRecord message) {
+        Origin origin = of(destination, lane, sequence, message);
+        boolean keepsLane = message.priority() != Streams.LANE
+                && origin.isElsewhere()
+                && lane == destination.laneIfPresent(Streams.LANE)
+                && destination.name().isOutbox()
+                && Feature.FORWARDED_STREAM_ORDER.isAt(state.level());
+        return keepsLane
+                ? new Origin(origin.destination(), origin.reason() + MessageRecord.IN_STREAM_ORDER, origin.identity())
+                : origin;
     }
 
     /** @param moveReason as a lane stores it */

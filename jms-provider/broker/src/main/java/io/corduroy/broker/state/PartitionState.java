@@ -210,6 +210,7 @@ public final class PartitionState {
             case RecordType.TOPIC_GATHERED -> movableTopics.applyGathered(Varints.getInt(record));
             case RecordType.SUBSCRIPTION_CREATED -> destinations.applySubscriptionCreated(record);
             case RecordType.SUBSCRIPTION_DELETED -> destinations.applySubscriptionDeleted(Varints.get(record));
+            case RecordType.SELECTOR_CHANGED -> destinations.applySelectorChanged(record);
             case RecordType.DISPATCH_MARK -> consumption.applyDispatchMark(record);
             case RecordType.CONSUMER_REGISTERED -> dispatchHistory.applyRegistered(record);
             case RecordType.CONSUMER_UNREGISTERED -> dispatchHistory.applyUnregistered(record);
@@ -354,6 +355,11 @@ public final class PartitionState {
             dispatchHistory.onDetached(client);
             destinations.deleteOwnedBy(client);
         }
+    }
+
+    /** Destinations that may have messages of unknown length. The leader takes them out, and measures them. */
+    public Set<Destination> unmeasured() {
+        return lanes.uncounted;
     }
 
     /** Wildcard and virtual topics. */

@@ -3,7 +3,9 @@ package io.corduroy.broker.state;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.Schedule;
+import io.corduroy.broker.schedule.ScheduleCursor;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** The delayed messages of the durable log and of the transient log. */
 final class Schedules {
@@ -30,15 +32,20 @@ final class Schedules {
     /** Removes the messages of a deleted destination. */
     void removeAll(Destination destination) {
         if (destination.delayedCount() > 0) {
-            durable.removeAll(destination.id(), this::releaseRecord);
-            transientSchedule.removeAll(destination.id(), this::releaseRecord);
+            Consumer<DelayedMessage> release = message -> {
+                onRemoved(destination, message);
+                releaseRecord(message);
+            };
+            durable.removeAll(destination.id(), release);
+            transientSchedule.removeAll(destination.id(), release);
         }
     }
 
     /** Removes the durable messages of many destinations in one pass. */
     void removeDurable(NumberMap<Destination> destinations) {
         durable.removeAll(-1L, id -> destinations.get(id) != null, this::releaseRecord);
-        destinations.forEach(each -> each.addScheduled(false, -each.durableDelayedCount()));
+        destinations.forEach(
+                each -> each.addScheduled(false, -each.durableDelayedCount(), -each.durableDelayedBytes()));
     }
 
     /**
@@ -58,21 +65,74 @@ final class Schedules {
             long dueMs,
             long subscriptionsBelow,
             int volatileAbove) {
-        lanes.records(lane).add(position, index);
-        destination.addScheduled(Lanes.isTransient(lane), 1);
-        Schedule schedule = of(Lanes.isTransient(lane));
-        schedule.add(new DelayedMessage(
-                dueMs,
-                schedule.nextOrdinal(),
-                position,
-                index,
-                recordBytes,
-                destination.id(),
-                lane,
-                expirationMs,
-                (int) subscriptionsBelow,
-                volatileAbove,
-                destination.isQueue() ? null : new DelayedMessage.Sender(sender.instance(), sender.clientId())));
+        add(
+                destination,
+                new DelayedMessage(
+                        dueMs,
+                        of(Lanes.isTransient(lane)).nextOrdinal(),
+                        position,
+                        index,
+                        recordBytes,
+                        destination.id(),
+                        lane,
+                        expirationMs,
+                        (int) subscriptionsBelow,
+                        volatileAbove,
+                        destination.isQueue()
+                                ? null
+                                : new DelayedMessage.Sender(sender.instance(), sender.clientId())));
+    }
+
+    void add(Destination destination, DelayedMessage message) {
+        lanes.records(message.lane()).add(message.position(), message.recordIndex());
+        destination.addScheduled(Lanes.isTransient(message.lane()), 1, lengthOf(message));
+        addToSubscriptions(destination, message, 1);
+        of(Lanes.isTransient(message.lane())).add(message);
+    }
+
+    /** A message has left the schedule, and its record is still referenced. */
+    void onRemoved(Destination destination, DelayedMessage message) {
+        destination.addScheduled(Lanes.isTransient(message.lane()), -1, -lengthOf(message));
+        addToSubscriptions(destination, message, -1);
+    }
+
+    /** A topic's delayed message already counts toward the limits of the backlogs that it will enter. */
+    private void addToSubscriptions(Destination destination, DelayedMessage message, int sign) {
+        if (destination.isQueue()) {
+            return;
+        }
+        long bytes = sign * lengthOf(message);
+        for (Subscription each : destination.subscriptions()) {
+            if (each.isDurable() && message.concerns(each.id())) {
+                each.delayed = each.delayed.plus(sign, bytes);
+            }
+        }
+        lanes.routes.wildcardsOf(destination).forEach(wildcard -> addToSubscriptions(wildcard, message, sign));
+    }
+
+    private long lengthOf(DelayedMessage message) {
+        return message.recordBytes()
+                + lanes.records(message.lane()).large().bodyBytesAt(message.position(), message.recordIndex());
+    }
+
+    /**
+     * Adds up the messages from a checkpoint for the subscriptions of topics.
+     *
+     * @param hasBytes whether the checkpoint had the totals of the destinations; otherwise they are added up too
+     */
+    void onRestored(NumberMap<Destination> destinations, boolean hasBytes) {
+        long[] wanted = {0};
+        destinations.forEach(each ->
+                wanted[0] |= each.durableDelayedCount() > 0 && !(hasBytes && each.isQueue()) ? 1L << each.id() : 0);
+        ScheduleCursor cursor = ScheduleCursor.ofAny(durable, wanted[0]);
+        for (DelayedMessage next = cursor.peek(); next != null; next = cursor.peek()) {
+            Destination destination = destinations.get(next.destination());
+            if (destination != null) {
+                destination.addScheduled(false, 0, hasBytes ? 0 : lengthOf(next));
+                addToSubscriptions(destination, next, 1);
+            }
+            cursor.pass();
+        }
     }
 
     /** Enqueues up to {@code atMost} messages that are due at the given time. */
@@ -82,7 +142,7 @@ final class Schedules {
             DelayedMessage message = from.removeFirst();
             Destination destination = destinations.get(message.destination());
             if (destination != null) {
-                destination.addScheduled(transientLog, -1);
+                onRemoved(destination, message);
                 lanes.enqueue(destination, message);
                 whenDue.accept(destination, message);
             }

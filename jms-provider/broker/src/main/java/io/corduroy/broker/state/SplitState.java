@@ -108,7 +108,7 @@ public final class SplitState {
             elsewhere.put(old.id(), old.name());
             return;
         }
-        Destination empty = new Destination(old.id(), old.name(), 0, old.settings(), state.laneMemory);
+        Destination empty = new Destination(old.id(), old.name(), 0, old.settings(), old.origins(), state.laneMemory);
         state.destinations.add(empty);
         if (split.keepsSubscriptions(old.name(), old.settings())) {
             for (Subscription each : subscriptions) {

@@ -3,9 +3,11 @@ package io.corduroy.broker.state;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.CompactionMark;
+import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.NameFields;
 import io.corduroy.broker.record.RecordFields;
+import io.corduroy.broker.record.SettingOrigins;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.Schedule;
@@ -28,6 +30,7 @@ public final class StateReader {
 
     private final PartitionState state;
     private boolean ended;
+    private boolean hasDelayedBytes;
     // The lane that is being read, and how many subscriptions may need its entries.
     private @Nullable Destination destination;
     private int laneNumber;
@@ -67,7 +70,7 @@ public final class StateReader {
             case ItemType.RESTORED -> state.attachments.restoreNumber = Varints.get(in);
             case ItemType.SPLIT -> state.split().read(in);
             case ItemType.ELSEWHERE -> state.split().readElsewhere(in);
-            case ItemType.KAFKA_BATCHES -> state.batches().hasHadKafkaBatches = true;
+            case ItemType.KAFKA_BATCHES -> state.lanes.hasHadKafkaBatches = true;
             case ItemType.MIRROR_POSITION -> state.mirrors().applyPosition(in);
             case ItemType.FENCE -> state.mirrors().readFence(in);
             case ItemType.CLIENT -> client(in);
@@ -79,13 +82,13 @@ public final class StateReader {
             case ItemType.LANE_END -> currentLane().skipTo(Varints.get(in), lastPosition);
             case ItemType.PROGRESS -> progress(in);
             case ItemType.TRANSACTION -> transaction(in);
-            case ItemType.END -> ended = true;
+            case ItemType.END -> end();
             case ItemType.SETTINGS -> settings(in);
             case ItemType.DELAYED_SEND -> delayedSend(in);
             case ItemType.SCHEDULED -> scheduled(in);
             case ItemType.SCHEDULE_RUN -> state.schedules.of(false).restore(true, in);
             case ItemType.SCHEDULE_PAGE -> state.schedules.of(false).restore(false, in);
-            case ItemType.DELAYED_COUNT -> destinationOf(Varints.get(in)).addScheduled(false, Varints.get(in));
+            case ItemType.DELAYED_COUNT -> delayedCount(in);
             case ItemType.MORE_SENDS -> sends(transactionOf(Varints.get(in)), in);
             case ItemType.MORE_ACKNOWLEDGMENTS -> acknowledgments(transactionOf(Varints.get(in)), in);
             case ItemType.MORE_COUNTS -> counts(subscriptionOf(Varints.get(in)), in);
@@ -170,6 +173,16 @@ public final class StateReader {
         }
     }
 
+    private void end() {
+        state.schedules.onRestored(state.destinations.all, hasDelayedBytes);
+        ended = true;
+    }
+
+    private void delayedCount(ByteBuffer in) {
+        hasDelayedBytes = Feature.DELAYED_BYTES.isAt(state.level);
+        destinationOf(Varints.get(in)).addScheduled(false, Varints.get(in), hasDelayedBytes ? Varints.get(in) : 0);
+    }
+
     private void client(ByteBuffer in) {
         long number = Varints.get(in);
         ClientInstanceId instance = new ClientInstanceId(in.getLong(), in.getLong());
@@ -208,8 +221,8 @@ public final class StateReader {
     private void destination(ByteBuffer in) {
         int id = Varints.getInt(in);
         DestinationName name = NameFields.get(in);
-        Destination restored =
-                new Destination(id, name, Varints.get(in), DestinationSettings.DEFAULTS, state.laneMemory);
+        Destination restored = new Destination(
+                id, name, Varints.get(in), DestinationSettings.DEFAULTS, SettingOrigins.UNKNOWN, state.laneMemory);
         if (Varints.get(in) != 0) {
             restored.onGroup();
         }
@@ -218,7 +231,7 @@ public final class StateReader {
 
     private void settings(ByteBuffer in) {
         Destination of = destinationOf(Varints.get(in));
-        state.destinations.alter(of, RecordFields.settings(DestinationSettings.DEFAULTS, in));
+        state.destinations.alter(of, in);
     }
 
     private void subscription(ByteBuffer in) {
@@ -418,7 +431,7 @@ public final class StateReader {
             ClientInstanceId instance = new ClientInstanceId(in.getLong(), in.getLong());
             sender = new DelayedMessage.Sender(instance, Varints.getString(in));
         }
-        of.addScheduled(false, 1);
+        of.addScheduled(false, 1, 0);
         Schedule schedule = state.schedules.of(false);
         schedule.add(new DelayedMessage(
                 dueMs,

@@ -53,7 +53,7 @@ final class StateWriter extends ItemWriter {
         if (state.attachments.restoreNumber != 0) {
             item(ItemType.RESTORED, state.attachments.restoreNumber);
         }
-        if (state.batches().hasHadKafkaBatches) {
+        if (state.lanes.hasHadKafkaBatches) {
             item(ItemType.KAFKA_BATCHES);
         }
         state.split().write(this);
@@ -115,8 +115,11 @@ final class StateWriter extends ItemWriter {
         }
         defer(new ScheduleWriter.Paged(schedule.image(), version));
         state.destinations.all.forEach(destination -> {
-            if (destination.durableDelayedCount() > 0) {
-                item(ItemType.DELAYED_COUNT, destination.id(), destination.durableDelayedCount());
+            long count = destination.durableDelayedCount();
+            if (count > 0 && Feature.DELAYED_BYTES.isAt(state.level)) {
+                item(ItemType.DELAYED_COUNT, destination.id(), count, destination.durableDelayedBytes());
+            } else if (count > 0) {
+                item(ItemType.DELAYED_COUNT, destination.id(), count);
             }
         });
     }

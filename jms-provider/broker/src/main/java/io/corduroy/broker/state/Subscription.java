@@ -22,9 +22,9 @@ public final class Subscription {
     private final SubscriptionSpec spec;
     String user = "";
     private int slot;
-    private final String selectorText;
+    private String selectorText;
     private final @Nullable DestinationName boundQueue;
-    private final @Nullable Selector selector;
+    private @Nullable Selector selector;
     private final @Nullable ClientInstanceId subscriber;
     private final @Nullable LaneProgress[] lanes = new LaneProgress[LaneRange.LANES];
     /** Each count is tagged with its {@link #releaser}. */
@@ -47,6 +47,9 @@ public final class Subscription {
     boolean ending;
 
     boolean startedLate;
+
+    /** The delayed messages that were sent while it existed. */
+    Load delayed = Load.NONE;
 
     /** Notifies the subscription's dispatcher of possible work. */
     public interface Watcher {
@@ -138,6 +141,12 @@ public final class Subscription {
 
     public @Nullable Selector selector() {
         return selector;
+    }
+
+    /** For a {@link #binding} only: no consumer depends on its selector. */
+    void setSelector(String text, @Nullable Selector parsed) {
+        selectorText = text;
+        selector = parsed;
     }
 
     public boolean isDurable() {
@@ -403,6 +412,36 @@ public final class Subscription {
             depth += progress == null ? 0 : progress.pendingCount();
         }
         return depth;
+    }
+
+    /** The messages of its {@link #depth}, with their counted bytes. */
+    public Load pending() {
+        long bytes = 0;
+        for (LaneProgress progress : lanes) {
+            bytes += progress == null ? 0 : progress.pendingBytes();
+        }
+        return new Load(depth(), bytes);
+    }
+
+    /** The part of {@link #pending} that is not taken. */
+    public Load untaken() {
+        Load sum = Load.NONE;
+        for (LaneProgress progress : lanes) {
+            if (progress != null) {
+                sum = sum.plus(progress.pendingCount() - progress.takenCount(), progress.untakenBytes());
+            }
+        }
+        return sum;
+    }
+
+    /** The delayed messages that a topic's durable subscription is sure to get. */
+    public Load delayed() {
+        return isSelective() ? Load.NONE : delayed;
+    }
+
+    /** Whether it takes only some of its topic's messages. */
+    public boolean isSelective() {
+        return selector != null || spec.noLocal();
     }
 
     /** The depth, and the retained messages that a replay has yet to restore. */

@@ -439,7 +439,8 @@ final class Relocation {
             journal.appendKafkaBatch(
                     KafkaBatchRecord.relocation(firstOffsetOf(it)),
                     batch,
-                    Objects.requireNonNull(state.destination(batch.destination())));
+                    journal.durabilityOf(Objects.requireNonNull(state.destination(batch.destination()))
+                            .settings()));
         }
         wholeBatches.put(it.position(), batch.destination());
         allowanceBytes -= stored.lengthBytes();

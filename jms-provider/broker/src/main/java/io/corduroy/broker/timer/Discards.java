@@ -3,6 +3,7 @@ package io.corduroy.broker.timer;
 import io.corduroy.broker.delivery.RangeBuilder;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -59,19 +60,24 @@ final class Discards {
     private void discountUntilApplied(Destination topic, List<LaneRange> ranges) {
         List<Entry> entries = new ArrayList<>();
         int unneeded = 0;
+        long unneededBytes = 0;
         for (LaneRange range : ranges) {
             Lane lane = Objects.requireNonNull(topic.laneIfPresent(range.lane()));
+            LaneBytes totals = lane.bytes();
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
                 Entry entry = new Entry(topic.id(), range.lane(), s);
                 entries.add(entry);
-                int subscriptions = lane.referencesOf(s) - (lane.isRetained(s) ? 1 : 0);
-                unneeded += unapplied.merge(entry, 1, Integer::sum) == subscriptions ? 1 : 0;
+                if (unapplied.merge(entry, 1, Integer::sum) == lane.needersOf(s)) {
+                    unneeded++;
+                    unneededBytes += totals == null ? 0 : totals.of(s);
+                }
             }
         }
         int count = unneeded;
-        topic.addDiscarding(count);
+        long bytes = unneededBytes;
+        topic.addDiscarding(count, bytes);
         journal.onceApplied(() -> {
-            topic.addDiscarding(-count);
+            topic.addDiscarding(-count, -bytes);
             entries.forEach(entry -> unapplied.computeIfPresent(entry, (any, left) -> left == 1 ? null : left - 1));
         });
     }

@@ -6,10 +6,12 @@ import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.destination.DeadLetterRouter;
 import io.corduroy.broker.destination.Quotas;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.limit.WarningRate;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRange;
@@ -33,10 +35,13 @@ public final class DropOldest {
     private static final List<Integer> FIRST_LANES =
             List.of(LaneRange.FIRST_VOLATILE, LaneRange.FIRST_PERSISTENT_FOR_NOBODY, 0);
 
+    /** A lane with more unfiltered or undecided messages counts no bytes until they are settled. */
+    private static final int MAX_UNSETTLED = 16_384;
+
     private final PartitionState state;
     private final Journal journal;
     private final Dispatcher dispatcher;
-    private final Quotas quotas;
+
     private final DeadLetterRouter removals;
     private final SelectorSweep selectors;
     private final Set<Destination> toCheck = new LinkedHashSet<>();
@@ -47,13 +52,12 @@ public final class DropOldest {
             PartitionState state,
             Journal journal,
             Dispatcher dispatcher,
-            Quotas quotas,
             DeadLetterRouter removals,
             SelectorSweep selectors) {
         this.state = state;
         this.journal = journal;
         this.dispatcher = dispatcher;
-        this.quotas = quotas;
+
         this.removals = removals;
         this.selectors = selectors;
     }
@@ -70,6 +74,9 @@ public final class DropOldest {
         if (!begun) {
             begun = true;
             state.volatileChanges().watchOverflow(toCheck::add);
+        }
+        if (journal.isAltering()) { // the limit may be about to rise
+            return false;
         }
         int work = 0;
         while (work < PER_RUN && !toCheck.isEmpty()) {
@@ -88,67 +95,105 @@ public final class DropOldest {
         return !toCheck.isEmpty();
     }
 
+    /** What a subscription holds beyond its limits. The last message stays, however large it is. */
+    private static final class Excess {
+        final Load kept;
+        final boolean isOfCount;
+        final int atMost;
+        Load waiting;
+        int dropped;
+
+        Excess(Load waiting, Load kept, int atMost) {
+            this.waiting = waiting;
+            this.kept = kept;
+            this.atMost = atMost;
+            isOfCount = waiting.count() > kept.count();
+        }
+
+        boolean remains() {
+            return dropped < atMost
+                    && (waiting.count() > kept.count() || (waiting.bytes() > kept.bytes() && waiting.count() > 1));
+        }
+    }
+
     /** Returns how many messages it has dropped. */
     private int trim(Subscription subscription, int atMost) {
-        long kept = quotas.keptAtMost(subscription);
+        Load kept = Quotas.keptAtMost(subscription);
+        Load pending = subscription.pending();
         // After a failover, messages that reconnecting consumers hold look like waiting ones.
-        if (subscription.depth() <= kept || dispatcher.isWithholding(subscription)) {
+        if ((pending.count() <= kept.count() && pending.bytes() <= kept.bytes())
+                || dispatcher.isWithholding(subscription)) {
             return 0;
         }
-        int excess = (int) Math.min(atMost, Math.max(0, waitingCount(subscription) - kept));
-        int dropped = 0;
-        for (int priority = 0; priority < SubscriptionDelivery.PRIORITIES && dropped < excess; priority++) {
+        Excess excess = new Excess(waiting(subscription), kept, atMost);
+        for (int priority = 0; priority < SubscriptionDelivery.PRIORITIES && excess.remains(); priority++) {
             for (int first : FIRST_LANES) {
-                dropped += drop(subscription, first + priority, excess - dropped);
+                drop(subscription, first + priority, excess);
             }
         }
+        int dropped = excess.dropped;
         Destination destination = subscription.destination();
         if (dropped > 0 && warnings.allows(destination.id(), journal.nowMs())) {
             LOG.warn(
                     "dropping the oldest messages, as the overflow policy says: destination={} subscription={} limit={} droppedBefore={}",
                     destination.name(),
                     destination.isQueue() ? "-" : subscription.describe(),
-                    kept,
+                    excess.isOfCount ? String.valueOf(kept.count()) : kept.bytes() + " bytes",
                     destination.traffic().dropped());
         }
         return dropped;
     }
 
-    /** Without the messages that the selector has yet to see, or that are beyond the stable offset. */
-    private long waitingCount(Subscription subscription) {
-        long count = 0;
+    /**
+     * Without the messages that the selector has yet to see, or that are beyond the stable offset. Bytes that are not counted yet
+     * are missing too, so the result is never too high.
+     */
+    private Load waiting(Subscription subscription) {
+        Load sum = Load.NONE;
         for (int lane = 0; lane < LaneRange.LANES; lane++) {
             LaneProgress progress = subscription.lane(lane);
             if (progress != null) {
-                long unfiltered = Math.max(
-                        0,
-                        progress.lane().nextSequence()
-                                - Math.min(progress.lane().stableSequence(), selectors.sweptBelow(subscription, lane)));
-                count += Math.max(0, progress.pendingCount() - progress.takenCount() - unfiltered);
+                long end = Math.min(progress.lane().stableSequence(), selectors.sweptBelow(subscription, lane));
+                long unsettled = Math.max(0, progress.lane().nextSequence() - end);
+                sum = sum.plus(
+                        Math.max(0, progress.pendingCount() - progress.takenCount() - unsettled),
+                        unsettled > MAX_UNSETTLED ? 0 : bytesBelow(progress, end));
             }
         }
-        return count;
+        return sum;
     }
 
-    private int drop(Subscription subscription, int lane, int atMost) {
-        LaneProgress progress = subscription.lane(lane);
-        if (progress == null) {
+    private static long bytesBelow(LaneProgress progress, long end) {
+        LaneBytes totals = progress.lane().bytes();
+        if (totals == null) {
             return 0;
         }
+        long bytes = totals.untaken(progress);
+        for (long s = progress.nextUntaken(end); s >= 0; s = progress.nextUntaken(s + 1)) {
+            bytes -= totals.of(s);
+        }
+        return bytes;
+    }
+
+    private void drop(Subscription subscription, int lane, Excess excess) {
+        LaneProgress progress = subscription.lane(lane);
+        if (progress == null) {
+            return;
+        }
         long end = selectors.sweptBelow(subscription, lane);
+        LaneBytes totals = progress.lane().bytes();
         RangeBuilder found = new RangeBuilder();
-        int count = 0;
         for (long s = progress.nextAvailable(0);
-                count < atMost && s >= 0 && s < end;
+                excess.remains() && s >= 0 && s < end;
                 s = progress.nextAvailable(s + 1)) {
             found.add(lane, s);
-            count++;
+            excess.waiting = excess.waiting.plus(-1, totals == null ? 0 : -totals.of(s));
+            excess.dropped++;
         }
-        if (count > 0) {
-            List<LaneRange> ranges = found.build();
+        List<LaneRange> ranges = found.build();
+        if (!ranges.isEmpty()) {
             ranges.forEach(range -> state.volatileChanges().take(subscription, range));
             removals.remove(MoveReason.OVERFLOW, "", subscription, ranges);
         }
-        return count;
     }
 }

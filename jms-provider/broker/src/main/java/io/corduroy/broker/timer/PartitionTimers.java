@@ -1,6 +1,7 @@
 package io.corduroy.broker.timer;
 
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 
 /** Runs a partition's time-based work. The leader decides by its clock and logs the decisions as records. */
@@ -16,7 +17,7 @@ public final class PartitionTimers {
     private final Expiry expiry;
     private final DropOldest dropOldest;
     private final RetentionSweep retention;
-    private final RetentionMeasure measure;
+    private final Measurement measure;
     private boolean releasing;
 
     public PartitionTimers(
@@ -27,7 +28,7 @@ public final class PartitionTimers {
             Expiry expiry,
             DropOldest dropOldest,
             RetentionSweep retention,
-            RetentionMeasure measure) {
+            Measurement measure) {
         this.state = state;
         this.journal = journal;
         this.redelivery = redelivery;
@@ -48,7 +49,7 @@ public final class PartitionTimers {
         boolean more = redelivery.run(AT_ONCE);
         releaseDelayed(wallClockMs);
         more |= selectors.run();
-        more |= expiry.sweep(AT_ONCE, dropOldest::check);
+        more |= expiry.sweep(AT_ONCE, this::check);
         expiry.removeFound();
         more |= retention.run();
         more |= measure.run();
@@ -58,9 +59,14 @@ public final class PartitionTimers {
         return more || state.nextTransientDueMs() <= wallClockMs;
     }
 
+    private void check(Destination destination) {
+        dropOldest.check(destination);
+        measure.check(destination);
+    }
+
     /** Whether expired or unfiltered messages were found since the last run. */
     public boolean hasFound() {
-        return expiry.hasFound() || selectors.hasWork();
+        return expiry.hasFound() || selectors.hasWork() || measure.hasWork();
     }
 
     private void releaseDelayed(long wallClockMs) {

@@ -118,6 +118,11 @@ class RecordGoldenTest {
         add("TOPIC_GATHERED", write.topicGathered(300));
         add("CONSUMER_UNREGISTERED", write.consumerUnregistered(5, 300));
         add("DELIVERY_COUNTED", write.deliveryCounted(5, 300, ranges));
+        add("SELECTOR_CHANGED", write.selectorChanged(300, "a = 1"));
+        add(
+                "DESTINATION_CREATED with origins",
+                write.destinationCreated(
+                        NEWS, 0, Map.of(SettingOrigins.KEY, SettingOrigins.ofCreation(List.of("overflow")))));
 
         assertThat(written).containsExactlyEntriesOf(golden());
     }

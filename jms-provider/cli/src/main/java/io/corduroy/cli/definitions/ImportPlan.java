@@ -2,12 +2,10 @@ package io.corduroy.cli.definitions;
 
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.Compaction;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.OverflowPolicy;
-import io.corduroy.protocol.SubscriptionLimits;
+import io.corduroy.protocol.SettingTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -21,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Computes the changes that make a server match a file. No change removes a destination, subscription, rule or stored
@@ -131,8 +130,10 @@ public final class ImportPlan {
                     entry,
                     describe(Set.of("partitions"), transition) + " would remap groups and keys" + advice));
         }
-        List<String> deleting = different.keySet().stream()
-                .filter(key -> couldDelete(key, before, after))
+        List<String> deleting = Stream.of(DestinationSetting.values())
+                .filter(setting ->
+                        different.containsKey(setting.key()) && SettingTable.couldDelete(setting, before, after))
+                .map(DestinationSetting::key)
                 .toList();
         if (!deleting.isEmpty()) {
             different.keySet().removeAll(deleting);
@@ -143,46 +144,6 @@ public final class ImportPlan {
             changes.add(
                     Change.of("alter", entry, describe(different.keySet(), transition), alteration(entry, different)));
         }
-    }
-
-    private static boolean couldDelete(String changed, DestinationSettings before, DestinationSettings after) {
-        boolean drops = after.overflow() == OverflowPolicy.DROP_OLDEST;
-        // While a change to drop-oldest is skipped, the old policy stays, so that the limits delete nothing.
-        boolean keepsDropping = drops && before.overflow() == OverflowPolicy.DROP_OLDEST;
-        return switch (changed) {
-            case "retention-time", "retention-size" -> retainsLess(before, after);
-            case "compact" -> before.compaction().policy() != Compaction.Policy.WITH_RETENTION;
-            case "compaction-lag" ->
-                before.compacts()
-                        && after.compaction().lagMs() < before.compaction().lagMs();
-            case "tombstone-retention" ->
-                before.compacts()
-                        && after.compaction().tombstoneRetentionMs()
-                                < before.compaction().tombstoneRetentionMs();
-            case "discard-when-full" -> after.discardWhenFull();
-            case "subscription-idle-time" ->
-                isLower(after.extras().subscriptionIdleMs(), before.extras().subscriptionIdleMs());
-            case "overflow" -> drops;
-            case "max-messages" -> keepsDropping && isLower(after.maxMessages(), before.maxMessages());
-            case "max-bytes" -> keepsDropping && isLower(after.maxBytes(), before.maxBytes());
-            case "subscription-limits" ->
-                SubscriptionLimits.parse(after.subscriptionLimits())
-                        .orElseThrow()
-                        .uses(OverflowPolicy.DROP_OLDEST);
-            default -> false;
-        };
-    }
-
-    private static boolean retainsLess(DestinationSettings before, DestinationSettings after) {
-        return before.retains()
-                && (!after.retains()
-                        || isLower(after.retentionMs(), before.retentionMs())
-                        || isLower(after.retentionBytes(), before.retentionBytes()));
-    }
-
-    /** A bound of 0 is none. */
-    private static boolean isLower(long bound, long other) {
-        return bound > 0 && (other == 0 || bound < other);
     }
 
     private static AdminRequest alteration(Definition entry, Map<String, String> settings) {
@@ -204,7 +165,7 @@ public final class ImportPlan {
                     "alter",
                     entry,
                     "selector " + transition(present.get("selector"), entry.get("selector"))
-                            + " requires \"corduroy topic unbind\" first"));
+                            + " requires \"corduroy topic bind --replace\""));
         }
     }
 

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends messages in transactions that also record the progress of a job.
@@ -41,6 +42,8 @@ public final class ResumableSender {
     private String progress;
     private int batchMessages;
     private long batchBytes;
+    private final DestinationName targetName;
+    private @Nullable RingRoom room;
 
     /**
      * Starts or resumes a job.
@@ -53,6 +56,7 @@ public final class ResumableSender {
             throws JMSException {
         this.connection = connection;
         this.target = CorduroyDestination.of(target);
+        this.targetName = target;
         this.keepDuplicates = keepDuplicates;
         progressQueue = "corduroy.transfer." + UUID.nameUUIDFromBytes(job.getBytes(StandardCharsets.UTF_8));
         connection.setClientID(progressQueue);
@@ -123,6 +127,9 @@ public final class ResumableSender {
     /** Adds a message to the open transaction. An expired message expires again at once, by the target's policy. */
     public void send(PortableMessage message) throws JMSException, IOException {
         CorduroyMessage built = MessageAssembly.build(message, target, keepDuplicates);
+
+        room = room == null ? RingRoom.of(connection, targetName) : room;
+
         long timeToLiveMs = message.expirationMs == 0
                 ? 0
                 : Math.max(1, Times.until(System.currentTimeMillis(), message.expirationMs));
@@ -136,12 +143,16 @@ public final class ResumableSender {
                 timeToLiveMs);
         producer.setDeliveryDelay(0); // it also sends the progress
         batchMessages++;
-        batchBytes += Math.max(built.plainBytes(), message.bytes.lengthBytes());
+        long chunkBytes = built.plainBytes() < message.bytes.lengthBytes() ? message.bytes.lengthBytes() : 0;
+        batchBytes += built.plainBytes() + chunkBytes + RingRoom.HEAD_BYTES;
+        room.require(batchMessages, batchBytes);
     }
 
     /** Whether it is time to commit. */
     public boolean isFull() {
-        return batchMessages >= BATCH_MESSAGES || batchBytes >= BATCH_BYTES;
+        return batchMessages >= BATCH_MESSAGES
+                || batchBytes >= BATCH_BYTES
+                || (room != null && room.isNearlyFilledBy(batchMessages, batchBytes));
     }
 
     /** Stores the sent messages and the new progress atomically. */
@@ -150,6 +161,7 @@ public final class ResumableSender {
         session.commit();
         batchMessages = 0;
         batchBytes = 0;
+        room = null;
         progress = receiveProgress();
     }
 

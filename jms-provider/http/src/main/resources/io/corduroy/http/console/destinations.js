@@ -6,7 +6,7 @@ import {consumerTable, producerTable} from './clients.js';
 import {diagnosis} from './diagnosis.js';
 import {action, ask, field} from './dialogs.js';
 import {badge, button, fill, h, panel, tiles} from './dom.js';
-import {counted, duration, number, rateMeter} from './format.js';
+import {bytes, counted, duration, number, rateMeter} from './format.js';
 import {groupsOfStream} from './groups.js';
 import {messageBrowser, sendButton} from './messages.js';
 import {forkButton, rewindButton} from './replay.js';
@@ -94,13 +94,17 @@ function destinationPage(kind, name, {title = name, buttons, parts, onStat}) {
   const figures = h('dl', {class: 'tiles'});
   const withRates = rateMeter();
   let current;
-  const stat = panel(h('div', {class: 'stack'}, figures), () => rowsOf(`${kind}/stat`, {name}), rows => {
+  const notes = h('p', {class: 'muted', hidden: true});
+  const stat = panel(h('div', {class: 'stack'}, figures, notes), () => rowsOf(`${kind}/stat`, {name}), rows => {
     [current] = withRates(rows);
     fill(figures, tiles({
       ...onStat(current), Consumers: number(current.consumers), Oldest: duration(current['oldest-ms']),
+      ...current.bytes > 0 && {Size: bytes(current.bytes)},
       ...current.dropped > 0 && {Dropped: number(current.dropped)},
       ...current['blocked-producers'] > 0 && {'Blocked producers': number(current['blocked-producers'])},
     }));
+    notes.hidden = !current.warnings;
+    fill(notes, current.warnings ? [badge('Settings', 'warn'), ' ', current.warnings] : []);
   });
   const omit = kind === 'topic' ? ['stream', 'bound', 'partitions'] : NOT_OF_QUEUES; // adding partitions needs a confirmation
   const settings = button('Settings', () => ask(`${kind}/alter`,
@@ -176,7 +180,7 @@ export async function topic({name = ''}) {
     title: pattern && `Wildcard ${pattern}`,
     buttons: [
       !pattern && sendButton('topic', name),
-      action('Subscribe', 'subscription/create', {fixed: {topic: name}, done: (result, {subscription}) => `Created ${subscription}.`}),
+      action('Subscribe', 'subscription/create', {fixed: {topic: name}, omit: ['replace'], done: (result, {subscription}) => `Created ${subscription}.`}),
       action('Bind queue', 'topic/bind', {fixed: {topic: name}, done: (result, {queue}) => `Bound ${queue}.`}),
       isStream && addPartitionsButton(name),
       isStream && stat?.compact !== 'true' && trimButton(name),

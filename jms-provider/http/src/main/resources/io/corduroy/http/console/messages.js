@@ -25,7 +25,8 @@ function retryReport({rows}, body) {
 }
 
 const affected = past => ({rows, 'delayed-left': left}) =>
-  `${past} ${counted(sum(rows, 'affected'), 'message')}.${left ? ` The queue still has ${counted(left, 'delayed message')}.` : ''}`;
+  `${past} ${counted(sum(rows, 'affected'), 'message')}.${left ? ` The queue still has ${counted(left, 'delayed message')}.` : ''}`
+  + (sum(rows, 'skipped') > 0 ? ` ${counted(sum(rows, 'skipped'), 'message')} did not fit; ${rows[0].detail}.` : '');
 
 /** The arguments that select exactly these messages. */
 const byIds = ids => ({selector: `JMSMessageID IN (${ids.map(id => `'${id.replaceAll("'", "''")}'`).join(', ')})`, limit: ids.length});

@@ -95,6 +95,9 @@ record ConfigHandlers(ConfigDefaults defaults) {
                 .setConfigSource(sourceOf(entry))
                 .setConfigType(ConfigType.valueOf(entry.config().type().name()).id())
                 .setSynonyms(List.of());
+        if (!entry.config().hasEffect()) {
+            result.setDocumentation("Corduroy stores and reports this config, but it has no effect.");
+        }
         if (synonyms && entry.isOverride()) {
             List<DescribeConfigsSynonym> values = new ArrayList<>();
             values.add(synonym(entry, entry.value(), ConfigSource.TOPIC_CONFIG));

@@ -288,6 +288,10 @@ public final class AdminService implements AdminEndpoint {
             Consumer<String> record = deleted ->
                     audit(AuditLog.Outcome.ALLOWED, caller, request.verb().key(), deleted);
             new IdleDeletion(clients, request, record, completion).start(worker);
+        } else if (request.verb() == AdminVerb.DESTINATION_APPLY_RULES) {
+            Consumer<String> record = changed ->
+                    audit(AuditLog.Outcome.ALLOWED, caller, request.verb().key(), changed);
+            new RuleApplication(clients, request, record, completion).start(worker);
         } else if (request.verb() == AdminVerb.GROUP_LIST) {
             GroupQueries.run(
                     clients,

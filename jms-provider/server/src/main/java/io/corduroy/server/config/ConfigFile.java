@@ -2,6 +2,7 @@ package io.corduroy.server.config;
 
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.NearestName;
+import io.corduroy.protocol.SettingTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -189,6 +190,13 @@ final class ConfigFile {
         }
         DestinationPattern found = pattern.orElseThrow(
                 () -> new ConfigException(at(node) + ": a rule needs \"match\": " + DestinationPattern.ALLOWED));
+        for (DestinationSetting setting : DestinationSetting.values()) {
+            if (!found.canUse(setting)
+                    && overrides.keySet().stream().anyMatch(each -> each.name().equals(setting.key()))) {
+                warnings.add(at(node) + ": " + setting.key() + " has no effect in the rule for \"" + found
+                        + "\"; it applies to " + SettingTable.typesOf(setting));
+            }
+        }
         rules.add(new DestinationRule(found, overrides));
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.server.config;
 
+import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.server.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,10 @@ final class ConfigPrinter {
             Settings.LOG_MAX_PENDING,
             Settings.BACKLOG_MEMORY,
             Settings.LISTEN_MAX_CONNECTIONS);
+
+    /** Also a comment unless it is set: an explicit none holds for streams too. */
+    private static final String DEFAULT_RETENTION =
+            Settings.DESTINATION_DEFAULTS + "." + DestinationSetting.RETENTION_TIME.key();
 
     private final NodeConfig config;
     private final boolean masked;
@@ -74,7 +79,9 @@ final class ConfigPrinter {
             line(depth, setting.name() + Secrets.KEY_SUFFIX + ": " + scalar(file.get()));
         } else {
             String text = textOf(setting);
-            String prefix = FITTED_TO_HEAP.contains(setting) && !config.isSet(setting) ? "# " : "";
+            boolean differsIfSet =
+                    FITTED_TO_HEAP.contains(setting) || setting.key().equals(DEFAULT_RETENTION);
+            String prefix = differsIfSet && !config.isSet(setting) ? "# " : "";
             line(depth, prefix + setting.name() + ": " + scalar(masked ? Secrets.mask(setting, text) : text));
         }
     }

@@ -1,11 +1,15 @@
 package io.corduroy.server.config;
 
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.DestinationType;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.SettingTable;
 import io.corduroy.protocol.routing.NamePattern;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Which destinations a rule is for: {@code queue:NAME}, {@code topic:NAME} or {@code NAME} for both, where {@code *} stands for
@@ -49,6 +53,15 @@ public final class DestinationPattern {
     /** Whether it contains a wildcard of Artemis or ActiveMQ Classic, which is an ordinary character here. */
     boolean hasForeignWildcard() {
         return !text.startsWith(WORDS) && (text.contains("#") || text.contains(">"));
+    }
+
+    /** Whether the setting has an effect on some kind of destination that the pattern can match. */
+    boolean canUse(DestinationSetting setting) {
+        return Stream.of(DestinationType.values())
+                .filter(type -> queues.map(queue ->
+                                queue == (type == DestinationType.QUEUE || type == DestinationType.TEMPORARY_QUEUE))
+                        .orElse(true))
+                .anyMatch(type -> SettingTable.effectOf(setting, type) == SettingTable.Effect.APPLIES);
     }
 
     boolean matches(DestinationName destination) {

@@ -94,9 +94,10 @@ public final class NodeConfig {
     public DestinationSettings settingsOf(DestinationName destination) {
         Map<String, String> texts = new LinkedHashMap<>();
         List<String> targets = new ArrayList<>();
+        List<DestinationRule> matching =
+                rules.stream().filter(rule -> rule.matches(destination)).toList();
         for (Setting<String> setting : Settings.OF_DESTINATIONS) {
-            String text = rules.stream()
-                    .filter(rule -> rule.matches(destination))
+            String text = matching.stream()
                     .flatMap(rule -> rule.get(setting).stream())
                     .findFirst()
                     .orElseGet(() -> get(setting));
@@ -115,17 +116,34 @@ public final class NodeConfig {
     }
 
     /**
-     * Whether a rule gives a destination a retention time, which may be none. Otherwise a stream without one gets seven days:
-     * {@code destinations.defaults} says none unless it is changed.
+     * Whether a rule or {@code destinations.defaults} gives a destination a retention time, which may be none. Otherwise a stream gets
+     * seven days.
      *
      * @param destination its name
      */
     public boolean hasRetentionRule(DestinationName destination) {
-        return Settings.OF_DESTINATIONS.stream()
-                .filter(setting -> setting.name().equals(DestinationSetting.RETENTION_TIME.key()))
-                .anyMatch(setting -> rules.stream()
-                        .anyMatch(rule ->
-                                rule.matches(destination) && rule.get(setting).isPresent()));
+        return sourcesOf(destination).containsKey(DestinationSetting.RETENTION_TIME.key());
+    }
+
+    /**
+     * Where the configuration sets a destination's settings.
+     *
+     * @param destination its name
+     * @return by key, "defaults", or "rule" and its pattern; no entry for a setting that it leaves out
+     */
+    public Map<String, String> sourcesOf(DestinationName destination) {
+        List<DestinationRule> matching =
+                rules.stream().filter(rule -> rule.matches(destination)).toList();
+        Map<String, String> sources = new LinkedHashMap<>();
+        for (Setting<String> setting : Settings.OF_DESTINATIONS) {
+            matching.stream()
+                    .filter(rule -> rule.get(setting).isPresent())
+                    .findFirst()
+                    .map(rule -> "rule " + rule.pattern())
+                    .or(() -> Optional.of("defaults").filter(any -> isSet(setting)))
+                    .ifPresent(source -> sources.put(setting.name(), source));
+        }
+        return sources;
     }
 
     /**

@@ -22,6 +22,7 @@ import java.util.List;
  * @param compacted messages
  * @param uncompacted offsets of a compacted stream that no pass has covered yet
  * @param dispatch its consumers and in-flight messages
+ * @param extras all later metrics
  */
 public record DestinationSnapshot(
         String kind,
@@ -40,7 +41,57 @@ public record DestinationSnapshot(
         long dropped,
         long compacted,
         long uncompacted,
-        DispatchSnapshot dispatch) {
+        DispatchSnapshot dispatch,
+        Extras extras) {
+
+    /**
+     * The metrics from release 0.7.0 on.
+     *
+     * @param bytes size of the messages that are not yet acknowledged; 0 without max-bytes
+     */
+    public record Extras(long bytes) {
+        static final Extras NONE = new Extras(0);
+    }
+
+    /** A destination whose bytes are not counted. */
+    public DestinationSnapshot(
+            String kind,
+            String name,
+            long messages,
+            long subscriptions,
+            long oldestMessageAgeMs,
+            long retained,
+            long retainedBytes,
+            Rates rates,
+            long sent,
+            long acknowledged,
+            long redelivered,
+            long expired,
+            long deadLettered,
+            long dropped,
+            long compacted,
+            long uncompacted,
+            DispatchSnapshot dispatch) {
+        this(
+                kind,
+                name,
+                messages,
+                subscriptions,
+                oldestMessageAgeMs,
+                retained,
+                retainedBytes,
+                rates,
+                sent,
+                acknowledged,
+                redelivered,
+                expired,
+                deadLettered,
+                dropped,
+                compacted,
+                uncompacted,
+                dispatch,
+                Extras.NONE);
+    }
 
     /** A destination that has dropped and compacted nothing. */
     public DestinationSnapshot(
@@ -132,7 +183,8 @@ public record DestinationSnapshot(
                     sum.dropped + each.dropped,
                     sum.compacted + each.compacted,
                     sum.uncompacted + each.uncompacted,
-                    sum.dispatch.plus(each.dispatch));
+                    sum.dispatch.plus(each.dispatch),
+                    new Extras(sum.extras.bytes + each.extras.bytes));
         }
         return sum;
     }
@@ -157,7 +209,8 @@ public record DestinationSnapshot(
                 sum.dropped,
                 sum.compacted,
                 sum.uncompacted,
-                dispatch.plusShare(other.dispatch));
+                dispatch.plusShare(other.dispatch),
+                sum.extras);
     }
 
     /** The same with the age of its oldest message. */
@@ -179,7 +232,8 @@ public record DestinationSnapshot(
                 dropped,
                 compacted,
                 uncompacted,
-                dispatch);
+                dispatch,
+                extras);
     }
 
     /** The same with other counters. */
@@ -201,6 +255,7 @@ public record DestinationSnapshot(
                 counts.dropped(),
                 counts.compacted(),
                 uncompacted,
-                dispatch);
+                dispatch,
+                extras);
     }
 }

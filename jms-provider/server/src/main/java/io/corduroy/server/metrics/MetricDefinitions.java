@@ -168,6 +168,10 @@ final class MetricDefinitions {
                     "oldest.message.age.ms",
                     "Age of the oldest queued message; 0 for an empty destination and for the sum named others.",
                     DestinationSnapshot::oldestMessageAgeMs),
+            gauge(
+                    "backlog.bytes",
+                    "Bytes of the queued messages; 0 for a destination without max-bytes.",
+                    destination -> destination.extras().bytes()),
             gauge("retained.messages", "Consumed messages that are kept for replay.", DestinationSnapshot::retained),
             gauge("retained.bytes", "Bytes of retained messages.", DestinationSnapshot::retainedBytes),
             gauge(

@@ -167,7 +167,8 @@ final class DestinationRanking {
                 traffic.dropped(),
                 traffic.compacted(),
                 destination.uncompactedCount(),
-                dispatch);
+                dispatch,
+                new DestinationSnapshot.Extras(destination.settings().maxBytes() > 0 ? destination.waitingBytes() : 0));
     }
 
     private static DispatchSnapshot dispatchOf(Subscription subscription) {

@@ -212,6 +212,7 @@ final class VerbInputs implements Catalogue {
                                 NODE_STAT,
                                 AdminVerb.QUEUE_DELETE_IDLE,
                                 AdminVerb.TOPIC_DELETE_IDLE,
+                                AdminVerb.DESTINATION_APPLY_RULES,
                                 NODE_BACKUP)
                         .spoilingServer(),
                 input(
@@ -628,6 +629,8 @@ final class VerbInputs implements Catalogue {
                         AdminCalls.path(QUEUE_LIST) + "?details=true&sort=-name&count=" + Target.size(50, 1_000),
                         "{}"));
         assertThat(calls.flood(CALLERS, TOPIC_LAYOUT)).isPositive();
+        assertThat(calls.flood(CALLERS, AdminVerb.DESTINATION_APPLY_RULES, "pattern", WIDE + "*"))
+                .isPositive();
         assertThat(calls.flood(CALLERS, NODE_STAT)).isPositive();
         AdminCalls.inParallel(CALLERS, CALLERS, i -> calls.get("/metrics"));
         calls.flood(CALLERS, NODE_BACKUP, "label", "b".repeat(100));

@@ -22,7 +22,7 @@ import io.corduroy.broker.lane.LaneImage;
  *                 sends { position recordIndex destination lane expiration recordBytes }
  *                 acknowledgments { subscription ranges { lane first length } }
  * 11 END          -
- * 12 SETTINGS     destination settings (if they are not the defaults)
+ * 12 SETTINGS     destination settings (if they are not the defaults; from version 7 also their origins, as in SettingOrigins)
  * 13 DELAYED_SEND transaction, send index, due:z
  * 14 SCHEDULED    due:z position recordIndex recordBytes destination lane expiration:z subscriptionsBelow
  *                 sender (0, or 1 instance:8 8 clientId:s); in the order in which they will be delivered
@@ -74,7 +74,7 @@ import io.corduroy.broker.lane.LaneImage;
  * <pre>
  * 50 SCHEDULE_RUN   a run of delayed messages, and the locations of its pages; with the next two instead of SCHEDULED
  * 51 SCHEDULE_PAGE  length, a page of delayed messages that are in no run
- * 52 DELAYED_COUNT  destination, how many delayed messages it has
+ * 52 DELAYED_COUNT  destination, how many delayed messages it has, and from version 7 their bytes
  * 53 MORE_SENDS     transaction sends { as in TRANSACTION }
  * 54 MORE_ACKNOWLEDGMENTS transaction acknowledgments { as in TRANSACTION }
  * 55 MORE_COUNTS    subscription counts { key count }

@@ -11,8 +11,6 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ShareLayout;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +19,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /** One administrative request, carried out as requests to the partitions and shares concerned. */
 public final class AdminOperation {
@@ -276,12 +275,9 @@ public final class AdminOperation {
                 .askEach(shares, request.verb(), request.arguments(), steps::finish);
     }
 
-    /** Returns the row of the share that has the most messages. */
+    /** Returns the row of the home, with the highest number of messages and of bytes that any share has. */
     public void statFullestShare(DestinationName name) {
-        steps.stat(
-                name,
-                found -> steps.finish(List.of(Collections.max(
-                        found.rows(), Comparator.comparingLong(row -> ShareRows.number(row, AdminColumn.MESSAGES))))));
+        steps.stat(name, found -> steps.finish(List.of(ShareRows.fullest(found.rows()))));
     }
 
     /** As {@link #confirmHome}, for a share on a partition. An added partition first gets a topic's wildcard subscribers. */
@@ -366,15 +362,19 @@ public final class AdminOperation {
         List<Share> sources = from.shares().stream()
                 .filter(each -> reaches.test(each.partition()))
                 .toList();
+        // The steps of an atomic operation run side by side, and each would take the same room.
+        Runnable move = to.isLimited()
+                ? () -> removeInTurn(steps.removing(request), request, sources, List.of())
+                : () -> remove(request, from.name(), sources);
         if (to.others().isEmpty()) {
-            remove(request, from.name(), sources);
+            move.run();
         } else {
-            steps.openShares(to.name(), () -> remove(request, from.name(), sources));
+            steps.openShares(to.name(), move);
         }
     }
 
     private void remove(AdminRequest request, DestinationName queue, List<Share> shares) {
-        Runnable unrecorded = () -> removeInTurn(steps.removing(request), request, shares, 0);
+        Runnable unrecorded = () -> removeInTurn(steps.removing(request), request, shares, List.of());
         // A recorded step cannot fix a limited number of delayed messages, because they have no sequences.
         if (shares.size() < 2
                 || request.verb() == AdminVerb.MESSAGE_DELIVER
@@ -388,10 +388,13 @@ public final class AdminOperation {
     }
 
     /** Takes messages from one share after the other, up to the limit. */
-    private static void removeInTurn(Steps steps, AdminRequest request, List<Share> shares, long affected) {
-        long left = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE) - affected;
+    private static void removeInTurn(
+            Steps steps, AdminRequest request, List<Share> shares, List<Map<String, String>> earlier) {
+        long left = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE)
+                - ShareRows.sum(earlier, AdminColumn.AFFECTED)
+                - ShareRows.sum(earlier, AdminColumn.SKIPPED);
         if (shares.isEmpty() || left <= 0) {
-            steps.finish(List.of(Map.of(AdminColumn.AFFECTED.key(), String.valueOf(affected))));
+            steps.finish(List.of(ShareRows.affected(request.verb(), earlier)));
             return;
         }
         Map<String, String> arguments = new LinkedHashMap<>(request.arguments());
@@ -404,6 +407,6 @@ public final class AdminOperation {
                         steps,
                         request,
                         shares.subList(1, shares.size()),
-                        affected + ShareRows.sum(rows, AdminColumn.AFFECTED)));
+                        Stream.concat(earlier.stream(), rows.stream()).toList()));
     }
 }

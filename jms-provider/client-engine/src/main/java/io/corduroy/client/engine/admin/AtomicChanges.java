@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Turns a request into the steps of an {@link Attempt}. A change that needs only one record is sent directly. */
 record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer timer) {
@@ -122,6 +123,9 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
         Map<String, String> changes = direct(attempt.steps()).otherSettings();
         Map<String, String> ofOthers =
                 new LinkedHashMap<>(destination.isStream() ? destination.missedSettings() : Map.of());
+        request.text(AdminArgument.UNSET)
+                .ifPresent(keys ->
+                        Stream.of(keys.split(",", -1)).map(String::strip).forEach(ofOthers::remove));
         ofOthers.putAll(changes);
         return List.of(onEach(List.of(destination.home()), changes), onEach(destination.others(), ofOthers));
     }
@@ -181,8 +185,7 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
     /** Purges or moves share by share. With a limit, each share reports how many messages it will take. */
     void remove(List<Share> shares, long left) {
         if (shares.isEmpty() || left <= 0) {
-            attempt.decideCounted(rows -> List.of(
-                    Map.of(AdminColumn.AFFECTED.key(), String.valueOf(ShareRows.sum(rows, AdminColumn.AFFECTED)))));
+            attempt.decideCounted(rows -> List.of(ShareRows.affected(request.verb(), rows)));
             return;
         }
         Map<String, String> arguments = new LinkedHashMap<>(request.arguments());

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A queue or topic as its partitions describe it.
@@ -43,6 +44,13 @@ record DestinationInfo(DestinationName name, int homePartition, ShareLayout layo
         Map<String, String> settings = new LinkedHashMap<>(rows.get(0));
         settings.keySet().retainAll(DestinationSetting.keys());
         return settings;
+    }
+
+    /** Whether it has {@code max-messages} or {@code max-bytes}. */
+    boolean isLimited() {
+        return Stream.of(DestinationSetting.MAX_MESSAGES, DestinationSetting.MAX_BYTES)
+                .anyMatch(limit ->
+                        !rows.get(0).getOrDefault(limit.key(), "unlimited").equals("unlimited"));
     }
 
     boolean isStream() {

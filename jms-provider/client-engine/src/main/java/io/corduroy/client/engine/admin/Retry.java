@@ -5,6 +5,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -78,7 +79,16 @@ final class Retry {
         long wanted = Math.min(count, left);
         AdminOperation step = steps.apply(Completion.of(
                 rows -> {
-                    report(queue, dryRun ? wanted : ShareRows.sum(rows, AdminColumn.AFFECTED), 0, "");
+                    if (dryRun) {
+                        report(queue, wanted, 0, roomIn(rows.get(0), wanted));
+                    } else {
+                        Map<String, String> moved = ShareRows.affected(request.verb(), rows);
+                        report(
+                                queue,
+                                ShareRows.number(moved, AdminColumn.AFFECTED),
+                                ShareRows.number(moved, AdminColumn.SKIPPED),
+                                moved.getOrDefault(AdminColumn.DETAIL.key(), ""));
+                    }
                     then.run();
                 },
                 failure -> {
@@ -98,6 +108,16 @@ final class Retry {
                     with(Map.of(AdminArgument.ONLY_TO.key(), queue, AdminArgument.LIMIT.key(), String.valueOf(wanted)));
             step.moveBetween(toQueue, request.required(AdminArgument.NAME), queue);
         }
+    }
+
+    /** For a dry run, which reads no lengths and reserves no room. */
+    private static String roomIn(Map<String, String> target, long wanted) {
+        String most = target.getOrDefault(DestinationSetting.MAX_MESSAGES.key(), "unlimited");
+        boolean mayStop = !target.getOrDefault(DestinationSetting.MAX_BYTES.key(), "unlimited")
+                        .equals("unlimited")
+                || (!most.equals("unlimited")
+                        && ShareRows.number(target, AdminColumn.MESSAGES) + wanted > Long.parseLong(most));
+        return mayStop ? "the retry stops when the queue reaches its max-messages or max-bytes" : "";
     }
 
     private AdminRequest with(Map<String, String> changes) {

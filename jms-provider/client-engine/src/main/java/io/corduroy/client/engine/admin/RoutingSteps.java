@@ -59,12 +59,18 @@ final class RoutingSteps {
         Binding binding = new Binding(request.required(AdminArgument.TOPIC), request.required(AdminArgument.QUEUE));
         Map<String, String> arguments = binding.arguments();
         request.text(AdminArgument.SELECTOR).ifPresent(text -> arguments.put(AdminArgument.SELECTOR.key(), text));
+        if (request.flag(AdminArgument.REPLACE)) {
+            arguments.put(AdminArgument.REPLACE.key(), "true");
+        }
         AdminOperation change = operation.apply(Completion.of(steps::finish, failure -> {
             switch (failure.code()) {
                 case SUBSCRIPTION_UNKNOWN ->
                     steps.refuse(failure.code(), binding.target(), "is not bound to " + request.destination());
                 case SUBSCRIPTION_CONFLICT ->
-                    steps.refuse(failure.code(), binding.target(), "is already bound to " + request.destination());
+                    steps.refuse(
+                            failure.code(),
+                            binding.target(),
+                            "is already bound to " + request.destination() + "; add --replace to change the selector");
                 default -> steps.completion().onFailed(failure);
             }
         }));

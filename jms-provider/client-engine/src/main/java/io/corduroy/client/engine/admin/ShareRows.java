@@ -1,6 +1,7 @@
 package io.corduroy.client.engine.admin;
 
 import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminVerb;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -50,6 +51,37 @@ final class ShareRows {
         return rows.stream().mapToLong(row -> number(row, column)).sum();
     }
 
+    /** The result of a purge or move, from the rows of its shares. */
+    static Map<String, String> affected(AdminVerb verb, List<Map<String, String>> rows) {
+        Map<String, String> row = new LinkedHashMap<>();
+        row.put(AdminColumn.AFFECTED.key(), String.valueOf(sum(rows, AdminColumn.AFFECTED)));
+        row.put(AdminColumn.SKIPPED.key(), String.valueOf(sum(rows, AdminColumn.SKIPPED)));
+        row.put(
+                AdminColumn.DETAIL.key(),
+                rows.stream()
+                        .map(each -> each.getOrDefault(AdminColumn.DETAIL.key(), ""))
+                        .filter(detail -> !detail.isEmpty())
+                        .findFirst()
+                        .orElse(""));
+        row.keySet().retainAll(verb.columns());
+        return row;
+    }
+
+    /** The first row with the highest messages and bytes of all. The bytes are empty if any share lacks them. */
+    static Map<String, String> fullest(List<Map<String, String>> shares) {
+        Map<String, String> row = new LinkedHashMap<>(shares.get(0));
+        for (AdminColumn column : List.of(AdminColumn.MESSAGES, AdminColumn.BYTES)) {
+            boolean known = shares.stream()
+                    .noneMatch(each -> each.getOrDefault(column.key(), "").isEmpty());
+            long most = shares.stream()
+                    .mapToLong(each -> number(each, column))
+                    .max()
+                    .orElse(0);
+            row.put(column.key(), known ? String.valueOf(most) : "");
+        }
+        return row;
+    }
+
     static double rate(Map<String, String> row, AdminColumn column) {
         String text = row.getOrDefault(column.key(), "");
         return text.isEmpty() ? 0 : Double.parseDouble(text);
@@ -89,6 +121,8 @@ final class ShareRows {
                         key,
                         Collections.min(shares, Comparator.comparingLong(row -> number(row, AdminColumn.IDLE_MS)))
                                 .getOrDefault(key, ""));
+            } else if (column == AdminColumn.BYTES && texts.size() < shares.size()) { // a partial sum would mislead
+                whole.put(key, "");
             } else if (!texts.isEmpty() && column == AdminColumn.DETAIL) {
                 whole.put(key, Collections.max(texts));
             } else if (RATES.contains(column)) {

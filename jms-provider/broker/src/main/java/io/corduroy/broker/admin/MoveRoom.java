@@ -1,0 +1,157 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.destination.Arrival;
+import io.corduroy.broker.destination.Backlog;
+import io.corduroy.broker.destination.Overflow;
+import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Load;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.DestinationName;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The room that an operator's move finds at its target. The move stops at the first message that does not fit, whatever the
+ * overflow policy is, so that it never pushes messages out.
+ *
+ * <p>A target on this partition is looked at for each message. Any other is asked before each slice, once the previous slice
+ * has arrived.
+ */
+final class MoveRoom {
+    private static final int MAX_REPORTS_WITHOUT_BYTES = 2_000;
+
+    private final PartitionContext context;
+    private final DestinationParts parts;
+    private final IncrementalTasks chores;
+    private final DestinationName target;
+
+    /** The target or its outbox. */
+    private final DestinationName local;
+
+    /** Null if the target has to be looked at again. */
+    private @Nullable Backlog backlog;
+
+    /** Admitted since the last slice was appended. */
+    private Load slice = Load.NONE;
+
+    private boolean hasMoved;
+    private int reportsWithoutBytes;
+    private String whyStopped = "";
+    private long skipped;
+
+    MoveRoom(
+            PartitionContext context,
+            DestinationParts parts,
+            IncrementalTasks chores,
+            DestinationName target,
+            DestinationName local) {
+        this.context = context;
+        this.parts = parts;
+        this.chores = chores;
+        this.target = target;
+        this.local = local;
+    }
+
+    /** Whether the room is not known now. If so, the task is added again later. */
+    boolean defers(IncrementalTasks.SteppedTask task) {
+        if (!whyStopped.isEmpty()) {
+            return false;
+        }
+        if (local.isOutbox()) {
+            if (backlog == null) {
+                ask(task);
+                return true;
+            }
+            return false;
+        }
+        Destination queue = context.state().destination(local);
+        backlog = queue == null ? null : parts.quotas().backlogOf(queue);
+        if (queue != null && queue.hasUncountedBytes()) {
+            chores.addAtNextTurn(task);
+            return true;
+        }
+        return false;
+    }
+
+    private void ask(IncrementalTasks.SteppedTask task) {
+        Runnable read = () -> {
+            Destination outbox = context.state().destination(local);
+            Load forwarding = outbox == null ? Load.NONE : outbox.backlog();
+            context.shell().forwarder().orElseThrow().readFullestShare(target, row -> {
+                row.ifPresentOrElse(
+                        cells -> onReport(cells, forwarding),
+                        () -> whyStopped = target + " did not respond; try again");
+                chores.add(task);
+            });
+        };
+        if (!hasMoved) {
+            read.run();
+            return;
+        }
+        context.journal()
+                .whenApplied(() -> parts.outboxes().whenForwarded(local, stuck -> {
+                    if (stuck.isPresent()) {
+                        whyStopped = stuck.get();
+                        chores.add(task);
+                    } else {
+                        read.run();
+                    }
+                }));
+    }
+
+    /** A report lacks the bytes while the target is counting them, and always if its leader is of an older release. */
+    private void onReport(Map<String, String> row, Load forwarding) {
+        Backlog reported = Backlog.parse(target, row);
+        if (reported.settings().maxBytes() == 0
+                || !row.getOrDefault(AdminColumn.BYTES.key(), "").isEmpty()) {
+            backlog = reported.plus(forwarding);
+            reportsWithoutBytes = 0;
+        } else if (++reportsWithoutBytes == MAX_REPORTS_WITHOUT_BYTES) {
+            whyStopped =
+                    target + " has max-bytes and has not counted its bytes; try again when \"queue stat\" shows them";
+        }
+    }
+
+    /** Whether {@link #admits} needs the length of the message. */
+    boolean needsLength() {
+        return whyStopped.isEmpty() && backlog != null && backlog.settings().maxBytes() > 0;
+    }
+
+    /** Whether the next message may move. After the first that may not, all others are only counted. */
+    boolean admits(long bytes) {
+        Overflow full = backlog == null || !whyStopped.isEmpty()
+                ? null
+                : backlog.plus(slice).overflow(Arrival.MOVE, bytes);
+        whyStopped = full == null ? whyStopped : full.text();
+        if (whyStopped.isEmpty()) {
+            slice = slice.plus(1, bytes);
+            return true;
+        }
+        skipped++;
+        return false;
+    }
+
+    /** The admitted messages are appended. */
+    void onAppended() {
+        Destination queue = local.isOutbox() ? null : context.state().destination(local);
+        if (slice.count() > 0 && queue != null) {
+            parts.quotas().onAppended(queue, slice.count(), slice.bytes(), LogKind.DURABLE);
+        } else if (slice.count() > 0 && backlog != null && backlog.limits(Arrival.MOVE)) {
+            backlog = null;
+        }
+        hasMoved |= slice.count() > 0;
+        slice = Load.NONE;
+    }
+
+    /** The messages that matched and were left behind. */
+    long skipped() {
+        return skipped;
+    }
+
+    /** Why they were; empty if there are none. */
+    String detail() {
+        return skipped == 0 ? "" : AdminColumn.STOPPED + whyStopped;
+    }
+}

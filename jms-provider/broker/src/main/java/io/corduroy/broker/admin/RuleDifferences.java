@@ -1,0 +1,187 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.record.RecordFields;
+import io.corduroy.broker.settings.SettingReport;
+import io.corduroy.broker.settings.SettingWarnings;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.RuleRows;
+import io.corduroy.protocol.SettingTable;
+import io.corduroy.protocol.frame.Row;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells operators where the settings of this partition's destinations come from, and where they do not do what the configuration says. */
+public final class RuleDifferences {
+    private static final Logger LOG = LoggerFactory.getLogger(RuleDifferences.class);
+
+    private static final int DESTINATIONS_PER_STEP = 16;
+    private static final int MAX_NAMED = 5;
+
+    /** A comparison costs about as much as visiting this many subscriptions. */
+    private static final int PARTS = 64;
+
+    private static final String REMEDY = "\"corduroy destination apply-rules --dry-run\"";
+
+    private final PartitionContext context;
+    private final Placement placement;
+    private final SettingWarnings warnings;
+
+    public RuleDifferences(PartitionContext context, Placement placement, SettingWarnings warnings) {
+        this.context = context;
+        this.placement = placement;
+        this.warnings = warnings;
+    }
+
+    private SettingReport reportOf(Destination destination) {
+        return new SettingReport(
+                context.journal().settings, destination.name(), destination.settings(), destination.origins());
+    }
+
+    /** Only a destination's home knows the origins of its settings. Temporary ones keep what they were created with. */
+    private boolean followsRules(Destination destination) {
+        return placement.isHome(destination.name())
+                && !destination.name().kind().isTemporary()
+                && !destination.name().isOutbox();
+    }
+
+    /** Adds the sources and warnings to the statistics of a destination. */
+    void describe(Destination destination, Row row) {
+        if (!placement.isHome(destination.name()) || destination.name().isOutbox()) {
+            return;
+        }
+        SettingReport report = reportOf(destination);
+        List<String> all = warnings.of(destination.name(), destination.settings());
+        if (followsRules(destination)) {
+            unintended(report)
+                    .forEach(each -> all.add(each.setting().key() + "=" + each.stored()
+                            + " differs from the configured " + each.configured() + "; see " + REMEDY));
+        }
+        row.set(AdminColumn.SOURCES.key(), report.sources());
+        row.set(AdminColumn.WARNINGS.key(), String.join(". ", all));
+    }
+
+    private static List<SettingReport.Difference> unintended(SettingReport report) {
+        return report.differences().stream()
+                .filter(each -> each.source() != SettingReport.Source.COMMAND)
+                .toList();
+    }
+
+    /** Logs the warnings that a command's record causes, once it is applied. */
+    void warnOfEffects(DestinationName name) {
+        Destination before = context.state().destination(name);
+        List<String> known = before == null ? List.of() : warnings.of(name, before.settings());
+        context.journal().onceApplied(() -> {
+            Destination after = placement.isHome(name) ? context.state().destination(name) : null;
+            List<String> added = after == null ? new ArrayList<>() : warnings.of(name, after.settings());
+            added.removeAll(known);
+            if (!added.isEmpty()) {
+                LOG.warn("settings do less than they say: destination={} warnings={}", name, String.join(". ", added));
+            }
+        });
+    }
+
+    /** Compares all destinations with the configuration, in steps, and logs one warning if some differ. A new leader calls it. */
+    public void warnOfDifferences(IncrementalTasks tasks) {
+        long[] ids = context.state().destinations().sortedKeys();
+        if (ids.length > 0) {
+            tasks.addAtNextTurn(new Survey(ids));
+        }
+    }
+
+    private final class Survey implements IncrementalTasks.SteppedTask {
+        private final long[] ids;
+        private final List<String> named = new ArrayList<>();
+        private int next;
+        private int differing;
+
+        Survey(long[] ids) {
+            this.ids = ids;
+        }
+
+        @Override
+        public boolean step() {
+            for (int end = Math.min(ids.length, next + DESTINATIONS_PER_STEP); next < end; next++) {
+                Destination destination = context.state().destination(ids[next]);
+                List<SettingReport.Difference> found =
+                        destination == null || !followsRules(destination) || isPlain(destination)
+                                ? List.of()
+                                : unintended(reportOf(destination));
+                if (destination != null && !found.isEmpty() && differing++ < MAX_NAMED) {
+                    named.add(destination.name() + " "
+                            + found.stream().map(each -> each.setting().key()).toList());
+                }
+            }
+            if (next == ids.length && differing > 0) {
+                LOG.warn(
+                        "existing destinations keep settings that differ from the configuration; see {}: partition={} destinations={} first={}",
+                        REMEDY,
+                        context.partition(),
+                        differing,
+                        named);
+            }
+            return next < ids.length;
+        }
+
+        private boolean isPlain(Destination destination) {
+            return destination.settings().equals(DestinationSettings.DEFAULTS)
+                    && context.journal().configured(destination.name()).equals(DestinationSettings.DEFAULTS);
+        }
+    }
+
+    /** A row for each destination that differs, in the form of {@link RuleRows}. */
+    Listing.Source<Destination> list() {
+        return new Listing.Source<>() {
+            @Override
+            public void forEach(Consumer<Destination> action) {
+                context.state().destinations().forEach(action::accept);
+            }
+
+            @Override
+            public String name(Destination item) {
+                return item.name().name();
+            }
+
+            @Override
+            public int parts(Destination item) {
+                return PARTS;
+            }
+
+            @Override
+            public Optional<Map<String, String>> row(Destination item) {
+                if (item.isDeleted() || !followsRules(item)) {
+                    return Optional.empty();
+                }
+                SettingReport report = reportOf(item);
+                List<RuleRows.Difference> differences = report.differences().stream()
+                        .map(each -> new RuleRows.Difference(
+                                each.setting(),
+                                each.stored(),
+                                each.configured(),
+                                each.source().text(),
+                                SettingTable.couldDelete(
+                                        each.setting(), item.settings(), afterApplying(item, report, each))))
+                        .toList();
+                return differences.isEmpty() ? Optional.empty() : Optional.of(RuleRows.pack(item.name(), differences));
+            }
+        };
+    }
+
+    /** The settings if one difference is applied, together with all that no command has made. */
+    private static DestinationSettings afterApplying(
+            Destination destination, SettingReport report, SettingReport.Difference one) {
+        Map<String, String> changes = new HashMap<>(Map.of(one.setting().key(), one.configured()));
+        unintended(report).forEach(each -> changes.put(each.setting().key(), each.configured()));
+        return RecordFields.settings(destination.settings(), changes);
+    }
+}

@@ -1,0 +1,53 @@
+package io.corduroy.broker.destination;
+
+import io.corduroy.protocol.OverflowPolicy;
+
+/**
+ * The ways in which a message asks for room, and what each does at a limit.
+ *
+ * <p>Some messages enter a backlog without asking. Those of a commit, of a binding and those that become due have asked when
+ * they were sent. Dead letters, expired messages and rewound ones may exceed a limit, because refusing them would lose them.
+ */
+public enum Arrival {
+    /** A send, also one of a transaction or an import, from a client that can wait for room. */
+    SEND,
+
+    /** A send that needs its response now: from a Kafka producer, the server's own client, or a client of an early release. */
+    IMMEDIATE_SEND,
+
+    /** A message from the other entry of a gathered topic. It waits in its outbox, whose backlog stops the publishers. */
+    RELAY,
+
+    /** A dead letter, or a message of a binding or a move, from another log partition. It was admitted there. */
+    FORWARD,
+
+    /** An operator's move or retry. */
+    MOVE;
+
+    /** What happens to a message for which there is no room. */
+    enum AtLimit {
+        REFUSED,
+        WAITS,
+        DROPS_OLDEST,
+        EXCEEDS
+    }
+
+    AtLimit atLimit(OverflowPolicy policy) {
+        return switch (this) {
+            case SEND, IMMEDIATE_SEND, RELAY ->
+                switch (policy) {
+                    case REJECT -> AtLimit.REFUSED;
+                    case BLOCK -> AtLimit.WAITS;
+                    case DROP_OLDEST -> AtLimit.DROPS_OLDEST;
+                };
+            case FORWARD -> policy == OverflowPolicy.DROP_OLDEST ? AtLimit.DROPS_OLDEST : AtLimit.EXCEEDS;
+            case MOVE -> AtLimit.REFUSED;
+        };
+    }
+
+    /** Whether a limit with this policy keeps the message out. */
+    boolean isStoppedBy(OverflowPolicy policy) {
+        AtLimit outcome = atLimit(policy);
+        return outcome == AtLimit.REFUSED || outcome == AtLimit.WAITS;
+    }
+}
