@@ -72,7 +72,7 @@ public final class Simulation implements Run {
         newDestinations = settings.broker().newDestinations();
         ledger.useSettings(newDestinations);
         node = new SimulatedNode(world, network, settings, ledger, mutant);
-        node.forwards |= mix == Mix.RULES;
+        node.forwards |= mix == Mix.RULES || mix == Mix.LIMITS;
         Scenario scenario = new Scenario(
                         chance,
                         partitions,
@@ -84,7 +84,9 @@ public final class Simulation implements Run {
                 .withLimitedQueue(newDestinations.apply(Scenario.LIMITED).overflow() == OverflowPolicy.BLOCK)
                 .in(mix);
         // Messages between partitions are lost to the end, so the last commit across them may be resent several times.
-        quietUs = scenario.roles().isEmpty() && mix != Mix.RULES ? QuietPhase.WITHOUT_APPLICATIONS_US : 20 * SECOND_US;
+        quietUs = scenario.roles().isEmpty() && mix != Mix.RULES && mix != Mix.LIMITS
+                ? QuietPhase.WITHOUT_APPLICATIONS_US
+                : 20 * SECOND_US;
         population = new Population(world, network, ledger, node, scenario);
         weather = new NodeFaults(world);
     }

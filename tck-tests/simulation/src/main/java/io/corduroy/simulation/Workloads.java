@@ -6,6 +6,7 @@ import io.corduroy.simulation.groups.ConsumerGroupWorkload;
 import io.corduroy.simulation.groups.GroupWorkload;
 import io.corduroy.simulation.kafka.KafkaWorkload;
 import io.corduroy.simulation.node.NodeSettings;
+import io.corduroy.simulation.routing.LimitsWorkload;
 import io.corduroy.simulation.routing.OlderTopicsWorkload;
 import io.corduroy.simulation.routing.RelayWorkload;
 import io.corduroy.simulation.routing.RoutingWorkload;
@@ -56,7 +57,7 @@ final class Workloads {
 
     /** Whether a workload has topics, which the wildcard subscribers of the main applications must not match. */
     static boolean hasTopics(Mix mix, long seed) {
-        return mix.has(Feature.ROUTING, seed) || mix == Mix.RULES || mix.has(Feature.KAFKA, seed);
+        return mix.has(Feature.ROUTING, seed) || mix == Mix.RULES || mix == Mix.LIMITS || mix.has(Feature.KAFKA, seed);
     }
 
     static void start(Mix mix, Stage stage, PolicyOrigin origin, Population population) {
@@ -68,6 +69,9 @@ final class Workloads {
         }
         if (mix == Mix.RULES) {
             population.add(new RulesWorkload(stage).start());
+        }
+        if (mix == Mix.LIMITS) {
+            population.add(new LimitsWorkload(stage).start());
         }
         if (mix.has(Feature.GROUPS, seed)) {
             population.add(new GroupWorkload(stage).start());

@@ -26,7 +26,7 @@ class LongRunTest {
     @Test
     @DisabledIfSystemProperty(
             named = "mix",
-            matches = "lasting|zones|gateway|overload",
+            matches = "lasting|zones|gateway|overload|limits",
             disabledReason = "these mixes fix their nodes")
     void clustersAFifthOfTheSeeds() {
         assertThat(LongStream.range(7, 107).mapToObj(Shape::mixed).filter(shape -> shape.nodes() > 1))

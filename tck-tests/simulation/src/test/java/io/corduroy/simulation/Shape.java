@@ -34,6 +34,9 @@ record Shape(int nodes, int partitions, Mix mix) {
         if (mix == Mix.GATEWAY || mix == Mix.OVERLOAD) {
             return new Shape(1, chance.pick(List.of(1, 2, 4, 4)), mix);
         }
+        if (mix == Mix.LIMITS) {
+            return new Shape(3, chance.pick(List.of(1, 1, 2, 3)), mix);
+        }
         if (mix == Mix.LASTING) {
             return new Shape(chance.oneIn(10) ? 5 : 3, chance.pick(List.of(1, 1, 2, 3)), mix);
         }

@@ -19,11 +19,14 @@ public enum Mix {
     /** Slow OpenWire, AMQP and STOMP workers on a gateway with tiny budgets. */
     OVERLOAD,
     /** Bindings, and destinations that are deleted after milliseconds; other applications as in {@link #KAFKA}. */
-    RULES;
+    RULES,
+
+    /** Queues with {@code max-bytes} and messages of mixed sizes, always on a cluster; other applications as in {@link #KAFKA}. */
+    LIMITS;
 
     /** Whether a workload takes the place of most JMS applications. */
     public boolean isOfOneWorkload() {
-        return this == KAFKA || this == RULES || this == CONSUMERS;
+        return this == KAFKA || this == RULES || this == LIMITS || this == CONSUMERS;
     }
 
     /** How much longer than usual faults go on. Compaction leaves records alone for five seconds. */
