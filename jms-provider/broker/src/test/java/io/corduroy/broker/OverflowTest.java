@@ -55,6 +55,22 @@ class OverflowTest {
     }
 
     @Test
+    void smallMessagesDoNotTakeTheRoomThatALargeOneWaitsFor() {
+        alter("queue", "max-bytes", "10000B", "overflow", "block");
+        client.send(producer, queue, "a".repeat(5_000));
+        client.ask(client.message(producer, queue, "b".repeat(8_000)), ServerFrame.SendRejected.class);
+        long large = awaitRoom(client, producer, 0);
+        TestClient other = TestClient.attached(partition);
+        ClientFrame.Send small = other.message(other.producer(1), other.open(TestClient.ORDERS), "c");
+
+        assertThat(other.ask(small, ServerFrame.SendRejected.class).code()).isEqualTo(ErrorCode.SEND_BLOCKED);
+        other.consume(1, queue, 1);
+        other.acknowledge(1, other.takeDeliveries());
+
+        assertThat(isDone(client, large)).isTrue();
+    }
+
+    @Test
     void skipsEverythingAfterABlockedSendUntilTheClientStartsOver() {
         alter("queue", "max-messages", "1", "overflow", "block");
         client.send(producer, queue, "first");

@@ -105,12 +105,6 @@ public final class Quotas {
 
     // Limits
 
-    /** The limit that keeps a send out, behind some messages of the same length; null if there is room. */
-    public @Nullable Overflow overflow(Destination destination, int bytes, int reserved, Predicate<Subscription> gets) {
-        return overflow(
-                destination, new Request(Arrival.SEND, bytes, new Load(reserved, (long) reserved * bytes), gets));
-    }
-
     /** The limit that keeps a message out; null if there is room. */
     public @Nullable Overflow overflow(Destination destination, Request request) {
         Overflow full = null;

@@ -1,11 +1,13 @@
 package io.corduroy.broker.send;
 
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.destination.Arrival;
 import io.corduroy.broker.destination.Overflow;
 import io.corduroy.broker.destination.Quotas;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.WarningRate;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.frame.ClientFrame.AwaitRoom;
 import java.util.ArrayList;
@@ -95,12 +97,28 @@ final class BlockedProducers {
         final Destination destination;
         final @Nullable Subscription selective;
         final Set<Block> waiting = new LinkedHashSet<>();
-        final Set<ProducerProgress> called = new HashSet<>();
+        long waitingBytes;
+
+        /** With the length of the message for which room is kept. */
+        final Map<ProducerProgress, Integer> called = new HashMap<>(); // for look-ups only
+
+        long calledBytes;
+
         long calledUntilMs;
 
         Line(Block first) {
             destination = first.destination;
             selective = first.selective;
+        }
+
+        boolean takeCall(ProducerProgress progress) {
+            Integer bytes = called.remove(progress);
+            calledBytes -= bytes == null ? 0 : bytes;
+            return bytes != null;
+        }
+
+        Load reserved() {
+            return new Load(called.size(), calledBytes);
         }
 
         boolean isOf(@Nullable Subscription subscription) {
@@ -116,11 +134,11 @@ final class BlockedProducers {
     /** The limit that keeps a producer from sending now, where those that wait come first; null if there is room. */
     @Nullable
     Overflow overflow(ProducerProgress progress, Destination destination, int bytes, Predicate<Subscription> gets) {
-        Overflow full = quotas.overflow(destination, bytes, 0, gets);
+        Overflow full = overflow(destination, bytes, Load.NONE, gets);
         if (!lines.isEmpty()) {
             boolean called = false;
             for (Line line : linesOf(destination)) {
-                called |= line.called.remove(progress);
+                called |= line.takeCall(progress);
             }
             full = full != null || called ? full : behindOthers(destination, bytes, gets);
         }
@@ -129,11 +147,15 @@ final class BlockedProducers {
         return full != null && full.blocks() && (once || journal.nowMs() >= progress.exceedsLimitsAtMs) ? null : full;
     }
 
+    private @Nullable Overflow overflow(Destination destination, int bytes, Load ahead, Predicate<Subscription> gets) {
+        return quotas.overflow(destination, new Quotas.Request(Arrival.SEND, bytes, ahead, gets));
+    }
+
     private @Nullable Overflow behindOthers(Destination destination, int bytes, Predicate<Subscription> gets) {
         for (Line line : linesOf(destination)) {
             if (line.selective == null || gets.test(line.selective)) {
-                Overflow full =
-                        quotas.overflow(destination, bytes, line.called.size() + line.waiting.size(), line::isOf);
+                Load ahead = line.reserved().plus(line.waiting.size(), line.waitingBytes);
+                Overflow full = overflow(destination, bytes, ahead, line::isOf);
                 if (full != null && full.blocks()) {
                     return full;
                 }
@@ -242,7 +264,9 @@ final class BlockedProducers {
         }
         block.requestId = requestId;
         block.line = lineFor(block);
-        block.line.waiting.add(block);
+        if (block.line.waiting.add(block)) {
+            block.line.waitingBytes += block.bytes;
+        }
         countWaiting(block.destination);
         return block;
     }
@@ -263,6 +287,7 @@ final class BlockedProducers {
         }
         block.progress.exceeded.remove(block);
         if (block.line != null && block.line.waiting.remove(block)) {
+            block.line.waitingBytes -= block.bytes;
             timed.remove(block);
             countWaiting(block.destination);
             block.link.done(block.requestId);
@@ -295,21 +320,23 @@ final class BlockedProducers {
     private void call(Destination destination, Line line) {
         if (journal.nowMs() >= line.calledUntilMs) {
             line.called.clear();
+            line.calledBytes = 0;
         }
         for (int left = CALLS_PER_LINE; left > 0 && !line.waiting.isEmpty(); left--) {
             Block first = line.waiting.iterator().next();
             if (first.link.isOpen() && !destination.isDeleted()) {
-                Overflow own = quotas.overflow(destination, first.bytes, 0, line::isOf);
+                Overflow own = overflow(destination, first.bytes, Load.NONE, line::isOf);
                 boolean mustFail = own != null && !own.blocks();
                 if (!mustFail
-                        && (own != null
-                                || quotas.overflow(destination, first.bytes, line.called.size(), line::isOf) != null)) {
+                        && (own != null || overflow(destination, first.bytes, line.reserved(), line::isOf) != null)) {
                     return;
                 }
                 if (line.called.isEmpty()) {
                     line.calledUntilMs = journal.nowMs() + RESERVATION_MS;
                 }
-                line.called.add(first.progress);
+                line.takeCall(first.progress);
+                line.called.put(first.progress, first.bytes);
+                line.calledBytes += first.bytes;
             }
             end(first);
         }
