@@ -54,7 +54,9 @@ final class ReleasedClusterTest {
         Workload before = new Workload("before", release);
         Workload mixed = new Workload("mixed", release);
         Workload after = new Workload("after", release);
+        LimitsWorkload limited = new LimitsWorkload("before", release);
         before.write(released, url);
+        limited.write(released, url);
         foreignBefore.write(listeners.get(0));
 
         restart(1, current);
@@ -75,23 +77,28 @@ final class ReleasedClusterTest {
         nodes.get(1).start();
         restart(1, current);
         restart(3, current);
+        limited.sendMore(current, url);
         raiseLevel(url);
+        limited.sendMore(released, url);
         after.write(released, url);
         nodes.get(0).kill();
 
         before.check(released, url);
         foreignBefore.check(listeners.get(2));
         after.check(current, url);
+        limited.sendMore(current, url);
+        limited.check(current, url);
     }
 
     private String startCluster(Release release, Path directory) throws IOException, InterruptedException {
         int port = LocalPorts.reserve(6);
         String peers = "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
+        String config = LimitsWorkload.configOption(release, directory);
         for (int id = 1; id <= 3; id++) {
             BrokerProcess node = release.build()
                     .server(
                             directory.resolve("node-" + id),
-                            listeners.get(id - 1).settings(release, "node.id=" + id, peers));
+                            listeners.get(id - 1).settings(release, "node.id=" + id, peers, config));
             nodes.add(node);
             node.start();
         }
