@@ -13,23 +13,16 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /** Connects one link: looks up the name away from the loop, then tries one address after the other. */
 final class TcpConnector {
 
     private static final Log LOG = Log.of(TcpConnector.class);
-
-    /** Name lookups block, for seconds if a name server is down, so they never run on a loop. */
-    private static final Executor RESOLVER = resolver();
 
     private final NettyLoop loop;
     private final TcpLink<?> link;
@@ -68,22 +61,15 @@ final class TcpConnector {
             tryNext("no address");
             return;
         }
-        RESOLVER.execute(() -> {
-            List<InetAddress> found = lookUp(address.getHostString());
-            try {
-                loop.execute(() -> onResolved(found, address));
-            } catch (RejectedExecutionException e) {
-                LOG.debug("the event loop stopped during a name lookup", e);
-            }
-        });
-    }
-
-    private static List<InetAddress> lookUp(String host) {
-        try {
-            return List.of(InetAddress.getAllByName(host));
-        } catch (UnknownHostException e) {
-            return List.of();
-        }
+        CompletableFuture<?> unused = NameLookups.SYSTEM
+                .addressesOf(address.getHostString())
+                .thenAccept(found -> {
+                    try {
+                        loop.execute(() -> onResolved(found, address));
+                    } catch (RejectedExecutionException e) {
+                        LOG.debug("the event loop stopped during a name lookup", e);
+                    }
+                });
     }
 
     private void onResolved(List<InetAddress> found, InetSocketAddress address) {
@@ -135,17 +121,5 @@ final class TcpConnector {
         return cause instanceof ConnectTimeoutException
                 ? "no response from " + TcpErrors.text(address) + " in time"
                 : TcpErrors.messageOf(cause);
-    }
-
-    private static Executor resolver() {
-        ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                2,
-                2,
-                1,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                task -> SharedThread.of(task, "corduroy-name-lookup"));
-        threads.allowCoreThreadTimeOut(true);
-        return threads;
     }
 }

@@ -5,11 +5,16 @@ import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loop;
+import io.corduroy.transport.NameLookups;
+import io.corduroy.transport.TcpErrors;
+import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -18,12 +23,13 @@ import java.util.function.Predicate;
  */
 final class ClientMultiplexer<F> extends Multiplexer<F> {
     private static final int JOIN_TIMEOUT_MS = 500;
+    private static final long LOOKUP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** The sockets that take further links. An entry is used on its own loop only. */
     private static final Map<Key, ClientMultiplexer<?>> JOINABLE = new ConcurrentHashMap<>();
 
     /** Links with equal keys may share a socket. */
-    record Key(Object group, Loop loop, String address) {}
+    record Key(Object group, Loop loop, InetSocketAddress address) {}
 
     private final Optional<Key> key;
     private final Predicate<F> announcesChannels;
@@ -36,6 +42,7 @@ final class ClientMultiplexer<F> extends Multiplexer<F> {
     private boolean kept;
     private boolean ready;
     private boolean retired;
+    private long lookedUpNs;
     private int lastChannel = Packet.FIRST_CHANNEL;
 
     /** @param key empty if the socket is not to be shared */
@@ -50,6 +57,7 @@ final class ClientMultiplexer<F> extends Multiplexer<F> {
     /** Begins with a socket that is connecting, and its first link. */
     void start(Link<Packet<F>> socket, ChannelLink<F> first) {
         setSocket(socket);
+        lookedUpNs = first.loop().nowNs();
         add(first, Packet.FIRST_CHANNEL);
         offer();
     }
@@ -84,7 +92,29 @@ final class ClientMultiplexer<F> extends Multiplexer<F> {
         link.bind(this, Packet.FIRST_CHANNEL);
         if (ready) {
             requestChannel(link);
+            key.ifPresent(this::retireIfMoved);
         }
+    }
+
+    /** A socket outlives the record of its name. Links that joined it for ever would never reach the name's new address. */
+    private void retireIfMoved(Key own) {
+        long nowNs = own.loop().nowNs();
+        if (!own.address().isUnresolved() || nowNs - lookedUpNs < LOOKUP_INTERVAL_NS) {
+            return;
+        }
+        lookedUpNs = nowNs;
+        String reached = socket().peer();
+        CompletableFuture<?> unused = NameLookups.SYSTEM // fails only if the loop has stopped
+                .addressesOf(own.address().getHostString())
+                .thenAccept(found -> {
+                    if (!found.isEmpty()
+                            && found.stream()
+                                    .map(ip -> TcpErrors.text(new InetSocketAddress(
+                                            ip, own.address().getPort())))
+                                    .noneMatch(reached::equals)) {
+                        own.loop().execute(this::retire);
+                    }
+                });
     }
 
     private void requestChannel(ChannelLink<F> link) {

@@ -106,7 +106,7 @@ public final class MultiplexedTransport<F> {
         String peer = TcpErrors.text(address);
         ChannelLink<F> link = new ChannelLink<>(
                 owner, codec, options, peer, made -> HandlerCalls.connecting(made, handler, made::end));
-        Optional<ClientMultiplexer.Key> key = group.map(present -> new ClientMultiplexer.Key(present, owner, peer));
+        Optional<ClientMultiplexer.Key> key = group.map(present -> new ClientMultiplexer.Key(present, owner, address));
         Runnable connectUnshared = () -> {
             ClientMultiplexer<F> carrier = new ClientMultiplexer<>(options, key, announcesChannels, keepsSocket);
             carrier.start(sockets.connect(owner, address, carrier), link);

@@ -43,6 +43,8 @@ final class Links {
     private static final int RETRY_MS = PartitionRoute.RETRY_MS;
     /** Interval for asking another node for the leaders, because the connected nodes may have stale metadata. */
     private static final int ASK_ANOTHER_MS = 2_000;
+    /** Interval between attempts at an address that leads to another node, as it does while a DNS record is outdated. */
+    private static final int WRONG_NODE_MS = 2_000;
     /** How long the first link waits for the check that the client identifier is free. */
     private static final int CLIENT_ID_CHECK_MS = 3_000;
     /** Minimum time to wait for a partition's first leader. */
@@ -62,8 +64,8 @@ final class Links {
     private final List<Integer> lost = new ArrayList<>();
     /** Nodes that a link was opened to since the last retry. */
     private final Set<Integer> tried = new HashSet<>();
-    /** Node number by address. */
-    private final Map<String, Integer> nodes = new HashMap<>();
+    /** The node that responded last, by address. */
+    private final Map<String, Reached> nodes = new HashMap<>();
 
     private MetadataImage image = new MetadataImage(-1, List.of());
     private SeenHistories histories = new SeenHistories(new HashMap<>());
@@ -79,6 +81,8 @@ final class Links {
     private long askAnotherAtMs;
     private long uplinkWakeAtMs = NEVER;
     private long ownWakeAtMs = NEVER;
+
+    private record Reached(int node, long atMs) {}
 
     /** A link and its node. */
     private static final class NodeLink {
@@ -290,7 +294,7 @@ final class Links {
         link.open = true;
         link.version = welcome.version();
         link.node = welcome.node();
-        nodes.put(link.address, link.node);
+        nodes.put(link.address, new Reached(link.node, latestMs));
         tried.remove(link.node);
         outbox.onWelcome(link.number, welcome);
         if (link == first) {
@@ -507,7 +511,8 @@ final class Links {
         for (int i = 0; i < config.addresses().size(); i++) {
             nextAddress = (nextAddress + 1) % config.addresses().size();
             String address = config.addresses().get(nextAddress);
-            int node = nodes.getOrDefault(address, UNKNOWN_NODE);
+            Reached last = nodes.get(address);
+            int node = last == null ? UNKNOWN_NODE : last.node();
             boolean linked = links.values().stream()
                     .anyMatch(link -> link.address.equals(address) || (node != UNKNOWN_NODE && link.node == node));
             if (!linked) {
@@ -567,9 +572,15 @@ final class Links {
     /** The link to a partition's leader, opened if necessary; null if the leader is unknown or was just tried. */
     private @Nullable NodeLink linkTo(PartitionInfo info) {
         NodeLink known = linkedLeader(info);
-        return known != null || info.leaderNode() < 0 || !tried.add(info.leaderNode())
+        return known != null || info.leaderNode() < 0 || ledElsewhere(info) || !tried.add(info.leaderNode())
                 ? known
                 : open(info.leaderAddress(), info.leaderNode());
+    }
+
+    /** Whether another node has just responded at the leader's address. Each further attempt would replace the link to that node. */
+    private boolean ledElsewhere(PartitionInfo info) {
+        Reached last = nodes.get(info.leaderAddress());
+        return last != null && last.node() != info.leaderNode() && latestMs - last.atMs() < WRONG_NODE_MS;
     }
 
     private @Nullable NodeLink linkedLeader(PartitionInfo info) {

@@ -115,6 +115,23 @@ class LinksTest {
         assertThat(links.isOrdinary(1, new Done(2, 9))).isTrue();
     }
 
+    /** The name of node 2 still has the address that node 1 has now. */
+    @Test
+    void keepsTheLinkToANodeThatRespondsAtAnotherLeadersAddress() {
+        connect("", 1, 2);
+        attach(2);
+        openSecond(1, 1, 2);
+        network.said.clear();
+
+        for (long nowMs = 50; nowMs < 2_000; nowMs += 50) {
+            links.onTimer(nowMs);
+        }
+        assertThat(network.said).isEmpty();
+
+        links.onTimer(2_000);
+        assertThat(network.said).anyMatch(event -> event.contains("host2:1"));
+    }
+
     /** One node of the old site has not heard of its fence. Both sites have a node 2. */
     @Test
     void startsOverWhenAnotherLinkReachesASiteThatHasTakenOver() {
