@@ -1,11 +1,13 @@
 package io.corduroy.membership;
 
+import io.corduroy.transport.NameLookups;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Objects;
@@ -21,8 +23,12 @@ final class ChannelFactory {
 
     private ChannelFactory() {}
 
-    /** @throws IOException if the stack is invalid, or a file or driver is missing */
-    static JChannel open(WatchConfig config, PeerSockets sockets) throws IOException {
+    /**
+     * Blocks while it resolves this node's names.
+     *
+     * @throws IOException if the stack is invalid, or a file or driver is missing
+     */
+    static JChannel open(WatchConfig config, PeerSockets sockets, NameLookups lookups) throws IOException {
         InetAddress bind = InetAddress.getByName(config.host());
         // JGroups rejects the wildcard address in a stack's text, but binds to it when it is set afterwards.
         String loopback = bind instanceof Inet6Address ? "::1" : "127.0.0.1";
@@ -40,14 +46,17 @@ final class ChannelFactory {
             }
             if (config.advertised().isPresent()) {
                 InetSocketAddress advertised = config.advertised().get();
+                InetAddress address = lookups.addressesOf(advertised.getHostString()).join().stream()
+                        .findFirst()
+                        .orElseThrow(() -> new UnknownHostException(advertised.getHostString() + " does not resolve"));
                 channel.getProtocolStack()
                         .getTransport()
-                        .setExternalAddr(InetAddress.getByName(advertised.getHostString()))
+                        .setExternalAddr(address)
                         .setExternalPort(advertised.getPort());
             }
             ResolvingPing ping = channel.getProtocolStack().findProtocol(ResolvingPing.class);
             if (ping != null) {
-                ping.lookFor(config.others());
+                ping.lookFor(config.others(), lookups);
             }
             warnOfOpenPorts(config, channel);
             return channel;

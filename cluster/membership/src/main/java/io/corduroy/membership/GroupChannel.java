@@ -1,9 +1,13 @@
 package io.corduroy.membership;
 
+import io.corduroy.transport.NameLookups;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jgroups.Address;
@@ -12,6 +16,7 @@ import org.jgroups.Receiver;
 import org.jgroups.View;
 import org.jgroups.ViewId;
 import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.stack.Protocol;
 import org.jgroups.util.ExtendedUUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,11 +37,16 @@ final class GroupChannel {
     private volatile @Nullable ViewId reported;
     private volatile boolean givenUp;
 
-    private GroupChannel(WatchConfig config, Consumer<List<Integer>> onView) throws IOException {
+    /**
+     * Builds a channel that has not joined yet.
+     *
+     * @throws IOException if the stack is invalid, or this node's name does not resolve
+     */
+    GroupChannel(WatchConfig config, NameLookups lookups, Consumer<List<Integer>> onView) throws IOException {
         this.config = config;
         this.onView = onView;
         sockets = new PeerSockets(new PeerHandshake(config.links()));
-        channel = ChannelFactory.open(config, sockets);
+        channel = ChannelFactory.open(config, sockets, lookups);
     }
 
     /**
@@ -44,18 +54,33 @@ final class GroupChannel {
      *
      * @throws IOException as {@link NodeWatch#join}
      */
-    static GroupChannel join(WatchConfig config, Consumer<List<Integer>> onView) throws IOException {
-        GroupChannel member = new GroupChannel(config, onView);
+    void join() throws IOException {
         try {
-            member.connect();
-            return member;
+            connect();
         } catch (Exception e) { // JGroups declares Exception
-            member.leave();
+            leave();
             throw new IOException(
                     "cannot join the membership group of cluster " + config.cluster() + " from " + config.host() + ":"
                             + config.port() + ": " + e.getMessage(),
                     e);
         }
+        // MERGE3 starts discovery on the thread of all timers, where a slow name server or database would stop the
+        // heartbeats.
+        for (Protocol protocol : channel.getProtocolStack().getProtocols()) {
+            if (protocol instanceof org.jgroups.protocols.Discovery discovery) {
+                discovery.asyncDiscovery(true);
+            }
+        }
+    }
+
+    /** Completes when {@link #join} has bound the port; never with a custom transport other than TCP. */
+    CompletableFuture<Void> bound() {
+        return sockets.bound();
+    }
+
+    /** Whether the other members are given an address for this node that is not among these. JGroups cannot change it. */
+    boolean advertisesNoneOf(List<InetAddress> addresses) {
+        return !addresses.contains(channel.getProtocolStack().getTransport().getExternalAddr());
     }
 
     private void connect() throws Exception {
@@ -73,7 +98,7 @@ final class GroupChannel {
                 channel.connect(config.cluster());
                 return;
             } catch (SecurityException e) { // rejected while the view holds this node's previous process
-                if (tries == REFUSED_TRIES) {
+                if (tries == REFUSED_TRIES || givenUp) {
                     throw e;
                 }
                 if (tries % TRIES_PER_LINE == 1) {
@@ -97,14 +122,23 @@ final class GroupChannel {
     private static List<Integer> nodesOf(View view) {
         List<Integer> nodes = new ArrayList<>();
         for (Address member : view.getMembers()) {
-            byte[] number = member instanceof ExtendedUUID uuid ? uuid.get(NODE) : null;
-            if (number != null) {
-                Integer node = Integer.valueOf(new String(number, StandardCharsets.US_ASCII));
+            nodeOf(member).ifPresent(node -> {
                 nodes.remove(node);
                 nodes.add(node);
-            }
+            });
         }
         return List.copyOf(nodes);
+    }
+
+    /** Empty for a member that is not a node. */
+    static Optional<Integer> nodeOf(Address member) {
+        byte[] number = member instanceof ExtendedUUID uuid ? uuid.get(NODE) : null;
+        return Optional.ofNullable(number).map(text -> Integer.valueOf(new String(text, StandardCharsets.US_ASCII)));
+    }
+
+    /** For tests that inspect the protocols. */
+    JChannel channel() {
+        return channel;
     }
 
     boolean isConnected() {

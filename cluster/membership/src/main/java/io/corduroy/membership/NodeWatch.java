@@ -1,8 +1,14 @@
 package io.corduroy.membership;
 
+import io.corduroy.transport.NameLookups;
 import io.corduroy.transport.TaskGuard;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -13,7 +19,8 @@ import org.slf4j.LoggerFactory;
  * The node's failure detector: a JGroups member that sends no messages and only receives views.
  *
  * <p>A view may be late, wrong or different on other nodes. It only decides which node is nominated, and safety never
- * depends on it. A watchdog thread replaces a channel that has closed itself or is stuck in a view change.
+ * depends on it. A watchdog thread joins the group. It replaces a channel that has closed itself, is stuck in a view change, or
+ * advertises an address that this node's name no longer has.
  */
 public final class NodeWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
@@ -21,44 +28,81 @@ public final class NodeWatch implements AutoCloseable {
     /** Checks before a view change counts as stuck. Together they outlast a merge, the slowest view change. */
     private static final int MAX_STUCK_CHECKS = 10;
 
+    /** A join takes 20 s and more if members respond to discovery but their coordinator does not. */
+    private static final long START_MS = 5_000;
+
     private static final long RETRY_MS = 2_000;
     private static final long CLOSE_TIMEOUT_MS = 5_000;
 
     private final WatchConfig config;
     private final Consumer<List<Integer>> onView;
+    private final NameLookups lookups;
     private final long lookMs;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread watchdog = new Thread(this::watch, "corduroy-node-watch");
+    private final CompletableFuture<Void> firstJoin = new CompletableFuture<>();
     private volatile GroupChannel member;
-    private int looksAtWork; // owned by the watchdog thread
+    private volatile boolean rejoinAsked;
 
-    private NodeWatch(WatchConfig config, Consumer<List<Integer>> onView, long lookMs) throws IOException {
+    // Owned by the watchdog thread.
+    private int looksAtWork;
+    private CompletableFuture<List<InetAddress>> ownAddresses = CompletableFuture.completedFuture(List.of());
+
+    private NodeWatch(WatchConfig config, Consumer<List<Integer>> onView, NameLookups lookups, long lookMs)
+            throws IOException {
         this.config = config;
         this.onView = onView;
+        this.lookups = lookups;
         this.lookMs = lookMs;
-        member = GroupChannel.join(config, onView);
+        member = new GroupChannel(config, lookups, onView);
     }
 
     /**
-     * Joins the cluster, or starts it if no other member is found. Blocks for a few seconds, or up to 30 s while the
-     * others reject this node.
+     * Joins the cluster, or starts it if no other member is found. Blocks for up to 5 s after it has bound the port. A join that
+     * takes longer goes on in the background, and is repeated until it succeeds.
      *
      * @param onView receives the node IDs, oldest member first, on joining and after every change; it runs on a JGroups
      *     thread and must not block
-     * @throws IOException if the address cannot be bound, the stack is invalid or the others reject this node
+     * @throws IOException if the address cannot be bound, the stack is invalid or the join fails within that time
      */
     public static NodeWatch join(WatchConfig config, Consumer<List<Integer>> onView) throws IOException {
-        return join(config, onView, LOOK_MS);
+        return join(config, onView, NameLookups.SYSTEM, LOOK_MS, START_MS);
     }
 
-    static NodeWatch join(WatchConfig config, Consumer<List<Integer>> onView, long lookMs) throws IOException {
-        NodeWatch watch = new NodeWatch(config, onView, lookMs);
+    static NodeWatch join(
+            WatchConfig config, Consumer<List<Integer>> onView, NameLookups lookups, long lookMs, long startMs)
+            throws IOException {
+        NodeWatch watch = new NodeWatch(config, onView, lookups, lookMs);
+        CompletableFuture<Void> bound = watch.member.bound();
         watch.watchdog.setDaemon(true);
         watch.watchdog.start();
-        return watch;
+        try {
+            CompletableFuture.anyOf(bound, watch.firstJoin).join();
+            watch.firstJoin
+                    .completeOnTimeout(null, startMs, TimeUnit.MILLISECONDS)
+                    .join();
+            return watch;
+        } catch (CompletionException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new IOException(cause.getMessage(), cause);
+        }
+    }
+
+    /** Replaces the channel soon, because its view is known to be wrong. Does not block. */
+    public void rejoin() {
+        rejoinAsked = true;
     }
 
     private void watch() {
+        try {
+            member.join();
+            firstJoin.complete(null);
+        } catch (IOException | RuntimeException | Error e) {
+            if (firstJoin.completeExceptionally(e) || isClosedWithin(0)) {
+                return;
+            }
+            LOG.warn("{}; retrying", e.getMessage());
+        }
         Runnable look = this::look;
         while (!isClosedWithin(lookMs)) {
             TaskGuard.run(LOG, "the check of the JGroups channel", look);
@@ -72,8 +116,21 @@ public final class NodeWatch implements AutoCloseable {
             replace("has closed unexpectedly");
         } else if (looksAtWork >= MAX_STUCK_CHECKS) {
             replace("is stuck in a view change");
-            looksAtWork = 0;
+        } else if (config.advertised().filter(this::hasMoved).isPresent()) {
+            replace("advertises an address that this node's name no longer has");
+        } else if (rejoinAsked) {
+            replace("has a view that disagrees with the replication links");
         }
+    }
+
+    /** Judges by the lookup that an earlier check began, so that a slow one holds up nothing. */
+    private boolean hasMoved(InetSocketAddress own) {
+        if (!ownAddresses.isDone()) {
+            return false;
+        }
+        List<InetAddress> found = ownAddresses.join();
+        ownAddresses = lookups.addressesOf(own.getHostString());
+        return !found.isEmpty() && member.advertisesNoneOf(found);
     }
 
     private void replace(String why) {
@@ -81,13 +138,21 @@ public final class NodeWatch implements AutoCloseable {
         member.giveUp();
         do {
             try {
-                member = GroupChannel.join(config, onView);
-                if (isClosedWithin(0)) {
-                    member.leave(); // close() may have stopped waiting for this thread
+                member = new GroupChannel(config, lookups, onView);
+                if (!isClosedWithin(0)) {
+                    member.join();
                 }
+                if (isClosedWithin(0)) {
+                    member.leave(); // close() may have seen the previous one
+                }
+                looksAtWork = 0;
+                rejoinAsked = false;
+                ownAddresses = CompletableFuture.completedFuture(List.of());
                 return;
             } catch (IOException e) {
-                LOG.warn("{}; retrying in {} s", e.getMessage(), TimeUnit.MILLISECONDS.toSeconds(RETRY_MS));
+                if (!isClosedWithin(0)) {
+                    LOG.warn("{}; retrying in {} s", e.getMessage(), TimeUnit.MILLISECONDS.toSeconds(RETRY_MS));
+                }
             }
         } while (!isClosedWithin(RETRY_MS));
     }
@@ -109,6 +174,9 @@ public final class NodeWatch implements AutoCloseable {
     @Override
     public void close() {
         closing.countDown();
+        if (!member.isConnected()) {
+            member.giveUp(); // frees the port while a join is running
+        }
         try {
             watchdog.join(CLOSE_TIMEOUT_MS);
         } catch (InterruptedException e) {

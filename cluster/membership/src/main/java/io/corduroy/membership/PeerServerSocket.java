@@ -46,6 +46,7 @@ final class PeerServerSocket extends ServerSocket {
     public void bind(SocketAddress address, int backlog) throws IOException {
         super.bind(address, backlog);
         handshakeThreads.execute(this::receive);
+        all.bound().complete(null);
     }
 
     private void receive() {

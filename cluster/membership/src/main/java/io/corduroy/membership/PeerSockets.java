@@ -11,6 +11,7 @@ import java.net.SocketException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -32,6 +33,7 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
     private final PeerHandshake handshake;
     private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> toldNs = new LinkedHashMap<>();
+    private final CompletableFuture<Void> bound = new CompletableFuture<>();
     private volatile boolean closed;
 
     PeerSockets(PeerHandshake handshake) {
@@ -40,6 +42,11 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
 
     PeerHandshake handshake() {
         return handshake;
+    }
+
+    /** Completes when a listening socket has its port. */
+    CompletableFuture<Void> bound() {
+        return bound;
     }
 
     /** Creates an outgoing socket for JGroups' {@code TCP}. */

@@ -2,6 +2,7 @@ package io.corduroy.membership;
 
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.LocalPorts;
+import io.corduroy.transport.NameLookups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,9 @@ import java.util.function.Consumer;
 
 /** Up to three nodes on loopback, each at a port that is its own. */
 final class LoopbackNodes implements AutoCloseable {
+    /** Tests rely on the order of joins, also on a busy machine. */
+    static final long JOIN_MS = 120_000;
+
     private final List<Integer> ports = List.of(LocalPorts.reserve(2), LocalPorts.reserve(2), LocalPorts.reserve(2));
     private final List<NodeWatch> open = new ArrayList<>();
 
@@ -42,7 +46,12 @@ final class LoopbackNodes implements AutoCloseable {
     }
 
     NodeWatch join(WatchConfig config, Consumer<List<Integer>> onView, long lookMs) throws IOException {
-        NodeWatch watch = NodeWatch.join(config, onView, lookMs);
+        return join(config, onView, NameLookups.SYSTEM, lookMs, JOIN_MS);
+    }
+
+    NodeWatch join(WatchConfig config, Consumer<List<Integer>> onView, NameLookups lookups, long lookMs, long startMs)
+            throws IOException {
+        NodeWatch watch = NodeWatch.join(config, onView, lookups, lookMs, startMs);
         open.add(watch);
         return watch;
     }

@@ -139,6 +139,22 @@ class NodeWatchTest {
     }
 
     @Test
+    void joinsAgainWhenAskedTo() throws Exception {
+        NodeWatch watch = nodes.join(nodes.config(1, LinkOptions.defaults()), views::add, 50);
+        nodes.join(2, new LinkedBlockingQueue<>());
+        awaitView(1, 2);
+        GroupChannel first = watch.member();
+
+        watch.rejoin();
+
+        List<Integer> view;
+        do {
+            view = views.poll(60, TimeUnit.SECONDS);
+            assertThat(view).as("a view of both").isNotNull();
+        } while (view.size() < 2 || watch.member() == first);
+    }
+
+    @Test
     @ResourceLock(Resources.GLOBAL) // the logger serves all nodes
     void opensAnotherChannelAfterAnErrorInItsThread() throws Exception {
         Logger log = (Logger) LoggerFactory.getLogger(NodeWatch.class);

@@ -137,7 +137,8 @@ final class PeerAdmission {
         return other.node() == wanted
                 ? incompatibility(other)
                 : Optional.of("node " + other.node()
-                        + " responds at that address: check cluster.nodes here, and node.id and cluster.nodes there");
+                        + " responds at that address: check cluster.nodes here, and node.id and cluster.nodes there,"
+                        + " unless a DNS record is about to change");
     }
 
     /** The address that a connected peer advertises, if it differs from the address that this node dials. */

@@ -13,14 +13,14 @@ class OwnHostNameTest {
     void waitsUntilTheNameResolves() throws IOException {
         AtomicInteger attempts = new AtomicInteger();
 
-        OwnHostName.await("node-1", name -> attempts.incrementAndGet() == 5, Duration.ZERO);
+        OwnHostName.await("node-1", "resolve", name -> attempts.incrementAndGet() == 5, Duration.ZERO);
 
         assertThat(attempts).hasValue(5);
     }
 
     @Test
     void namesTheHostThatNeverResolves() {
-        assertThatThrownBy(() -> OwnHostName.await("node-1", name -> false, Duration.ZERO))
+        assertThatThrownBy(() -> OwnHostName.await("node-1", "resolve", name -> false, Duration.ZERO))
                 .hasMessageContaining("node-1 did not resolve");
     }
 }
