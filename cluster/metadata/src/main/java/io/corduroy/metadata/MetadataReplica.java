@@ -165,14 +165,16 @@ public final class MetadataReplica {
     public String obstacle() {
         Membership membership = replica.membership();
         boolean hasBegun = foundImage.id() != 0 || image.id() != 0;
-        return hasBegun
-                ? membership.majority() + " of nodes " + membership.voters()
-                        + " are needed for a quorum, and "
-                        + view
-                        + " are in the membership view. If the other disks are permanently lost, see \"corduroy"
-                        + " cluster recover --help\""
-                : "the first start of a cluster needs all voters, nodes " + membership.voters() + ", and " + view
-                        + " are in the membership view";
+        if (!hasBegun) {
+            return "the first start of a cluster needs all voters, nodes " + membership.voters() + ", and " + view
+                    + " respond";
+        }
+        String count =
+                membership.majority() + " of nodes " + membership.voters() + " are needed for a quorum, and " + view;
+        return view.stream().filter(membership::isVoter).count() >= membership.majority()
+                ? count
+                        + " respond but have not elected a leader. Check their logs, their disks and the links between them"
+                : count + " respond. If the other disks are permanently lost, see \"corduroy cluster recover --help\"";
     }
 
     /** The nodes whose zones this node, as the first leader of a new cluster, needs before it can assign the replicas. */
@@ -187,7 +189,7 @@ public final class MetadataReplica {
 
     // Cluster events
 
-    /** Sets the live nodes, oldest first. */
+    /** Sets the live nodes, in the order of their turns to lead. */
     public void onView(List<Integer> nodes, long nowMs, long nowNs) {
         view = List.copyOf(nodes);
         succession.onView(view);

@@ -145,7 +145,9 @@ public final class LastingFaultSimulation implements Run {
 
     private boolean hasCoped() {
         return !kind.leavesAHealthyMajority()
-                || (!fault.owesHandover() && probes.stream().allMatch(probe -> probe.isSteady() || isReported(probe)));
+                || (fault.isComplete()
+                        && !fault.owesHandover()
+                        && probes.stream().allMatch(probe -> probe.isSteady() || isReported(probe)));
     }
 
     private boolean isReported(ProgressProbe probe) {

@@ -92,6 +92,7 @@ public final class Cluster implements AutoCloseable {
     private final ClusterGrowth growth;
     private final RemoteBackupLogs distantLogs;
     private final Surroundings.Watch watch;
+    private final LiveNodes liveNodes;
     private final PeerProblems peerProblems = new PeerProblems();
     private final ClockSkew skew = new ClockSkew();
     private final Surroundings around;
@@ -195,6 +196,7 @@ public final class Cluster implements AutoCloseable {
                 around,
                 this::report,
                 this::onImage);
+        liveNodes = new LiveNodes(monitor, loop, () -> image, zero::onView);
         found = zero.found();
         formerMembership = new FormerMembership(node, incarnation, found);
         growth = new ClusterGrowth(runners, neighbours, disks, host, zero::propose);
@@ -241,12 +243,13 @@ public final class Cluster implements AutoCloseable {
         try {
             peers.listen();
             peers.meetAll(found);
-            watch = around.watch(node, addresses(nodes, found), zero::onView);
+            watch = around.watch(node, addresses(nodes, found), liveNodes::onView);
         } catch (IOException | RuntimeException e) {
             peers.close(); // the caller gets no object to close
             throw e;
         }
         zero.start();
+        liveNodes.start(watch);
         loop.execute(monitor::broadcast);
         loop.execute(this::lookForMissedLeaders);
     }
@@ -500,6 +503,7 @@ public final class Cluster implements AutoCloseable {
         long nowNs = nowNs();
         image.nodes().keySet().forEach(other -> problems.addAll(peerProblems.of(other, nowNs)));
         skew.problem(node, nowNs).ifPresent(problems::add);
+        liveNodes.problem().ifPresent(problems::add);
         return problems;
     }
 
@@ -509,6 +513,7 @@ public final class Cluster implements AutoCloseable {
         if (Feature.PEER_PROBLEMS.isAt(level())) {
             List<Problem> all = new ArrayList<>(own);
             skew.problem(node, nowNs).ifPresent(all::add);
+            liveNodes.problem().ifPresent(all::add);
             peers.noteAll(PeerProblems.SUBJECT, PeerProblems.encode(all));
         }
         if (Feature.CLOCK_COMPARISON.isAt(level())) {

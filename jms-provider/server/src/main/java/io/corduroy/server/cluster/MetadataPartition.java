@@ -311,7 +311,7 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
         disk.onLoop(() -> withReplica(mine -> mine.propose(record, nowMs(), loop.nowNs())));
     }
 
-    /** Handles a new membership view, which lists the oldest node first. Any thread. */
+    /** Takes the live nodes, in the order of their turns to lead. Any thread. */
     void onView(List<Integer> nodes) {
         disk.onLoop(() -> {
             view = nodes;

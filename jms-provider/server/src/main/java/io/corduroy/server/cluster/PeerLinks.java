@@ -200,6 +200,12 @@ final class PeerLinks implements Peers, PeerPort {
         outgoing.keySet().forEach(node -> note(node, subject, text));
     }
 
+    @Override
+    public boolean reaches(int node) {
+        Outgoing to = outgoing.get(node);
+        return to != null && to.open != null;
+    }
+
     private void send(int node, PeerFrame frame) {
         Outgoing to = outgoing.get(node);
         Link<PeerFrame> link = to == null ? null : to.open;

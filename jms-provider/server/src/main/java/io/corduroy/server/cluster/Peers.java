@@ -28,6 +28,11 @@ public interface Peers extends AutoCloseable {
     /** Sends a note to all other nodes. */
     void noteAll(int subject, ByteBuffer text);
 
+    /** Whether a node has accepted the link on which this one sends to it, and still responds there. */
+    default boolean reaches(int node) {
+        return false;
+    }
+
     @Override
     void close();
 

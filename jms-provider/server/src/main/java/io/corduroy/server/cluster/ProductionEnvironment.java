@@ -58,7 +58,7 @@ final class ProductionEnvironment implements Surroundings {
         LinkOptions secured = secured(hello.node(), nodes);
         ListenAddress bind = bindAddress(hello.node(), nodes);
         OwnHostName.await(Objects.requireNonNull(nodes.get(hello.node())).host());
-        OwnHostName.await(bind.host());
+        OwnHostName.awaitLocal(bind.host());
         Map<Integer, ListenAddress> addresses = new TreeMap<>(nodes);
         addresses.put(hello.node(), bind);
         return new PeerLinks(hello, addresses, loops, secured, LONGEST_BATCH_BYTES + FRAME_OVERHEAD_BYTES, listener);
@@ -101,6 +101,17 @@ final class ProductionEnvironment implements Surroundings {
                 bind.equals(own)
                         ? Optional.empty()
                         : Optional.of(InetSocketAddress.createUnresolved(own.host(), own.port() + 1)));
-        return NodeWatch.join(watched, onView)::close;
+        NodeWatch watch = NodeWatch.join(watched, onView);
+        return new Watch() {
+            @Override
+            public void rejoin() {
+                watch.rejoin();
+            }
+
+            @Override
+            public void close() {
+                watch.close();
+            }
+        };
     }
 }

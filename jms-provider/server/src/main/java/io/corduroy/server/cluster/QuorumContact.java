@@ -5,6 +5,8 @@ import io.corduroy.server.health.ProblemKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,6 +53,13 @@ final class QuorumContact {
     boolean hears(int other, long nowNs) {
         Long lastNs = heardNs.get(other);
         return other == node || (lastNs != null && nowNs - lastNs < SILENCE_NS);
+    }
+
+    /** The nodes that have sent a note lately, as a new set. */
+    Set<Integer> heard(long nowNs) {
+        Set<Integer> nodes = new TreeSet<>(heardNs.keySet());
+        nodes.removeIf(other -> !hears(other, nowNs));
+        return nodes;
     }
 
     /** Empty while there is a metadata leader, or enough of its voters to elect one. */

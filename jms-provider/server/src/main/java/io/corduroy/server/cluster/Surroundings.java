@@ -58,6 +58,9 @@ public interface Surroundings {
 
     /** A running failure detector. */
     interface Watch extends AutoCloseable {
+        /** Leaves the group and joins it again, because its view stays wrong. Does not block. */
+        default void rejoin() {}
+
         @Override
         void close();
     }

@@ -32,7 +32,10 @@ public enum ProblemKind {
     NO_QUORUM(
             true,
             "Start or reconnect the nodes that \"corduroy cluster status\" shows as gone. If their disks are lost, see \"corduroy cluster recover --help\"."),
-    NODE_REMOVED(false, "Shut this node down, and use the others.");
+    NODE_REMOVED(false, "Shut this node down, and use the others."),
+    VIEW_MISMATCH(
+            false,
+            "The node joins the membership group again by itself. If the problem lasts, check that its name leads to it and that both peer ports are open between all nodes.");
 
     private static final String RENEW =
             "Replace its files; no restart is needed. If you have, look for \"cannot reload\" in the node's log.";

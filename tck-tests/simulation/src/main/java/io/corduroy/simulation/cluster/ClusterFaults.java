@@ -70,6 +70,10 @@ public final class ClusterFaults {
         if (stalls.oneIn(3)) {
             stallFlushes();
         }
+        if (world.chance("runs with wrong views").oneIn(8)) {
+            cluster.totals().count("runs whose views stay wrong");
+            cluster.views.stayWrong(false);
+        }
     }
 
     /** A leader confirms what only its followers have stored, and sometimes loses power before its own disk has it. */

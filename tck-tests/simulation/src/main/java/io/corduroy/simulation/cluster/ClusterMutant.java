@@ -38,6 +38,11 @@ public interface ClusterMutant {
         return true;
     }
 
+    /** Whether nodes know the state of their links, without which they believe every view. */
+    default boolean watchesLinks() {
+        return true;
+    }
+
     /** Whether a former leader redirects its clients. */
     default boolean sendsClientsAway() {
         return true;

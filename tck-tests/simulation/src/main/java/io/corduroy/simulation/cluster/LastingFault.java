@@ -19,6 +19,7 @@ public final class LastingFault {
     private final SimulatedCluster cluster;
     private final Chance chance;
     private final Kind kind;
+    private final WrongViewsFault views;
     private Machine victim;
     private long epochsBefore;
     private int controllerBefore;
@@ -35,7 +36,8 @@ public final class LastingFault {
         HIDDEN_FROM_CLIENTS,
         ALL_DISKS_SLOW,
         ALL_DISKS_FULL,
-        BUSY_PROCESSORS;
+        BUSY_PROCESSORS,
+        WRONG_VIEWS;
 
         /** Consecutive seeds take the kinds in turn. */
         public static Kind of(long seed) {
@@ -56,6 +58,7 @@ public final class LastingFault {
         this.cluster = cluster;
         this.kind = kind;
         chance = world.chance("lasting fault");
+        views = new WrongViewsFault(world, cluster);
         victim = cluster.machines().get(0);
         for (Machine machine : cluster.machines()) {
             machine.diskTrouble.whenChanged(path -> {
@@ -110,6 +113,7 @@ public final class LastingFault {
             }
             case ALL_DISKS_FULL -> machines.forEach(each -> each.diskTrouble.fillUp());
             case BUSY_PROCESSORS -> machines.forEach(this::starve);
+            case WRONG_VIEWS -> views.begin(victim);
         }
     }
 
@@ -168,15 +172,23 @@ public final class LastingFault {
         return kind == Kind.HIDDEN_FROM_CLIENTS && leaderOf(partition) == victim.number;
     }
 
-    /** Checks that no disk is blamed for another fault, or for being like the others. */
+    /** Whether all steps of the fault have happened. */
+    public boolean isComplete() {
+        return kind != Kind.WRONG_VIEWS || views.isComplete();
+    }
+
+    /** Checks that no disk is blamed for another fault or for being like the others, and that no view moves a leader. */
     public void requireNoNeedlessHandover() {
+        if (views.hasCrashed()) {
+            return;
+        }
         long handovers = cluster.machines().stream()
                 .filter(each -> each != victim || !kind.isOfOneDisk())
                 .mapToLong(each ->
                         Objects.requireNonNull(each.process()).diskWatch().handovers())
                 .sum();
         boolean hasMoved = cluster.totals().of("reigns") > epochsBefore || leaderOf(0) != controllerBefore;
-        if (handovers > 0 || (kind == Kind.ALL_DISKS_SLOW && hasMoved)) {
+        if (handovers > 0 || ((kind == Kind.ALL_DISKS_SLOW || kind == Kind.WRONG_VIEWS) && hasMoved)) {
             world.violated("a needless handover with " + this);
         }
     }
@@ -198,6 +210,7 @@ public final class LastingFault {
     /** Ends the fault as an operator would. */
     public void end() {
         lasts = false;
+        views.end();
         cluster.calmDown();
         for (Machine machine : cluster.machines()) {
             machine.delays.end();

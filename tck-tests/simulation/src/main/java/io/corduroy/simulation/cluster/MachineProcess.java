@@ -321,7 +321,16 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
     @Override
     public Watch watch(int number, Map<Integer, ListenAddress> nodes, Consumer<List<Integer>> onView) {
         cluster.views.watch(this, onView);
-        return () -> {};
+        return new Watch() {
+            @Override
+            public void rejoin() {
+                cluster.totals().count("rejoins of the group");
+                cluster.views.onRejoin(number);
+            }
+
+            @Override
+            public void close() {}
+        };
     }
 
     @Override

@@ -14,9 +14,7 @@ import io.corduroy.simulation.world.World;
 import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The network between nodes. It delays frames and drops them on cut links; in some runs it also loses, duplicates and
@@ -26,6 +24,7 @@ final class PeerNetwork {
 
     private static final int MAX_FRAME_BYTES = 1 << 20;
     private static final int MISHAP = 40;
+    private static final long READ_TIMEOUT_US = 2_000_000;
 
     /** The note subject of requests for a leader's logs, and the type at its ninth byte that holds them for a mirror. */
     private static final int LOG_REQUEST = 8;
@@ -40,7 +39,9 @@ final class PeerNetwork {
     private final long usualTravelUs;
     private boolean unordered;
     private boolean stallsHolds = true;
-    private final Set<Route> cut = new HashSet<>();
+    /** When each cut began. */
+    private final Map<Route, Long> cut = new HashMap<>();
+
     private final Map<Route, Long> extraUs = new HashMap<>();
     private final Map<Route, Long> lastArrivalUs = new HashMap<>();
     private final Map<Integer, Receiver> hearers = new HashMap<>();
@@ -72,7 +73,7 @@ final class PeerNetwork {
     /** Cuts or restores one direction between two nodes. */
     void cut(int from, int to, boolean isCut) {
         if (isCut) {
-            cut.add(new Route(from, to));
+            cut.putIfAbsent(new Route(from, to), world.nowUs());
         } else {
             cut.remove(new Route(from, to));
         }
@@ -92,7 +93,13 @@ final class PeerNetwork {
     }
 
     boolean isConnected(int one, int other) {
-        return !cut.contains(new Route(one, other)) && !cut.contains(new Route(other, one));
+        return !cut.containsKey(new Route(one, other)) && !cut.containsKey(new Route(other, one));
+    }
+
+    /** Whether the sender takes its link for open. */
+    boolean isOpen(int from, int to) {
+        return hearers.containsKey(to)
+                && world.nowUs() - cut.getOrDefault(new Route(from, to), world.nowUs()) < READ_TIMEOUT_US;
     }
 
     /** Sends a frame with the sender's handshake. */
@@ -135,7 +142,7 @@ final class PeerNetwork {
 
     private void arrive(Hello from, Route way, byte[] bytes) {
         Receiver hearer = hearers.get(way.to);
-        if (hearer == null || cut.contains(way)) {
+        if (hearer == null || cut.containsKey(way)) {
             totals.count("frames lost between nodes");
             return;
         }

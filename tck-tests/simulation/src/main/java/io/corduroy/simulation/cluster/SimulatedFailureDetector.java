@@ -7,9 +7,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Simulated failure detection: each node's membership view is eventually accurate, apart from injected errors. */
+/** Simulated failure detection: each node's membership view is eventually accurate, unless it is made to stay wrong. */
 final class SimulatedFailureDetector {
 
     private static final long LOOK_US = 100_000;
@@ -25,10 +26,16 @@ final class SimulatedFailureDetector {
     private long silentUs;
     private final Map<Integer, Detector> eyes = new HashMap<>();
 
+    /** By node; they outlast its restarts. */
+    private final Map<Integer, WrongView> lasting = new HashMap<>();
+
+    private boolean rejoiningHelps;
+
     /** One process's failure detector. */
     private static final class Detector {
         final Consumer<List<Integer>> onView;
         final Map<Integer, Long> missedSinceUs = new HashMap<>();
+        List<Integer> accurate = List.of();
         List<Integer> told = List.of();
         long wrongUntilUs;
 
@@ -60,7 +67,9 @@ final class SimulatedFailureDetector {
     private void look(MachineProcess process, Detector eye) {
         process.after(chance.between(LOOK_US / 2, LOOK_US * 2), () -> {
             if (world.nowUs() >= eye.wrongUntilUs) {
-                tell(eye, present(process.machine, eye));
+                WrongView wrong = lasting.get(process.machine.number);
+                eye.accurate = present(process.machine, eye);
+                tell(eye, wrong == null ? eye.accurate : wrong.next(eye.accurate, eye.told));
             }
             look(process, eye);
         });
@@ -85,7 +94,7 @@ final class SimulatedFailureDetector {
                     ? world.nowUs()
                     : eye.missedSinceUs.computeIfAbsent(machine.number, number -> world.nowUs());
             long timeoutUs = machine.isUp() ? silentUs : goneUs;
-            boolean wasSeen = eye.told.contains(machine.number);
+            boolean wasSeen = eye.accurate.contains(machine.number);
             if (responses || (wasSeen && world.nowUs() - sinceUs < timeoutUs)) {
                 there.add(machine);
             }
@@ -110,7 +119,32 @@ final class SimulatedFailureDetector {
         deceived.whenAwake(() -> tell(eye, seen));
     }
 
-    /** Ends the wrong views. */
+    /** Makes the views of most nodes wrong for good, or until each joins the group again. */
+    void stayWrong(boolean untilRejoin) {
+        rejoiningHelps = untilRejoin;
+        lasting.putAll(
+                WrongView.draw(machines.stream().map(each -> each.number).toList(), world.chance("lasting views")));
+        world.note("lasting wrong views", new TreeMap<>(lasting), lasting.size());
+    }
+
+    void onRejoin(int node) {
+        if (rejoiningHelps) {
+            lasting.remove(node);
+        }
+    }
+
+    boolean flaps(int node) {
+        WrongView wrong = lasting.get(node);
+        return wrong != null && wrong.kind() == WrongView.Kind.FLAPPING;
+    }
+
+    /** The view that a node was given last. */
+    List<Integer> viewOf(int node) {
+        Detector eye = eyes.get(node);
+        return eye == null ? List.of() : eye.told;
+    }
+
+    /** Ends the brief errors. */
     void calmDown() {
         eyes.values().forEach(eye -> eye.wrongUntilUs = 0);
     }

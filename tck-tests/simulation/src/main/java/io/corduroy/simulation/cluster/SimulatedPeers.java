@@ -97,6 +97,12 @@ final class SimulatedPeers implements Peers {
         List.copyOf(known).forEach(to -> note(to, subject, text.duplicate()));
     }
 
+    /** A link outlives a cut until its read timeout, but not the process at its other end. */
+    @Override
+    public boolean reaches(int node) {
+        return cluster.mutant.watchesLinks() && known.contains(node) && cluster.peers.isOpen(hello.node(), node);
+    }
+
     private void speak(int to, PeerFrame frame) {
         if (known.contains(to)) {
             cluster.peers.send(hello, to, frame);
