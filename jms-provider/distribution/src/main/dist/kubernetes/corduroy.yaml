@@ -97,7 +97,10 @@ spec:
             - name: CORDUROY_NODE_ZONE
               valueFrom:
                 fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}
-            - {name: DOMAIN, value: "corduroy-nodes.$(NAMESPACE).svc"}
+            # Change it if your cluster's domain differs.
+            - {name: CLUSTER_DOMAIN, value: cluster.local}
+            # Only a pod's full name is in its /etc/hosts, which is right before DNS is.
+            - {name: DOMAIN, value: "corduroy-nodes.$(NAMESPACE).svc.$(CLUSTER_DOMAIN)"}
             - {name: CORDUROY_NODE_PARTITIONS, value: "6"}
             - name: CORDUROY_CLUSTER_NODES
               value: 1=corduroy-1.$(DOMAIN):9760, 2=corduroy-2.$(DOMAIN):9760, 3=corduroy-3.$(DOMAIN):9760
@@ -123,14 +126,14 @@ spec:
             - {name: CORDUROY_STOMP_ADDRESS, value: "0.0.0.0:61612"}
             - {name: CORDUROY_HTTP_ADDRESS, value: "0.0.0.0:9780"}
             - {name: CORDUROY_HTTP_TLS, value: "true"}
-            # Add the name of an Ingress; change cluster.local if your domain differs.
+            # Add the name of an Ingress.
             - name: CORDUROY_HTTP_ALLOWED_HOSTS
               value: >-
                 corduroy, corduroy.$(NAMESPACE), corduroy.$(NAMESPACE).svc,
-                corduroy.$(NAMESPACE).svc.cluster.local,
+                corduroy.$(NAMESPACE).svc.$(CLUSTER_DOMAIN),
                 corduroy-$(CORDUROY_NODE_ID).corduroy-nodes,
                 corduroy-$(CORDUROY_NODE_ID).corduroy-nodes.$(NAMESPACE),
-                corduroy-$(CORDUROY_NODE_ID).$(DOMAIN).cluster.local
+                corduroy-$(CORDUROY_NODE_ID).corduroy-nodes.$(NAMESPACE).svc
           ports:
             - {name: client, containerPort: 9750}
             - {name: replication, containerPort: 9760}

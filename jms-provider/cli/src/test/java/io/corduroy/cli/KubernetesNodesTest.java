@@ -76,6 +76,16 @@ class KubernetesNodesTest {
     }
 
     @Test
+    void nodesAreKnownByTheirFullNames() throws IOException {
+        String name = "corduroy-2.corduroy-nodes.shop.svc.cluster.local:";
+
+        assertThat(environment(2))
+                .containsEntry("CORDUROY_LISTEN_ADVERTISED", name + 9750)
+                .containsEntry("CORDUROY_KAFKA_ADVERTISED", name + 9093);
+        assertThat(environment(1).get("CORDUROY_CLUSTER_NODES")).contains("2=" + name + REPLICATION_PORT);
+    }
+
+    @Test
     void aNodeStartsWithTlsOnEveryClientPort() throws Exception {
         writeSecrets();
         try (Node node = Node.start(config(1))) {
