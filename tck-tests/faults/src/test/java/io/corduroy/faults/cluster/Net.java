@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,9 +20,13 @@ import java.util.regex.Pattern;
 final class Net implements AutoCloseable {
     private static final Pattern OURS = Pattern.compile("^corduroy-(\\d+)-\\w+", Pattern.MULTILINE);
     private static final int NONE = 255;
+    static final String SUBNET = "10.99.0.";
 
     private final String prefix = "corduroy-" + ProcessHandle.current().pid() + "-";
     private final int hosts;
+    /** The last byte of the address, for hosts that have moved. */
+    private final Map<Integer, Integer> moved = new ConcurrentHashMap<>();
+
     private final Thread removal = new Thread(this::removeQuietly, "remove-net");
 
     /**
@@ -78,7 +84,15 @@ final class Net implements AutoCloseable {
     }
 
     String address(int host) {
-        return "10.99.0." + host;
+        return SUBNET + moved.getOrDefault(host, host);
+    }
+
+    /** Gives a host another address. What is sent to the old one is lost until another host gets that. */
+    void move(int host, int lastByte) throws IOException {
+        moved.put(host, lastByte);
+        String lines = "address flush dev eth0\naddress add " + address(host) + "/24 dev eth0\n";
+        Tool.feed(lines, "ip", "-n", name(host), "-batch", "-");
+        openAll();
     }
 
     /** What to write before a command so that it runs there. (Not {@code ip netns exec}: it would keep disks mounted that others unmount.) */
@@ -101,6 +115,15 @@ final class Net implements AutoCloseable {
     void separate(int one, int other) throws IOException {
         cut(one, other);
         cut(other, one);
+    }
+
+    /** Separates a host from all others. */
+    void unplug(int host) throws IOException {
+        for (int other = 1; other <= hosts; other++) {
+            if (other != host) {
+                separate(host, other);
+            }
+        }
     }
 
     /** Limits what a host sends, with a queue of five seconds. Unlike the other faults, it needs {@code tc}. */

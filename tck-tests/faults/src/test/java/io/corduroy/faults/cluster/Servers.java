@@ -47,6 +47,16 @@ public final class Servers implements AutoCloseable {
      * @param founders the number of founding nodes; the others know the first founder and are known to no node
      */
     Servers(List<Place> places, int founders, List<String> jvmOptions, IntFunction<List<String>> settings) {
+        this(places, founders, "", jvmOptions, settings);
+    }
+
+    /** @param listenHost where the nodes listen for clients; empty for each one's address */
+    Servers(
+            List<Place> places,
+            int founders,
+            String listenHost,
+            List<String> jvmOptions,
+            IntFunction<List<String>> settings) {
         startedAt = new long[places.size()];
         List<String> addresses = new ArrayList<>();
         for (Place place : places) {
@@ -60,8 +70,8 @@ public final class Servers implements AutoCloseable {
             options.addAll(List.of("--set", "node.id=" + (nodes.size() + 1)));
             options.addAll(List.of("--set", "cluster.nodes=" + String.join(",", known)));
             settings.apply(nodes.size() + 1).forEach(setting -> options.addAll(List.of("--set", setting)));
-            nodes.add(new BrokerProcess(
-                    place.enter, place.host + ":" + place.clientPort, place.data, jvmOptions, options));
+            String listen = (listenHost.isEmpty() ? place.host : listenHost) + ":" + place.clientPort;
+            nodes.add(new BrokerProcess(place.enter, listen, place.data, jvmOptions, options));
         }
     }
 
@@ -136,6 +146,11 @@ public final class Servers implements AutoCloseable {
         Path log = nodes.get(node - 1).log();
         startedAt[node - 1] = Files.exists(log) ? Files.size(log) : 0;
         return nodes.get(node - 1).start();
+    }
+
+    /** Starts a node and kills it after a time, whether it is ready or not. */
+    void startAndKill(int node, long lifeMs) throws IOException, InterruptedException {
+        nodes.get(node - 1).startAndKill(lifeMs);
     }
 
     /** Where a node's output goes. */

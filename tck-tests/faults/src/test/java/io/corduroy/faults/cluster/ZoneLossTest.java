@@ -3,6 +3,7 @@ package io.corduroy.faults.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
+import io.corduroy.harness.Delay;
 import io.corduroy.harness.Sizes;
 import io.corduroy.protocol.AdminVerb;
 import java.io.IOException;
@@ -117,9 +118,12 @@ class ZoneLossTest {
     }
 
     /** Also waits until the preferred leaders are back, so that each outage takes leaders with it. */
-    private static void awaitSafe(Servers servers, Operator operator, int nodes) throws IOException {
+    static void awaitSafe(Servers servers, Operator operator, int nodes) throws IOException {
         try {
-            Await.until("the cluster is in sync and reports no risk", () -> isSafe(operator, nodes));
+            Await.until("the cluster is in sync and reports no risk", () -> {
+                Delay.forMs(250); // each look opens connections
+                return isSafe(operator, nodes);
+            });
         } catch (AssertionError e) {
             throw new AssertionError(
                     e.getMessage() + "\n" + operator.run(AdminVerb.CLUSTER_STATUS, Map.of()) + "\n"
