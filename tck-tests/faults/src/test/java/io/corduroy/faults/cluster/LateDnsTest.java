@@ -58,7 +58,7 @@ class LateDnsTest {
             ask(client, "progress");
             for (int round = 1; round <= ROUNDS; round++) {
                 for (List<Integer> nodes : steps) {
-                    long correctNs = restartElsewhere(pods, nodes);
+                    long correctNs = restartElsewhere(pods, nodes, round == 1);
                     awaitWhole(pods, client);
                     System.out.printf(
                             "%s %d, nodes %s, addresses %s: whole %d ms after correct DNS; deliveries after another %s%n",
@@ -75,8 +75,12 @@ class LateDnsTest {
         }
     }
 
-    /** Returns when the last record became correct. */
-    private long restartElsewhere(Pods pods, List<Integer> nodes) throws Exception {
+    /**
+     * Returns when the last record became correct.
+     *
+     * @param startsFirst whether the nodes start with the old records however slow the machine is
+     */
+    private long restartElsewhere(Pods pods, List<Integer> nodes, boolean startsFirst) throws Exception {
         for (int node : nodes) {
             pods.servers.stop(node);
         }
@@ -88,6 +92,9 @@ class LateDnsTest {
         }
         long movedNs = System.nanoTime();
         Together starts = new Together(nodes, pods.servers::start);
+        if (startsFirst) {
+            starts.await();
+        }
         for (int node : nodes.stream().sorted(Comparator.comparing(lateMs::get)).toList()) {
             Delay.forNs(movedNs + TimeUnit.MILLISECONDS.toNanos(lateMs.getOrDefault(node, 0)) - System.nanoTime());
             pods.publish(node);
