@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jgroups.JChannel;
 import org.jgroups.stack.IpAddress;
@@ -99,9 +100,8 @@ class ChangingNamesTest {
         JChannel channel = watch.member().channel();
         ResolvingPing ping = channel.getProtocolStack().findProtocol(ResolvingPing.class);
         CompletableFuture<String> timers = new CompletableFuture<>();
-        ping.getTransport()
-                .getTimer()
-                .execute(() -> timers.complete(Thread.currentThread().getName()), false);
+        Runnable probe = () -> timers.complete(Thread.currentThread().getName());
+        var unused = ping.getTransport().getTimer().schedule(probe, 1, TimeUnit.MILLISECONDS, false);
 
         ping.lookFor(
                 new AbstractList<>() {

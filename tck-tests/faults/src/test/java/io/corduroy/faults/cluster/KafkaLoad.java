@@ -16,7 +16,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.LongDeserializer;
@@ -80,7 +79,7 @@ final class KafkaLoad {
                 sent = number + 1;
                 Delay.forMs(PAUSE_MS);
             }
-        } catch (KafkaException e) {
+        } catch (RuntimeException e) {
             faults.add("the Kafka producer failed: " + e);
         }
     }
@@ -99,7 +98,7 @@ final class KafkaLoad {
                     }
                 }
             }
-        } catch (KafkaException e) {
+        } catch (RuntimeException e) {
             faults.add("the Kafka consumer failed: " + e);
         }
     }
