@@ -36,6 +36,9 @@ public final class Coordinators {
         if (!ofTransaction && request.keyType() != CoordinatorType.GROUP.id()) {
             return notFound(Errors.UNSUPPORTED_VERSION, "Corduroy has coordinators for groups and transactions only");
         }
+        if (ofTransaction && level == 0) {
+            return notFound(Errors.COORDINATOR_NOT_AVAILABLE, "this node is still reading the cluster's metadata");
+        }
         if (ofTransaction && !Feature.KAFKA_TRANSACTIONS.isAt(level)) {
             // librdkafka retries every error but a denial, and the Java client drops the text of a denial.
             return notFound(

@@ -71,12 +71,15 @@ public interface AdminEndpoint {
         return Failure.refused(ErrorCode.UNSUPPORTED_VERSION, Feature.ADMIN_SERVICE.required());
     }
 
-    /** Carries out a request about the cluster; any other fails with {@link ErrorCode#UNSUPPORTED_VERSION}. */
+    /** Carries out a request about the cluster. Any other fails: for good at cluster level 1, and for now at none. */
     static void askCluster(
             LinkContext.ClusterDoor cluster, AdminRequest request, Completion<List<Map<String, String>>> completion) {
         BiConsumer<ErrorCode, String> refuse = (code, text) -> completion.onFailed(Failure.refused(code, text));
         if (!request.verb().isOfCluster()) {
-            completion.onFailed(unavailableAtLevel1());
+            completion.onFailed(
+                    cluster.level() == 0 // Kafka's clients give up after an unsupported version
+                            ? Failure.refused(ErrorCode.NOT_LEADER, "this node is still reading the cluster's metadata")
+                            : unavailableAtLevel1());
             return;
         }
         try {
