@@ -103,7 +103,7 @@ final class Schedules {
         }
         long bytes = sign * lengthOf(message);
         for (Subscription each : destination.subscriptions()) {
-            if (each.isDurable() && message.concerns(each.id())) {
+            if (message.concerns(each.id())) {
                 each.delayed = each.delayed.plus(sign, bytes);
             }
         }

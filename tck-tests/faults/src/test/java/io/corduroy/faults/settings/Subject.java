@@ -197,7 +197,10 @@ final class Subject {
         firstSendNs = sent == 0 ? System.nanoTime() : firstSendNs;
         long arrived = cell.route() == Cell.Route.DEAD_LETTER ? number("sent") : 0;
         boolean transacted = cell.route() == Cell.Route.COMMIT;
-        try (Session session = connection.get().createSession(transacted, Session.AUTO_ACKNOWLEDGE)) {
+        try (Session own = connection.get().createSession(transacted, Session.AUTO_ACKNOWLEDGE)) {
+            // Without a durable subscription, a topic's large and small messages have a common order only within a
+            // session.
+            Session session = transacted || keeper == null ? own : keeper;
             MessageProducer producer = session.createProducer(
                     switch (cell.route()) {
                         case SEND, COMMIT, DELAY -> target(session);
