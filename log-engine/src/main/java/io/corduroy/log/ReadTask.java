@@ -165,7 +165,14 @@ public final class ReadTask {
         reserve.accept(3 * stored.stream().mapToLong(with::decodedBytes).sum()); // with the decoder's buffers
         List<RecordBatch> batches = new ArrayList<>();
         for (RecordBatch each : stored) {
-            batches.add(with.decode(each));
+            try {
+                batches.add(with.decode(each));
+            } catch (IOException e) {
+                if (batches.isEmpty()) {
+                    throw e;
+                }
+                break; // only read-ahead; a later read of this batch reports the error
+            }
         }
         return batches;
     }

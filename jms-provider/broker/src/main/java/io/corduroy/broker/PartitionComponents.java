@@ -53,6 +53,7 @@ import io.corduroy.broker.storage.FlushScheduler;
 import io.corduroy.broker.storage.FollowerApplier;
 import io.corduroy.broker.storage.LogLiveness;
 import io.corduroy.broker.storage.LogMaintenance;
+import io.corduroy.broker.stream.FailedDecodings;
 import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.broker.timer.DropOldest;
 import io.corduroy.broker.timer.Expiry;
@@ -86,6 +87,7 @@ final class PartitionComponents {
     final DeletedTopics deletedTopics;
     final KafkaTransactions kafka;
     final StreamReads streams;
+    final FailedDecodings undecodable;
     final RequestLimits limits;
     final Deliveries deliveries;
     final Administration administration;
@@ -179,7 +181,8 @@ final class PartitionComponents {
         tables = new AdminTables(partition, state, dispatcher, log, rules);
         TransactionTable transactionTable = new TransactionTable(partition, state, inDoubt);
         FrameRules frameRules = new FrameRules(config, state, placement, branches);
-        streams = new StreamReads(context, log, dispatcher, frameRules::denialToRead);
+        undecodable = new FailedDecodings(partition);
+        streams = new StreamReads(context, log, dispatcher, undecodable, frameRules::denialToRead);
         Revocations revocations = new Revocations(partition, journal, clients, deliveries, frameRules);
         policies = new PolicyReplication(context, revocations::onPolicyApplied);
         deletedTopics = new DeletedTopics(

@@ -465,15 +465,17 @@ public final class PartitionEngine {
             parts.streams.onTransferred(result.task());
             return;
         }
-        parts.followerApplier.onRead(result.task().position());
-        maintenance.onRead(name.kind(), result);
-        parts.dispatcher.onRead(name == LogName.TRANSIENT, result.task().position());
+        turns.onRead(name, result);
     }
 
-    /** Stops the partition after a failed read, because confirmed data is unavailable. */
+    /** Stops the partition after a failed read, because confirmed data is unavailable. A failed decoding affects only its readers. */
     public void onReadFailed(LogName name, ReadTask task, IOException cause) {
         logs.of(name.kind()).onReadFailed(task);
-        fail(cause);
+        if (task.decodes()) {
+            parts.undecodable.add(task, cause, parts.journal.nowMs());
+        } else {
+            fail(cause);
+        }
     }
 
     /** Handles a completed or failed checkpoint. */

@@ -5,6 +5,7 @@ import io.corduroy.broker.command.CommandSizes;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.log.LogFullException;
 import io.corduroy.log.PartitionLog;
+import io.corduroy.log.ReadTask;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 
@@ -54,15 +55,29 @@ final class TurnRunner {
         }
     }
 
+    void onRead(LogName name, ReadTask.Result result) {
+        parts.followerApplier.onRead(result.task().position());
+        parts.maintenance.onRead(name.kind(), result);
+        parts.dispatcher.onRead(name == LogName.TRANSIENT, result.task().position());
+    }
+
+    private void endFailedDecodings() {
+        if (parts.undecodable.nextDueMs() <= journal.nowMs()) {
+            parts.undecodable.run(journal.nowMs(), result -> onRead(LogName.DURABLE, result));
+        }
+    }
+
     void runAsFollower() {
+        endFailedDecodings();
         parts.followerApplier.run();
         parts.state.laneMemory().trim();
         parts.flushes.begin();
         parts.maintenance.consider(parts.heldBack.isBusy());
-        shell.wakeAt(parts.maintenance.nextRoundMs());
+        shell.wakeAt(Math.min(parts.maintenance.nextRoundMs(), parts.undecodable.nextDueMs()));
     }
 
     void runAsLeader(long nowMs) {
+        endFailedDecodings();
         journal.drainOverflow();
         if (!journal.isWaitingForSpace()) {
             parts.slices.run();
@@ -137,6 +152,7 @@ final class TurnRunner {
             dueMs = Math.min(dueMs, parts.deliveries.receipts.nextDueMs());
         }
         dueMs = Math.min(dueMs, Math.min(journal.flushDueMs(), parts.heldBack.nextDueMs()));
+        dueMs = Math.min(dueMs, parts.undecodable.nextDueMs());
         if (dueMs < wakeAskedForMs) {
             wakeAskedForMs = dueMs;
             shell.wakeAt(dueMs);

@@ -195,6 +195,26 @@ class StoredKafkaBatchTest {
     }
 
     @Test
+    void aMissingCompressionLibraryFailsOnlyTheReadsThatNeedIt() {
+        append();
+        partition.kafkaDecoder = Optional.of(batch -> {
+            throw new IOException("no zstd");
+        });
+        restart();
+        TestClient client = appender.client;
+        client.tell(new ClientFrame.Read(
+                1, client.nextRequest(), appender.stream, 0, 0, 1 << 20, 0, "", true, false, false));
+        partition.settle();
+        partition.advance(1_000);
+
+        assertThat(client.take(ServerFrame.Failed.class).text()).contains("no zstd");
+        assertThat(fetch(0, 1 << 20)).containsExactly("0+100");
+        passBy();
+        withDecoder(partition);
+        assertThat(appender.readAll()).isEqualTo(sent);
+    }
+
+    @Test
     void aFetchGetsSingleMessagesWhereItCannotHaveAWholeBatch() {
         for (int i = 0; i < 4; i++) {
             append();

@@ -537,9 +537,9 @@ final class Relocation {
             return;
         }
         reading = false;
-        RecordBatch batch = result.batches().get(0);
-        if (!KafkaBatchRecord.isIn(batch)) {
-            copyFrom(batch);
+        if (!result.batches().isEmpty()
+                && !KafkaBatchRecord.isIn(result.batches().get(0))) {
+            copyFrom(result.batches().get(0));
         }
     }
 }

@@ -62,6 +62,7 @@ public final class StreamReads {
     private final PartitionLog log;
     private final Effects shell;
     private final BatchLoader loader;
+    private final FailedDecodings undecodable;
     private final Access access;
     private final int maxResponseBytes;
     private long maxRequests;
@@ -90,7 +91,13 @@ public final class StreamReads {
         void accept(long offset, long timestampMs);
     }
 
-    public StreamReads(PartitionContext context, PartitionLog log, Dispatcher dispatcher, Access access) {
+    public StreamReads(
+            PartitionContext context,
+            PartitionLog log,
+            Dispatcher dispatcher,
+            FailedDecodings undecodable,
+            Access access) {
+        this.undecodable = undecodable;
         this.partition = context.partition();
         this.state = context.state();
         this.journal = context.journal();
@@ -357,6 +364,14 @@ public final class StreamReads {
         } else {
             long position = lane.positionOf(lane.nextRetained(offset));
             loader.await(position, () -> {
+                Optional<String> failure = undecodable.reasonAt(position);
+                if (failure.isPresent() && !read.ended) {
+                    end(
+                            read,
+                            new ServerFrame.Failed(
+                                    partition, read.command.requestId(), ErrorCode.INTERNAL, failure.get()));
+                    return;
+                }
                 RecordBatch messages = loader.cached(position);
                 read.loaded = messages == null ? loader.stored(position) : messages;
                 schedule(read);
