@@ -53,6 +53,7 @@ final class ClusterAdvise extends Action.OnServer {
     private int measure(AdminConnection connection) throws JMSException {
         LoadSample unused = sample(connection); // connects to every leader, which must not count as load
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            var queues = ask(connection, AdminVerb.QUEUE_LIST);
             LoadSample first = sample(connection);
             try {
                 Thread.sleep(duration.ms());
@@ -62,7 +63,7 @@ final class ClusterAdvise extends Action.OnServer {
             }
             LoadSample second = sample(connection);
             if (second.continues(first)) {
-                print(advisor(connection, first, second).advise());
+                print(advisor(connection, first, second, queues).advise());
                 return ExitCode.OK;
             }
         }
@@ -82,7 +83,8 @@ final class ClusterAdvise extends Action.OnServer {
         return sample;
     }
 
-    private static ScalingAdvisor advisor(AdminConnection connection, LoadSample first, LoadSample second)
+    private static ScalingAdvisor advisor(
+            AdminConnection connection, LoadSample first, LoadSample second, List<Map<String, String>> queuesBefore)
             throws JMSException {
         var producers = ask(connection, AdminVerb.PRODUCER_LIST);
         var destinations = new ArrayList<>(ask(connection, AdminVerb.QUEUE_LIST));
@@ -95,7 +97,11 @@ final class ClusterAdvise extends Action.OnServer {
                 .map(row -> (int) LoadSample.number(row, AdminColumn.NODE))
                 .toList();
         return new ScalingAdvisor(
-                second.since(first, placement, LoadSample.busiest(producers, destinations)), available);
+                second.since(
+                        first,
+                        placement,
+                        LoadSample.busiest(producers, destinations, queuesBefore, second.atMs() - first.atMs())),
+                available);
     }
 
     private static List<Map<String, String>> ask(AdminConnection connection, AdminVerb verb) throws JMSException {
@@ -124,7 +130,7 @@ final class ClusterAdvise extends Action.OnServer {
         row.put("fsync-rate", AdminColumn.formatRate(log.rates().fsyncs()));
         row.put("loop-percent", percent(log.busy().loop()));
         row.put("disk-percent", percent(log.busy().disk()));
-        row.put("limit", advice.limit().name().toLowerCase(Locale.ROOT));
+        row.put("limit", advice.limit().name().toLowerCase(Locale.ROOT).replace('_', '-'));
         row.put(
                 "busiest",
                 log.busiest().stream()

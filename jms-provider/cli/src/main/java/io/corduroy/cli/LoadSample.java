@@ -81,9 +81,18 @@ record LoadSample(long atMs, List<Map<String, String>> logs) {
         return loads;
     }
 
-    /** Joins the lists of producers and destinations, by log partition. A destination counts equally on each that it uses. */
+    /**
+     * Joins the lists of producers and destinations, by log partition. A destination counts equally on each that it uses.
+     *
+     * @param queuesBefore the list of queues, {@code elapsedMs} earlier
+     */
     static Map<Integer, List<LogLoad.Destination>> busiest(
-            List<Map<String, String>> producers, List<Map<String, String>> destinations) {
+            List<Map<String, String>> producers,
+            List<Map<String, String>> destinations,
+            List<Map<String, String>> queuesBefore,
+            long elapsedMs) {
+        Map<String, Long> waited = new HashMap<>();
+        queuesBefore.forEach(row -> waited.put(key(row), number(row, AdminColumn.MESSAGES)));
         Map<String, Double> rates = new HashMap<>();
         producers.forEach(row -> rates.merge(key(row), Double.valueOf(text(row, AdminColumn.SEND_RATE)), Double::sum));
         Map<Integer, List<LogLoad.Destination>> byLog = new HashMap<>();
@@ -91,8 +100,22 @@ record LoadSample(long atMs, List<Map<String, String>> logs) {
             List<Integer> used = numbers(row, AdminColumn.PARTITION);
             double rate = rates.getOrDefault(key(row), 0.0);
             if (rate > 0) {
+                Long before = waited.get(key(row));
+                LogLoad.Backlog backlog = before == null
+                        ? LogLoad.Backlog.NONE
+                        : new LogLoad.Backlog(
+                                (double) number(row, AdminColumn.MESSAGES) / used.size(),
+                                1_000.0
+                                        * (number(row, AdminColumn.MESSAGES) - before)
+                                        / Math.max(1, elapsedMs)
+                                        / used.size(),
+                                number(row, AdminColumn.CONSUMERS));
                 var part = new LogLoad.Destination(
-                        text(row, AdminColumn.KIND), text(row, AdminColumn.NAME), rate / used.size(), used.size() == 1);
+                        text(row, AdminColumn.KIND),
+                        text(row, AdminColumn.NAME),
+                        rate / used.size(),
+                        used.size() == 1,
+                        backlog);
                 used.forEach(log ->
                         byLog.computeIfAbsent(log, any -> new ArrayList<>()).add(part));
             }

@@ -34,5 +34,19 @@ record LogLoad(
      *
      * @param whole whether it uses no other
      */
-    record Destination(String kind, String name, double sendRate, boolean whole) {}
+    record Destination(String kind, String name, double sendRate, boolean whole, Backlog backlog) {
+        Destination(String kind, String name, double sendRate, boolean whole) {
+            this(kind, name, sendRate, whole, Backlog.NONE);
+        }
+    }
+
+    /** What waits in a queue's part on this log partition, and by how much that grows per second. */
+    record Backlog(double messages, double growth, long consumers) {
+        static final Backlog NONE = new Backlog(0, 0, 0);
+    }
+
+    /** The average duration of a write with its fsync, in seconds. */
+    double flushS() {
+        return rates.fsyncs == 0 ? 0 : busy.disk / rates.fsyncs;
+    }
 }

@@ -21,15 +21,29 @@ record ScalingAdvisor(List<LogLoad> logs, List<Integer> nodes) {
     private static final double DOMINANT = 0.6;
     private static final double SLOW_SEND_S = 0.02;
 
-    // Group commit keeps any disk busy. Only large or long flushes show that it has no room for more.
+    // Group commit keeps any disk busy. Only large flushes show that it has no room for more. A long one that is
+    // neither small nor large can mean either a low bandwidth or a slow fsync.
+    private static final double SMALL_FLUSH_BYTES = 16 * 1024;
     private static final double LARGE_FLUSH_BYTES = 64 * 1024;
     private static final double LONG_FLUSH_S = 0.05;
 
+    /** How many times longer than the other nodes' a flush takes on a disk that is singled out. */
+    private static final double SLOWER_DISK = 4;
+
+    /** Consumers are behind if a queue gains this part of its sends, or holds those of {@link #BEHIND_S} and does not shrink by it. */
+    private static final double GROWING = 0.1;
+
+    private static final double BEHIND_S = 10;
+    private static final double LEAST_BACKLOG = 100;
+
     /** The most pressing first. */
     enum Limit {
+        SLOW_DISK,
+        CONSUMERS,
         DESTINATION,
         LOOP,
         DISK,
+        UNKNOWN,
         REPLICATION,
         FSYNC,
         NONE
@@ -47,17 +61,103 @@ record ScalingAdvisor(List<LogLoad> logs, List<Integer> nodes) {
     }
 
     private Advice advise(LogLoad log) {
+        return slowDisk(log).or(() -> slowConsumers(log)).orElseGet(() -> saturation(log));
+    }
+
+    /** A disk that is slower than all other nodes' without writing much more. */
+    private Optional<Advice> slowDisk(LogLoad log) {
+        List<LogLoad> others = elsewhere(log);
+        double theirsS = others.stream().mapToDouble(LogLoad::flushS).max().orElse(Double.POSITIVE_INFINITY);
+        double mostBytes = others.stream()
+                .mapToDouble(other -> bytesOn(other.node()))
+                .max()
+                .orElse(0);
+        if (log.busy().disk() < SATURATED
+                || log.flushS() < Math.max(SLOW_SEND_S, SLOWER_DISK * theirsS)
+                || bytesOn(log.node()) > 2 * mostBytes) {
+            return Optional.empty();
+        }
+        return Optional.of(new Advice(
+                log,
+                Limit.SLOW_DISK,
+                "An fsync takes " + Math.round(1_000 * log.flushS()) + " ms on node " + log.node() + ", and at most "
+                        + Math.round(Math.ceil(1_000 * theirsS)) + " ms on the other nodes.",
+                "Check that disk, and what else uses it. Meanwhile, let the other nodes lead: corduroy cluster drain "
+                        + log.node()));
+    }
+
+    /** The log partitions on which other nodes' disks were measured. */
+    private List<LogLoad> elsewhere(LogLoad log) {
+        return logs.stream()
+                .filter(other -> other.node() != log.node() && other.rates().fsyncs() > 0)
+                .toList();
+    }
+
+    private double bytesOn(int node) {
+        return logs.stream()
+                .filter(each -> each.replicas().contains(node))
+                .mapToDouble(each -> each.rates().bytes())
+                .sum();
+    }
+
+    private static Optional<Advice> slowConsumers(LogLoad log) {
+        return log.busiest().stream()
+                .filter(ScalingAdvisor::isBehind)
+                .findFirst()
+                .map(queue -> new Advice(
+                        log,
+                        Limit.CONSUMERS,
+                        "The queue " + queue.name()
+                                + (queue.backlog().consumers() == 0
+                                        ? " has a backlog and no consumer."
+                                        : " has a backlog that its consumers do not reduce.")
+                                + " A faster broker would only fill it sooner.",
+                        "Add consumers or make them faster, then measure again: corduroy queue diagnose "
+                                + quoted(queue.name())));
+    }
+
+    private static boolean isBehind(LogLoad.Destination queue) {
+        LogLoad.Backlog backlog = queue.backlog();
+        double margin = GROWING * queue.sendRate();
+        return backlog.messages() >= LEAST_BACKLOG
+                && (backlog.growth() >= margin
+                        || (backlog.growth() > -margin && backlog.messages() >= BEHIND_S * queue.sendRate()));
+    }
+
+    /** Only leaders are measured, so one slow disk can look like the limit of all. */
+    private Advice ruleOutOneDisk(Advice advice) {
+        LogLoad log = advice.log;
+        if (log.replicas().size() == 1 || !elsewhere(log).isEmpty()) {
+            return advice;
+        }
+        int other = log.replicas().stream()
+                .filter(node -> node != log.node())
+                .findFirst()
+                .orElseThrow();
+        return new Advice(
+                log,
+                advice.limit,
+                advice.detail + " The other nodes' disks were not measured, so it may be the only slow one.",
+                "Let another node lead, and measure again: " + moveCommand(log, other)
+                        + "\nOnly if its disk is saturated too:\n" + advice.remedy);
+    }
+
+    private Advice saturation(LogLoad log) {
         LogLoad.Busy busy = log.busy();
         LogLoad.Rates rates = log.rates();
         String where = "log partition " + log.partition() + " on node " + log.node();
         if (busy.disk() >= SATURATED
                 && busy.disk() > busy.loop()
-                && (rates.bytes() >= LARGE_FLUSH_BYTES * rates.fsyncs()
-                        || busy.disk() >= LONG_FLUSH_S * rates.fsyncs())) {
+                && rates.bytes() >= LARGE_FLUSH_BYTES * rates.fsyncs()) {
             String detail = "The disk of " + where + " is saturated.";
-            return log.replicas().containsAll(nodes)
-                    ? new Advice(log, Limit.DISK, detail + " Every node writes every message.", addHardware(Limit.DISK))
-                    : spread(log, Limit.DISK, detail);
+            return ruleOutOneDisk(
+                    log.replicas().containsAll(nodes)
+                            ? new Advice(
+                                    log,
+                                    Limit.DISK,
+                                    detail + " Every node writes every message.",
+                                    addHardware(Limit.DISK))
+                            : spread(log, Limit.DISK, detail));
         }
         if (busy.loop() >= SATURATED) {
             Advice advice = spread(log, Limit.LOOP, "The event loop of " + where + " is saturated.");
@@ -77,12 +177,22 @@ record ScalingAdvisor(List<LogLoad> logs, List<Integer> nodes) {
                     "An event loop for connections on node " + log.node() + " is saturated.",
                     "Spread the traffic over more sockets and nodes, or add processors. To find the busiest clients: corduroy connection list");
         }
-        if (busy.disk() >= SATURATED) {
+        if (busy.disk() >= SATURATED
+                && log.flushS() >= LONG_FLUSH_S
+                && rates.bytes() > SMALL_FLUSH_BYTES * rates.fsyncs()) {
             return new Advice(
+                    log,
+                    Limit.UNKNOWN,
+                    "The disk of " + where
+                            + " is busy, but this load does not show whether its bandwidth or its fsync is the limit.",
+                    "Double the sending sessions, and measure again.");
+        }
+        if (busy.disk() >= SATURATED) {
+            return ruleOutOneDisk(new Advice(
                     log,
                     Limit.FSYNC,
                     "Clients of " + where + " wait for small fsyncs. More log partitions or nodes would not help.",
-                    "Use more sessions, asynchronous sends or larger transactions, or a disk with a faster fsync.");
+                    "Use more sessions, asynchronous sends or larger transactions, or a disk with a faster fsync."));
         }
         if (log.replicas().size() > 1 && busy.sends() >= Math.max(SATURATED, SLOW_SEND_S * rates.sent())) {
             return new Advice(
@@ -159,13 +269,15 @@ record ScalingAdvisor(List<LogLoad> logs, List<Integer> nodes) {
                 .filter(node ->
                         load.applyAsDouble(node) + weight.applyAsDouble(log) < 0.8 * load.applyAsDouble(log.node()))
                 .min(Comparator.comparingDouble(load))
-                .map(node -> {
-                    List<Integer> replicas = new ArrayList<>(log.replicas());
-                    replicas.remove(Integer.valueOf(replicas.contains(node) ? node : log.node()));
-                    replicas.add(0, node);
-                    return "Node " + node + " has less to do: corduroy cluster move " + log.partition() + " --to "
-                            + replicas.stream().map(String::valueOf).collect(Collectors.joining(","));
-                });
+                .map(node -> "Node " + node + " has less to do: " + moveCommand(log, node));
+    }
+
+    private static String moveCommand(LogLoad log, int leader) {
+        List<Integer> replicas = new ArrayList<>(log.replicas());
+        replicas.remove(Integer.valueOf(replicas.contains(leader) ? leader : log.node()));
+        replicas.add(0, leader);
+        return "corduroy cluster move " + log.partition() + " --to "
+                + replicas.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     private String addHardware(Limit limit) {
@@ -181,7 +293,7 @@ record ScalingAdvisor(List<LogLoad> logs, List<Integer> nodes) {
     }
 
     private String split() {
-        return "Split the log, which needs downtime: corduroy server split --data OLD --to NEW --partitions "
+        return "Split the log, which needs downtime and cannot be undone: corduroy server split --data OLD --to NEW --partitions "
                 + recommendedLogs();
     }
 

@@ -59,10 +59,23 @@ class LoadSampleTest {
                 List.of(
                         Map.of("kind", "queue", "name", "plain", "partition", "2"),
                         Map.of("kind", "topic", "name", "plain", "partition", "2"),
-                        Map.of("kind", "queue", "name", "wide", "partition", "1,2")));
+                        Map.of(
+                                "kind",
+                                "queue",
+                                "name",
+                                "wide",
+                                "partition",
+                                "1,2",
+                                "messages",
+                                "700",
+                                "consumers",
+                                "3")),
+                List.of(Map.of("kind", "queue", "name", "wide", "messages", "500")),
+                2_000);
 
         assertThat(busiest.get(2))
                 .containsExactly(
-                        new Destination("queue", "wide", 30, false), new Destination("queue", "plain", 10, true));
+                        new Destination("queue", "wide", 30, false, new LogLoad.Backlog(350, 50, 3)),
+                        new Destination("queue", "plain", 10, true));
     }
 }

@@ -32,6 +32,10 @@ class ScalingAdvisorTest {
             Map.entry("gateway", new Load(SMALL, new Busy(0.2, 0.9, 0.2, 1), MANY)),
             Map.entry("disk", new Load(LARGE, DISK, MANY)),
             Map.entry("throttled", new Load(new Rates(20, 20, 1e5, 5), DISK, MANY)),
+            Map.entry("slow", new Load(new Rates(57, 57, 1e5, 14), DISK, MANY)),
+            Map.entry("growing", new Load(SMALL, LOOP, List.of(queue("a", 500), behind(2_000, 200)))),
+            Map.entry("full", new Load(SMALL, LOOP, List.of(behind(50_000, 0)))),
+            Map.entry("draining", new Load(SMALL, LOOP, List.of(behind(50_000, -300)))),
             Map.entry("fsync", new Load(SMALL, DISK, MANY)),
             Map.entry("waiting", new Load(SMALL, new Busy(0.1, 0, 0.1, 48), MANY)),
             Map.entry("queue", new Load(SMALL, LOOP, List.of(queue("hot", 800), queue("b", 100)))),
@@ -42,6 +46,10 @@ class ScalingAdvisorTest {
 
     private static Destination queue(String name, double rate) {
         return new Destination("queue", name, rate, true);
+    }
+
+    private static Destination behind(double messages, double growth) {
+        return new Destination("queue", "jobs", 400, true, new LogLoad.Backlog(messages, growth, 2));
     }
 
     /** A log is written as its load and its replicas, the leader first. */
@@ -62,7 +70,16 @@ class ScalingAdvisorTest {
             1 | disk@1                     | DISK        | cluster found
             3 | disk@123                   | DISK        | Added nodes need more log partitions first
             3 | bulk@123 idle@231          | DISK        | cluster join
-            6 | throttled@123              | DISK        | --to NEW --partitions 12
+            6 | throttled@123              | UNKNOWN     | measure again
+            1 | slow@1                     | FSYNC       | more sessions
+            3 | slow@123                   | FSYNC       | measure again: corduroy cluster move 1 --to 2,1,3
+            6 | disk@123                   | DISK        | measure again: corduroy cluster move 1 --to 2,1,3
+            6 | disk@123                   | DISK        | --to NEW --partitions 12
+            3 | loop@123 slow@231          | SLOW_DISK   | cluster drain 2
+            3 | slow@123 slow@231          | FSYNC       | more sessions
+            3 | growing@123                | CONSUMERS   | queue diagnose jobs
+            1 | full@1                     | CONSUMERS   | queue diagnose jobs
+            1 | draining@1                 | DESTINATION | server split
             4 | disk@123 disk@231          | DISK        | cluster move 1 --to 4,2,3
             6 | loop@123 loop@456          | LOOP        | cluster grow 12
             6 | disk@123 disk@456          | DISK        | cluster join
