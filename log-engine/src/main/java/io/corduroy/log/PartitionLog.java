@@ -453,6 +453,11 @@ public final class PartitionLog {
         }
     }
 
+    /** Frees the space that a log's directory keeps for a checkpoint. The log takes it back when there is room. */
+    public static void releaseReserve(Storage directory) throws IOException {
+        new CheckpointReserve(directory, 0).release();
+    }
+
     /** Whether everything from a position up to {@link #sealedPosition()} still exists. */
     public boolean hasAllFrom(long position) {
         return segments.hasAll(position, tail.sealedEnd());

@@ -1,5 +1,7 @@
 package io.corduroy.server;
 
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.storage.DiskFullException;
 import io.corduroy.log.storage.LogFile;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.server.cluster.ReplicasAtRest;
@@ -115,7 +117,13 @@ record PowerLossMarker(Storage storage, ReplicasAtRest replicas) {
     }
 
     private void write(String text) throws IOException {
-        storage.replace(FILE, ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
+        ByteBuffer bytes = StandardCharsets.US_ASCII.encode(text);
+        try {
+            storage.replace(FILE, bytes);
+        } catch (DiskFullException full) { // a node that does not start cannot free any space
+            PartitionLog.releaseReserve(NodeLogs.durable(storage, 1));
+            storage.replace(FILE, bytes);
+        }
     }
 
     private void clear() throws IOException {

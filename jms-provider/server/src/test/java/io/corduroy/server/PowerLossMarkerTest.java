@@ -3,12 +3,15 @@ package io.corduroy.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.log.storage.FileStorage;
+import io.corduroy.log.storage.LogFile;
+import io.corduroy.log.storage.MemoryStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.server.config.NodeConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +81,19 @@ final class PowerLossMarkerTest {
         mark.revokeVotesIfLost();
 
         assertThat(disk()).isNotEqualTo(disk);
+    }
+
+    @Test
+    void isWrittenOnAFullDisk() throws IOException {
+        try (MemoryStorage full = MemoryStorage.create("full", 1 << 20)) {
+            try (LogFile reserve = NodeLogs.durable(full, 1).create("reserve")) {
+                reserve.write(0, List.of(ByteBuffer.allocate(1 << 20)));
+            }
+
+            new PowerLossMarker(full, mark.replicas()).begin(true);
+
+            assertThat(full.list()).contains("counts-on-power");
+        }
     }
 
     @Test
