@@ -421,6 +421,23 @@ public record ClusterImage(
         return former > 0 && id > former && id - former < MOST_RECOVERIES;
     }
 
+    /**
+     * The ID for a new cluster that takes the place of another, after a split or a restore. Its upper half is derived from the
+     * former ID. The rest is random, so that two attempts are different clusters.
+     */
+    public static long replacementOf(long former, long random) {
+        return (fingerprint(former) << Integer.SIZE) | (random & Integer.MAX_VALUE) | 1;
+    }
+
+    /** Whether a cluster has taken the place of another; see {@link #replacementOf}. */
+    public static boolean hasReplaced(long id, long former) {
+        return former > 0 && id >>> Integer.SIZE == fingerprint(former) && !areRelated(id, former);
+    }
+
+    private static long fingerprint(long id) {
+        return ((id * 0x9E3779B97F4A7C15L) >>> 33) | 1;
+    }
+
     /** Whether two IDs denote one cluster, possibly before and after {@code cluster recover}. 0 matches any ID. */
     public static boolean areRelated(long id, long other) {
         return id == 0 || other == 0 || id == other || isSuccessor(id, other) || isSuccessor(other, id);

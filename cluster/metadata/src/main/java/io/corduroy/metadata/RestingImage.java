@@ -54,13 +54,20 @@ public final class RestingImage {
 
     /** The same for a node that may have added partitions. */
     public Promise claim(int self, PartitionCounts ofNode, long disk, long afterEpoch) throws IOException {
+        return claim(self, ofNode, disk, afterEpoch, 0);
+    }
+
+    /** @param replaced the cluster whose place a new one takes; 0 for none */
+    public Promise claim(int self, PartitionCounts ofNode, long disk, long afterEpoch, long replaced)
+            throws IOException {
         PartitionCounts counts = image.settings().counts().map(ofNode::merge).orElse(ofNode);
         long before = replica.history().endPosition();
         Promise vote = replica.claim(self, disk, afterEpoch);
         // Replaying the earlier records would make a new node believe that it was excluded from the old cluster.
         replica.history().forgetBelow(before);
         List<Fact> records = new ArrayList<>();
-        records.add(image.id() == 0 ? new Founded(disk) : new Recovered(image.id() + 1));
+        long newId = replaced == 0 ? disk : ClusterImage.replacementOf(replaced, disk);
+        records.add(image.id() == 0 ? new Founded(newId) : new Recovered(image.id() + 1));
         // A standalone server and a restore write this level into the logs, so every node that joins must read it.
         records.add(new Upgraded(Release.present("").levels().newest()));
         if (counts.hasGrown()) {

@@ -96,6 +96,8 @@ final class ClusterCheck {
         }
         return connection.administer(AdminVerb.CLUSTER_PROBLEMS, Map.of()).stream()
                 .filter(row -> !ignored.contains(cell(row, AdminColumn.PROBLEM)))
+                // A lasting choice of configuration must not stop the scripts that wait for a healthy cluster.
+                .filter(row -> !cell(row, AdminColumn.PROBLEM).equals(ProblemKind.PEER_PORT_OPEN.key()))
                 .map(row -> "node " + cell(row, AdminColumn.NODE) + ", " + cell(row, AdminColumn.PROBLEM) + ": "
                         + cell(row, AdminColumn.DETAIL) + ". " + cell(row, AdminColumn.REMEDY))
                 .toList();

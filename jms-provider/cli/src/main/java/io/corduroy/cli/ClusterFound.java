@@ -3,6 +3,7 @@ package io.corduroy.cli;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code corduroy cluster found}. */
 @Command(
@@ -23,14 +24,24 @@ final class ClusterFound extends Action {
     @Mixin
     private final OfflineDirectoryOptions directory = new OfflineDirectoryOptions();
 
+    @Option(
+            names = "--replace",
+            description =
+                    "For a backup: take the place of the cluster that wrote it, whose nodes then stop when they reach the new one. Do not use it for a rehearsal.")
+    private boolean replace;
+
     @Override
     public Integer call() {
         directory.with(node -> {
-            node.foundCluster();
+            boolean leavesFormer = node.foundCluster(replace);
             PrintWriter out = spec.commandLine().getOut();
             out.println(
                     "Node " + node.node() + " is now a single-node cluster with all its data. Start it with"
                             + " cluster.nodes, then the others with empty directories; \"corduroy cluster join\" assigns replicas to them.");
+            if (leavesFormer) {
+                out.println(
+                        "Without --replace, the cluster that wrote this backup keeps running. Its nodes serve clients whenever a majority of them runs.");
+            }
             out.flush();
         });
         return ExitCode.OK;

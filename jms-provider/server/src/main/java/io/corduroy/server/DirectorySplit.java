@@ -14,6 +14,7 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.mirror.StoredSource;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /** Writes a data directory with several log partitions from a stopped one that has one. Blocks on the disk. */
@@ -21,6 +22,7 @@ public final class DirectorySplit {
 
     private final NodeIdentity result;
     private final LogSplit log;
+    private final Optional<FormerCluster> former;
 
     /**
      * Reads the source and makes the plan.
@@ -62,6 +64,7 @@ public final class DirectorySplit {
                     + StoredSource.TO_FENCE + " if that source is gone for good");
         }
         result = identity.with(PartitionCounts.of(layouts.count()));
+        former = FormerCluster.read(source);
         log = new LogSplit(NodeLogs.durable(source, 1), logs, broker, layouts, nowMs);
     }
 
@@ -94,6 +97,9 @@ public final class DirectorySplit {
         for (int partition = 1; partition <= result.counts().created(); partition++) {
             log.write(partition, NodeLogs.durable(target, partition), onCopied);
             NodeLogs.transients(target, partition); // or it would look like a backup
+        }
+        if (former.isPresent()) {
+            former.get().write(target);
         }
         result.write(target);
     }

@@ -106,13 +106,21 @@ public final class Node implements AutoCloseable {
     private final BufferBudget clientBuffers;
     private volatile UserLinks userLinks;
     private final NodeHealth health;
+    private final boolean startedEmpty;
     private volatile Optional<HttpService.Listener> http = Optional.empty();
 
     // Guarded by this.
     private boolean listening;
     private boolean closed;
 
-    private Node(Closeables resources, NodeLoops loops, NodePartitions host, NodeMode mode, Authenticator configured) {
+    private Node(
+            Closeables resources,
+            NodeLoops loops,
+            NodePartitions host,
+            NodeMode mode,
+            Authenticator configured,
+            boolean startedEmpty) {
+        this.startedEmpty = startedEmpty;
         this.resources = resources;
         this.host = host;
         this.mode = mode;
@@ -131,7 +139,7 @@ public final class Node implements AutoCloseable {
         this.authenticator = guard.authenticator(this::storedLogins, this::lacksReplica);
         this.watchdog =
                 resources.own("the watchdog", LoopWatchdog.start(loops.all(), config.get(Settings.NODE_STALL_TIMEOUT)));
-        this.health = new NodeHealth(host, mode, watchdog, listeners, guard);
+        this.health = new NodeHealth(host, mode, watchdog, listeners, guard, configured.vouches());
         this.loops = loops;
         this.partitions = host.runners();
         this.codec = ProtocolCodec.ofServer(NodeLogs.maxFrameBytes(config), HeapShares.maxRanges(heap));
@@ -263,6 +271,8 @@ public final class Node implements AutoCloseable {
             if (standalone) {
                 Restoration.completeIfDue(given, identity, storage);
             }
+            boolean joins = !standalone
+                    && !NodeAtRest.replicas(storage, identity, given).areOfCluster();
             NodePartitions host = new NodePartitions(given, identity, storage, loops.main(), disks, clockMs);
             resources.onClose("the partitions", host::stop);
             LoopTimes loopTimes = new LoopTimes(loops.all());
@@ -270,7 +280,8 @@ public final class Node implements AutoCloseable {
             NodeMode mode = standalone
                     ? new StandalonePartitions(host, afterLastWrite)
                     : new ClusterMember(host, release, resources, afterLastWrite);
-            return new Node(resources, loops, host, mode, authenticator).open(definitions);
+            host.clusterId = () -> standalone ? 0 : mode.topology().clusterId();
+            return new Node(resources, loops, host, mode, authenticator, joins).open(definitions);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
             throw e;
@@ -281,10 +292,12 @@ public final class Node implements AutoCloseable {
         return logins;
     }
 
+    /** Whether only a leader can say if users are stored. The replicas of a node that joins count once it has asked. */
     private boolean lacksReplica() {
-        return mode.health()
-                .filter(cluster -> cluster.servesWithout(host.node()))
-                .isPresent();
+        return (startedEmpty && !logins.isKnown())
+                || mode.health()
+                        .filter(cluster -> cluster.servesWithout(host.node()))
+                        .isPresent();
     }
 
     /** Nodes, leaders and replicas as this node knows them. */

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Offline operator actions on a data directory: founding a cluster from it, recovering a cluster from it, or making it
@@ -83,12 +84,31 @@ public final class NodeAtRest implements AutoCloseable {
      * @throws ConfigException if it already belongs to a cluster
      */
     public void foundCluster() throws IOException {
+        foundCluster(false);
+    }
+
+    /**
+     * The same for a backup or the result of a split.
+     *
+     * @param replace whether the nodes of the cluster that wrote the backup have to stop when they reach the new one. After
+     *     {@link #leaveCluster} they always do
+     * @return whether the data comes from a cluster that is not replaced
+     */
+    public boolean foundCluster(boolean replace) throws IOException {
         if (identity.kind() == Kind.MEMBER || replicas.areOfCluster()) {
             throw new ConfigException(storage.location() + " already belongs to a cluster node. If its other nodes"
                     + " are permanently lost, see \"corduroy cluster recover --help\"");
         }
+        Optional<FormerCluster> former = FormerCluster.read(storage);
+        if (replace && former.isEmpty()) {
+            throw new ConfigException(storage.location()
+                    + " does not name a cluster to replace: a standalone server wrote it, or a release before 0.7.0."
+                    + " Omit --replace, and make sure that no former node starts on its old directory");
+        }
+        Optional<FormerCluster> replaced = former.filter(each -> replace || each.ended());
         Restoration.completeIfDue(config, identity, storage);
-        claim();
+        claim(replaced.map(FormerCluster::id).orElse(0L));
+        return former.isPresent() && replaced.isEmpty();
     }
 
     /**
@@ -119,7 +139,7 @@ public final class NodeAtRest implements AutoCloseable {
      */
     public void recoverCluster(List<NodeAtRest> others) throws IOException {
         takeBest(others);
-        claim();
+        claim(0);
     }
 
     /**
@@ -130,6 +150,7 @@ public final class NodeAtRest implements AutoCloseable {
      */
     public void leaveCluster(List<NodeAtRest> others) throws IOException {
         takeBest(others);
+        new FormerCluster(replicas.clusterId(), true).write(storage);
         replicas.forgetCluster();
         identity.as(Kind.STANDALONE).write(storage);
     }
@@ -175,12 +196,13 @@ public final class NodeAtRest implements AutoCloseable {
         }
     }
 
-    private void claim() throws IOException {
+    private void claim(long replaced) throws IOException {
         SecureRandom random = new SecureRandom();
         identity.as(Kind.UNDECIDED).write(storage);
-        replicas.claim(() -> random.nextLong(1, Long.MAX_VALUE));
+        replicas.claim(() -> random.nextLong(1, Long.MAX_VALUE), replaced);
         new PowerLossMarker(storage, replicas).begin(false); // the surviving data is fsynced and authoritative
         identity.as(Kind.MEMBER).write(storage);
+        FormerCluster.forget(storage);
     }
 
     /**

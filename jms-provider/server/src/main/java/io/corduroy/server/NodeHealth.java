@@ -2,11 +2,13 @@ package io.corduroy.server;
 
 import io.corduroy.log.storage.DiskFullException;
 import io.corduroy.metadata.DiskCondition;
+import io.corduroy.server.cluster.PeerSecurity;
 import io.corduroy.server.disk.DiskWatch;
 import io.corduroy.server.health.FileCondition;
 import io.corduroy.server.health.FreeSpace;
 import io.corduroy.server.health.NodeCondition;
 import io.corduroy.server.health.Problem;
+import io.corduroy.server.health.ProblemKind;
 import io.corduroy.server.health.ProblemLog;
 import io.corduroy.server.mirror.StoredSource;
 import io.corduroy.server.partition.PartitionRunner;
@@ -44,6 +46,7 @@ final class NodeHealth implements AutoCloseable {
     private final LoopWatchdog watchdog;
     private final NodeListeners listeners;
     private final StoredUsersGuard guard;
+    private final Optional<Problem> openPeerPort;
     private final ProblemLog log = new ProblemLog(LOG::warn, LOG::info); // guarded by this
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicBoolean measuring = new AtomicBoolean();
@@ -57,7 +60,14 @@ final class NodeHealth implements AutoCloseable {
             NodeMode mode,
             LoopWatchdog watchdog,
             NodeListeners listeners,
-            StoredUsersGuard guard) {
+            StoredUsersGuard guard,
+            boolean authenticatesClients) {
+        this.openPeerPort = PeerSecurity.openPort(host.config(), host.node())
+                .filter(any -> authenticatesClients)
+                .map(any -> new Problem(
+                        host.node(),
+                        ProblemKind.PEER_PORT_OPEN,
+                        "clients must log in, but the peer ports have no authentication"));
         this.host = host;
         this.mode = mode;
         this.watchdog = watchdog;
@@ -113,7 +123,8 @@ final class NodeHealth implements AutoCloseable {
                         host.neighbours().fence().rejection(),
                         host.runners().get(0).mirrors())
                 .problems(host.node());
-        return Stream.concat(running.stream(), files.problems(host.node(), Instant.now()).stream())
+        return Stream.of(running.stream(), files.problems(host.node(), Instant.now()).stream(), openPeerPort.stream())
+                .flatMap(each -> each)
                 .toList();
     }
 

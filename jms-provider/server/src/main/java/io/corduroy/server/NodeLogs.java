@@ -17,6 +17,7 @@ import io.corduroy.server.partition.Backups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,7 +63,7 @@ final class NodeLogs {
     }
 
     /** Backups go beside the partitions or to the configured directory. Each starts as a standalone node. */
-    static Optional<Backups> backups(NodeConfig config, Storage node, NodeIdentity identity) {
+    static Optional<Backups> backups(NodeConfig config, Storage node, NodeIdentity identity, LongSupplier clusterId) {
         Backups.Place place = label -> {
             Optional<Path> elsewhere = config.get(Settings.NODE_BACKUPS);
             return elsewhere.isPresent()
@@ -78,6 +79,7 @@ final class NodeLogs {
             @Override
             public void write(Storage directory, PartitionCounts counts) throws IOException {
                 Restoration.mark(directory);
+                new FormerCluster(clusterId.getAsLong(), false).write(directory);
                 identity.as(Kind.STANDALONE).with(counts).write(directory);
             }
         };

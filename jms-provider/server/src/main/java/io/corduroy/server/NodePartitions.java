@@ -28,6 +28,10 @@ final class NodePartitions implements PartitionHost {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
     final Storage storage;
+
+    /** For backups; 0 without a cluster. */
+    volatile LongSupplier clusterId = () -> 0;
+
     final Loops loops;
     final DiskThreads disks;
     final LongSupplier clockMs;
@@ -57,7 +61,9 @@ final class NodePartitions implements PartitionHost {
         this.clockMs = clockMs;
         fittedCount = identity.counts().created();
         config = HeapShares.fit(given, fittedCount);
-        neighbours = new Neighbours(identity.counts().hashModulus(), NodeLogs.backups(config, storage, identity));
+        neighbours = new Neighbours(
+                identity.counts().hashModulus(),
+                NodeLogs.backups(config, storage, identity, () -> clusterId.getAsLong()));
         // A standalone node has no other leader to send its clients to, so its loops may as well wait.
         this.storage = given.isStandalone()
                 ? neighbours.disk().observe(storage)

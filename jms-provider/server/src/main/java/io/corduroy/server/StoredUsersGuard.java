@@ -54,7 +54,7 @@ final class StoredUsersGuard {
 
     /** Ends the connections that the node accepted before it learned of the users. Call it regularly. */
     void review(FrontDoor clients, StoredLogins cluster, BooleanSupplier lacksReplica) {
-        if (applies && clients.connections() > 0 && !cluster.isKnown() && lacksReplica.getAsBoolean()) {
+        if (applies && !cluster.isKnown() && lacksReplica.getAsBoolean()) {
             cluster.refresh(); // for the next review
         }
         objection().ifPresent(clients::endLogins);

@@ -303,8 +303,9 @@ public final class Cluster implements AutoCloseable {
 
         @Override
         public void onLeftBehind(int by) {
-            stopAsExcluded("the cluster was recovered without this node (\"corduroy cluster recover\"), as node " + by
-                    + " reports; its data is obsolete. Start it with an empty directory to rejoin");
+            stopAsExcluded(
+                    "the cluster was recovered without this node (\"corduroy cluster recover\"), or replaced after a split or a restore, as node "
+                            + by + " reports; its data is obsolete. Start it with an empty directory to rejoin");
         }
 
         @Override

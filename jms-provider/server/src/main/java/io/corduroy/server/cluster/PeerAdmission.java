@@ -86,20 +86,28 @@ final class PeerAdmission {
         admitted.remove(link);
     }
 
-    /** Whether the peer belongs to a cluster that an operator recovered from this node's cluster, without this node. */
+    /** Whether the peer's cluster has taken the place of this node's, through a recovery, a split or a restore. */
     boolean isSuccessor(Hello other) {
-        return other.cluster().equals(own.cluster()) && ClusterImage.isSuccessor(other.clusterId(), image.id());
+        return other.cluster().equals(own.cluster()) && supersedes(other.clusterId(), image.id());
     }
 
-    /** Whether this node's cluster was recovered from the peer's cluster, without the peer. */
+    /** Whether this node's cluster has taken the place of the peer's. */
     boolean isSuccessorOf(Hello other) {
-        return other.cluster().equals(own.cluster()) && ClusterImage.isSuccessor(image.id(), other.clusterId());
+        return other.cluster().equals(own.cluster()) && supersedes(image.id(), other.clusterId());
+    }
+
+    private static boolean supersedes(long id, long former) {
+        return ClusterImage.isSuccessor(id, former) || ClusterImage.hasReplaced(id, former);
     }
 
     private Optional<String> rejection(Hello other) {
         if (!other.cluster().equals(own.cluster())) {
             return Optional.of("it belongs to cluster \"" + other.cluster() + "\", this node to \"" + own.cluster()
                     + "\": see cluster.name");
+        }
+        if (ClusterImage.hasReplaced(image.id(), other.clusterId())) {
+            return Optional.of(
+                    "its cluster was replaced after a split or a restore: its data is obsolete; start it with an empty directory");
         }
         if (other.partitions() != own.partitions() && other.clusterId() != 0) {
             // After a split the peer may have the only replica, and this node the wrong directory or setting.

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Configures the authentication of peer links: TLS certificates, a shared secret, both or neither. */
-final class PeerSecurity {
+public final class PeerSecurity {
     private static final Logger LOG = LoggerFactory.getLogger(PeerSecurity.class);
     private static final int LEAST_SECRET_LENGTH = 16;
 
@@ -42,16 +42,29 @@ final class PeerSecurity {
             }
             links = links.withSecret(new SharedSecret(secret));
         }
-        InetSocketAddress address = new InetSocketAddress(own.host(), own.port());
-        if (!encrypted
-                && secret.isEmpty()
-                && (address.isUnresolved() || !address.getAddress().isLoopbackAddress())) {
+        if (isOpen(config, own)) {
             LOG.warn(
                     "the peer port {} has no authentication: any host that reaches it can join and read"
                             + " all messages; set cluster.tls or cluster.secret",
                     own);
         }
         return links;
+    }
+
+    /** A node's peer address, if other hosts can connect to it without authentication. It may wait for DNS. */
+    public static Optional<ListenAddress> openPort(NodeConfig config, int node) {
+        return Optional.ofNullable(config.get(Settings.CLUSTER_NODES).get(node))
+                .map(named -> config.get(Settings.CLUSTER_BIND).orElse(named))
+                .filter(own -> isOpen(config, own));
+    }
+
+    private static boolean isOpen(NodeConfig config, ListenAddress own) {
+        if (config.get(Settings.CLUSTER_TLS.enabled())
+                || !config.get(Settings.CLUSTER_SECRET).isEmpty()) {
+            return false;
+        }
+        InetSocketAddress address = new InetSocketAddress(own.host(), own.port());
+        return address.isUnresolved() || !address.getAddress().isLoopbackAddress();
     }
 
     /** Host names are not verified: nodes move, and any certificate from the cluster's CA identifies a node. */

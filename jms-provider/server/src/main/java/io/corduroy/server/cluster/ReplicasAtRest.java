@@ -181,6 +181,11 @@ public final class ReplicasAtRest {
      * @param newIdentity supplies random positive IDs
      */
     public void claim(LongSupplier newIdentity) throws IOException {
+        claim(newIdentity, 0);
+    }
+
+    /** @param replaced the cluster whose place a new one takes; 0 for none */
+    public void claim(LongSupplier newIdentity, long replaced) throws IOException {
         for (int partition = 1; partition <= counts.get().created(); partition++) {
             ReplicaFiles files = files(partition);
             if (files.exist() || !files.logDirectory().list().isEmpty()) {
@@ -190,7 +195,8 @@ public final class ReplicasAtRest {
         VoteFile voteFile = new VoteFile(files(MetadataPartition.NUMBER).logDirectory(), newIdentity);
         OpenedLog opened = open(MetadataPartition.NUMBER);
         long afterEpoch = afterEpoch(opened, voteFile);
-        voteFile.save(new RestingImage(node, opened).claim(node, counts.get(), newIdentity.getAsLong(), afterEpoch));
+        voteFile.save(new RestingImage(node, opened)
+                .claim(node, counts.get(), newIdentity.getAsLong(), afterEpoch, replaced));
         opened.log().close();
     }
 

@@ -26,6 +26,9 @@ public enum ProblemKind {
     FENCE_PENDING(
             false,
             "Let this node reach the former source. If that is fenced by hand or gone for good, delete source-to-fence in the data directory."),
+    PEER_PORT_OPEN(
+            false,
+            "Set cluster.secret or cluster.tls on every node. Until then, only a firewall keeps other hosts from joining and reading all messages."),
     CLOCK_SKEW(
             false,
             "Synchronize the clocks; no restart is needed. Until then, messages expire or fall due at the wrong time."),

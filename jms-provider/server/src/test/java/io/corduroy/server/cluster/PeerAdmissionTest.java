@@ -76,6 +76,27 @@ class PeerAdmissionTest {
     }
 
     @Test
+    void onlyAReplacementStopsTheFormerCluster() {
+        know(new TreeMap<>());
+        long first = ClusterImage.replacementOf(CLUSTER, 1_000_000);
+        long second = ClusterImage.replacementOf(CLUSTER, 7_000_000);
+
+        assertThat(admission.isSuccessor(hello("ours", 2, 12, 200, first))).isTrue();
+        assertThat(admission.isSuccessor(hello("ours", 2, 12, 200, first + 1)))
+                .as("recovered later")
+                .isTrue();
+        assertThat(admission.isSuccessor(hello("ours", 2, 6, 200, 1L << 40)))
+                .as("a rehearsal")
+                .isFalse();
+        assertThat(ClusterImage.hasReplaced(first, CLUSTER + 1))
+                .as("the way back")
+                .isFalse();
+        assertThat(ClusterImage.hasReplaced(second, first) || ClusterImage.areRelated(second, first))
+                .as("a second attempt")
+                .isFalse();
+    }
+
+    @Test
     void neverTellsASplitNodeToDiscardItsData() {
         Hello split = hello("ours", 2, 12, 200, 1L << 40);
         String ofEmptyNode = admit("a", split).orElseThrow();

@@ -178,4 +178,16 @@ class PeerSecurityTest {
                 .isInstanceOf(ConfigException.class)
                 .hasMessageStartingWith("cluster.tls.enabled needs either cluster.tls.certificates");
     }
+
+    @Test
+    void aPortIsOpenIfOtherHostsReachItWithoutAuthentication() {
+        String remote = "cluster.nodes=1=192.0.2.1:9760";
+
+        assertThat(PeerSecurity.openPort(config(remote), 1)).isPresent();
+        assertThat(PeerSecurity.openPort(config(remote, "cluster.bind=127.0.0.1:9760"), 1))
+                .isEmpty();
+        assertThat(PeerSecurity.openPort(config(remote, "cluster.secret=0123456789abcdef"), 1))
+                .isEmpty();
+        assertThat(PeerSecurity.openPort(config(), 1)).isEmpty();
+    }
 }

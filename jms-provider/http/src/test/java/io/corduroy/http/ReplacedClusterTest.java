@@ -1,0 +1,136 @@
+package io.corduroy.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.log.storage.FileStorage;
+import io.corduroy.log.storage.Storage;
+import io.corduroy.metadata.ClusterImage;
+import io.corduroy.server.DirectorySplit;
+import io.corduroy.server.Node;
+import io.corduroy.server.NodeAtRest;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.transport.LocalPorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who may take part in a cluster, and who may use a node that has just joined. */
+@Tag("slow")
+@Timeout(300)
+class ReplacedClusterTest {
+    private final Path directory;
+    private final int port = LocalPorts.reserve(4);
+    private final String both = "cluster.nodes=1=127.0.0.1:" + port + ",2=127.0.0.1:" + (port + 2);
+
+    ReplacedClusterTest(@TempDir Path directory) {
+        this.directory = directory;
+    }
+
+    private NodeConfig config(String name) {
+        return TestNode.config("node.data=" + directory.resolve(name), "node.partitions=1", "log.segment-size=8MiB");
+    }
+
+    private TestNode start(String name, int id, int partitions, String... more) throws IOException {
+        NodeConfig config = config(name)
+                .withAssignment("node.id=" + id)
+                .withAssignment("node.partitions=" + partitions)
+                .withAssignment(both);
+        for (String setting : more) {
+            config = config.withAssignment(setting);
+        }
+        return new TestNode(Node.start(config));
+    }
+
+    /** Runs a cluster of two nodes, which writes two backups on node 1. */
+    private void runFormerCluster() throws IOException {
+        try (TestNode first = start("1", 1, 1, "node.backups=" + directory);
+                TestNode second = start("2", 2, 1, "node.backups=" + directory)) {
+            first.awaitReadiness(200);
+            second.awaitReadiness(200);
+            first.ok("node/backup", "label", "backup");
+        }
+    }
+
+    private int found(String name, boolean replace) throws IOException {
+        try (NodeAtRest node = NodeAtRest.open(config(name))) {
+            assertThat(node.foundCluster(replace)).isEqualTo(name.equals("backup") && !replace);
+            return node.node();
+        }
+    }
+
+    private static void awaitStop(TestNode old) {
+        assertThat(old.node.whenAllPartitionsFailed().join())
+                .hasMessageContaining("replaced after a split or a restore");
+    }
+
+    @Test
+    void anOldNodeStopsWhenItReachesTheSplitCluster() throws IOException {
+        runFormerCluster();
+        try (NodeAtRest node = NodeAtRest.open(config("1"))) {
+            node.leaveCluster(List.of());
+        }
+        try (Storage source = FileStorage.open(directory.resolve("1"));
+                Storage target = FileStorage.open(directory.resolve("split"))) {
+            DirectorySplit.plan(config("1"), source, 2, List.of(), System.currentTimeMillis())
+                    .write(target, bytes -> {});
+        }
+        found("split", false);
+
+        try (TestNode fresh = start("split", 1, 2);
+                TestNode old = start("2", 2, 1)) {
+            awaitStop(old);
+            fresh.awaitReadiness(200);
+        }
+    }
+
+    @Test
+    void anOldNodeStopsWhenItReachesARestoreThatReplacesIt() throws IOException {
+        runFormerCluster();
+        int writer = found("backup", true);
+
+        try (TestNode fresh = start("backup", writer, 1);
+                TestNode old = start(String.valueOf(3 - writer), 3 - writer, 1)) {
+            awaitStop(old);
+            fresh.awaitReadiness(200);
+        }
+    }
+
+    @Test
+    void aRehearsalReplacesNothing() throws IOException {
+        runFormerCluster();
+        int writer = found("backup", false);
+
+        try (TestNode rehearsal = start("backup", writer, 1);
+                TestNode old = start(String.valueOf(3 - writer), 3 - writer, 1)) {
+            rehearsal.awaitReadiness(200);
+            long former = clusterIdOf(writer);
+            assertThat(ClusterImage.hasReplaced(rehearsal.node.topology().clusterId(), former))
+                    .isFalse();
+            assertThat(old.node.whenAllPartitionsFailed()).isNotDone();
+        }
+    }
+
+    private long clusterIdOf(int node) throws IOException {
+        try (NodeAtRest stopped = NodeAtRest.open(config(String.valueOf(node)))) {
+            stopped.leaveCluster(List.of());
+        }
+        String text = Files.readString(directory.resolve(node + "/former-cluster"));
+        return Long.parseLong(text.substring("id: ".length(), text.indexOf('\n')), 16);
+    }
+
+    @Test
+    void aNodeThatHasNotHeardOfItsClusterAcceptsNoLogin() throws IOException {
+        try (TestNode empty = start("1", 1, 1)) {
+            assertThat(empty.post("cluster/problems").status()).isNotEqualTo(200);
+            try (TestNode second = start("2", 2, 1)) {
+                second.awaitReadiness(200);
+                empty.ok("cluster/problems");
+            }
+        }
+    }
+}
