@@ -44,6 +44,9 @@ public final class Transactions {
     /** Transactions whose commit is appended and not yet applied. */
     private final NumberMap<TransactionDraft> committing = new NumberMap<>();
 
+    /** The same for rollbacks. The state still shows them as open, and their session may be gone. */
+    private final NumberMap<TransactionDraft> aborting = new NumberMap<>();
+
     public Transactions(
             PartitionContext context,
             InDoubtTransactions inDoubt,
@@ -167,6 +170,7 @@ public final class Transactions {
                 .forEach(open -> {
                     if (!TransactionNumber.isOfBranch(open.number())
                             && open.number() > session.decidedTransaction
+                            && aborting.get(open.id()) == null
                             && (latest[0] == null || latest[0].number() < open.number())) {
                         latest[0] = open;
                     }
@@ -453,11 +457,17 @@ public final class Transactions {
             }
             return;
         }
-        journal.append(journal.write.transactionAborted(draft.id));
+        appendAbort(draft);
         earlier.remove(draft.id);
         draft.holder.giveUp();
         decided(session, draft);
         returns.holdAgain(client, draft);
+    }
+
+    private void appendAbort(TransactionDraft draft) {
+        journal.append(journal.write.transactionAborted(draft.id));
+        aborting.put(draft.id, draft);
+        journal.whenApplied(() -> aborting.remove(draft.id));
     }
 
     // Messages from other partitions
@@ -508,7 +518,7 @@ public final class Transactions {
      * acknowledged messages again.
      */
     public void rollBack(InDoubtTransactions.Part part, @Nullable AttachedClient client) {
-        journal.append(journal.write.transactionAborted(part.draft.id));
+        appendAbort(part.draft);
         onRollingBack(part.draft);
         decided(client, part.draft);
         if (client != null && !part.givenUp) {
