@@ -17,6 +17,7 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.Origin;
 import io.corduroy.selector.Selector;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -134,9 +135,9 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
                 return true;
             }
             bytes = parts.port().largeMessages(found.lane()).lengthOf(batch, found.position(), found.recordIndex());
-            SelectorView view = new SelectorView()
-                    .of(message, state.logId())
-                    .movedFrom(state.delayed().originOf(order.queue, found, message));
+            Origin origin = state.delayed().originOf(order.queue, found, message);
+            bytes = room == null ? bytes : room.atTarget(bytes, order.queue.name(), origin);
+            SelectorView view = new SelectorView().of(message, state.logId()).movedFrom(origin);
             verdict = selector == null
                     ? Verdict.MATCH
                     : evaluation.test(selector, found.lane(), found.number(), view, chores.budget);

@@ -5,6 +5,7 @@ import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.RangeBuilder;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.SelectorProgress;
 import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
@@ -212,6 +213,10 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
             verdict = test(lane, progress, sequence, message);
             bytes = port.largeMessages(lane)
                     .lengthOf(batch, position, progress.lane().recordIndexOf(sequence));
+            if (room != null) {
+                Destination source = subscription.destination();
+                bytes = room.atTarget(bytes, source.name(), port.origin(source, progress.lane(), sequence, message));
+            }
         }
         next[lane] = verdict == Verdict.UNDECIDED ? sequence : sequence + 1;
         if (verdict == Verdict.MATCH) {

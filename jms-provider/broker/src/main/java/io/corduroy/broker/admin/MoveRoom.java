@@ -9,6 +9,8 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Load;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.Origin;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class MoveRoom {
     private static final int MAX_REPORTS_WITHOUT_BYTES = 2_000;
+
+    /** The most that forwarding adds to a record's head, apart from the name of its origin. */
+    private static final int FORWARDING_BYTES = 56;
 
     private final PartitionContext context;
     private final DestinationParts parts;
@@ -117,6 +122,17 @@ final class MoveRoom {
     /** Whether {@link #admits} needs the length of the message. */
     boolean needsLength() {
         return whyStopped.isEmpty() && backlog != null && backlog.settings().maxBytes() > 0;
+    }
+
+    /** The most that a message of this length takes at the target. A forwarded one stores where it came from. */
+    long atTarget(long bytes, DestinationName source, Origin origin) {
+        return local.isOutbox()
+                ? bytes + FORWARDING_BYTES + Math.max(lengthOf(origin.destination()), lengthOf(Origin.textOf(source)))
+                : bytes;
+    }
+
+    private static int lengthOf(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** Whether the next message may move. After the first that may not, all others are only counted. */
