@@ -57,7 +57,7 @@ public final class RestingImage {
         return claim(self, ofNode, disk, afterEpoch, 0);
     }
 
-    /** @param replaced the cluster whose place a new one takes; 0 for none */
+    /** The same, where a new cluster takes the place of the one with the ID {@code replaced}, unless that is 0. */
     public Promise claim(int self, PartitionCounts ofNode, long disk, long afterEpoch, long replaced)
             throws IOException {
         PartitionCounts counts = image.settings().counts().map(ofNode::merge).orElse(ofNode);

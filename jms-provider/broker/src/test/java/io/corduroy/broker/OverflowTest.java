@@ -55,19 +55,23 @@ class OverflowTest {
     }
 
     @Test
-    void smallMessagesDoNotTakeTheRoomThatALargeOneWaitsFor() {
+    void aMessageAboveTheLimitHoldsUpNoOtherSender() {
         alter("queue", "max-bytes", "10000B", "overflow", "block");
-        client.send(producer, queue, "a".repeat(5_000));
-        client.ask(client.message(producer, queue, "b".repeat(8_000)), ServerFrame.SendRejected.class);
+        client.send(producer, queue, "a".repeat(6_000), "stays");
+        client.ask(client.message(producer, queue, "b".repeat(20_000)), ServerFrame.SendRejected.class);
         long large = awaitRoom(client, producer, 0);
         TestClient other = TestClient.attached(partition);
-        ClientFrame.Send small = other.message(other.producer(1), other.open(TestClient.ORDERS), "c");
+        int same = other.open(TestClient.ORDERS);
+        long second = other.producer(1);
 
-        assertThat(other.ask(small, ServerFrame.SendRejected.class).code()).isEqualTo(ErrorCode.SEND_BLOCKED);
-        other.consume(1, queue, 1);
-        other.acknowledge(1, other.takeDeliveries());
+        other.ask(other.message(second, same, "c"), ServerFrame.SendConfirmed.class);
+        other.ask(other.message(second, same, "d".repeat(5_000)), ServerFrame.SendRejected.class);
+        long behind = awaitRoom(other, second, 0);
+        TestClient worker = TestClient.attached(partition);
+        worker.consume(1, worker.open(TestClient.ORDERS), 1);
+        worker.acknowledge(1, worker.takeDeliveries());
 
-        assertThat(isDone(client, large)).isTrue();
+        assertThat(List.of(isDone(client, large), isDone(other, behind))).containsExactly(false, true);
     }
 
     @Test

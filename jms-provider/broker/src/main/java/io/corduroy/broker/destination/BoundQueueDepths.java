@@ -40,12 +40,14 @@ public final class BoundQueueDepths {
     private final Map<DestinationName, Watch> watches = new HashMap<>(); // for look-ups only
     private final Set<Watch> polled = new LinkedHashSet<>();
     private long nextPollMs = Long.MAX_VALUE;
+    private long asked;
 
     private static final class Watch {
         /** The configured settings and no messages, until there is a report. */
         Backlog reported;
 
         long reportedMs = Long.MIN_VALUE;
+        long reportNumber;
         long askedMs = Long.MIN_VALUE;
         long quickFromMs = Long.MAX_VALUE;
         long quickUntilMs = Long.MIN_VALUE;
@@ -99,7 +101,9 @@ public final class BoundQueueDepths {
      * @param possible further ones that may
      */
     @Nullable
-    Overflow overflow(Arrival arrival, DestinationName queue, Load sure, Load possible, long bytes) {
+    Overflow overflow(Quotas.Request request, DestinationName queue, Load sure, Load possible) {
+        Arrival arrival = request.arrival();
+        long bytes = request.bytes();
         Watch watch = watchOf(queue);
         boolean limited = watch.reported.limits(arrival);
         if ((!limited && watch.reportedMs != Long.MIN_VALUE) || !outboxes.canForward()) {
@@ -115,8 +119,15 @@ public final class BoundQueueDepths {
                 outbox == null ? Load.NONE : outbox.subscriptions().get(0).untaken();
         Overflow full = watch.reported.plus(sure).plus(forwarding).overflow(arrival, bytes);
         boolean unresponsive = watch.asking && watch.askedMs <= journal.nowMs() - CURRENT_MS;
-        boolean confirmed = full != null && watch.reportedMs >= watch.quickFromMs;
+        boolean confirmed = full != null
+                && (full.blocks()
+                        ? watch.reportedMs >= watch.quickFromMs
+                        : watch.reportNumber > request.reportsBefore());
         return arrival != Arrival.SEND || unresponsive || confirmed ? full : Overflow.untilKnown(queue);
+    }
+
+    long asked() {
+        return asked;
     }
 
     private void hurry(Watch watch, boolean staysQuick) {
@@ -185,11 +196,13 @@ public final class BoundQueueDepths {
         Load arrived = outbox == null ? watch.moved : watch.moved.minus(outbox.backlog());
         polled.remove(watch);
         watch.asking = true;
+        long number = ++asked;
         watch.askedMs = journal.nowMs();
         watch.changed = outboxes.isForwardingTo(queue);
         shell.forwarder().orElseThrow().readFullestShare(queue, row -> {
             watch.asking = false;
             watch.reportedMs = journal.nowMs();
+            watch.reportNumber = number;
             watch.reflected = arrived;
             // A missing queue is about to be created, and one that did not respond keeps its settings.
             watch.reported = row.map(cells -> Backlog.parse(queue, cells))

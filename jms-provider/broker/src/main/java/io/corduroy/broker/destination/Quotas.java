@@ -49,8 +49,14 @@ public final class Quotas {
      *
      * @param ahead the messages of other producers that come first
      * @param gets tests the full subscriptions that take only some messages
+     * @param reportsBefore {@link #reportsAsked} when it first arrived; only a later report can refuse a send
      */
-    public record Request(Arrival arrival, long bytes, Load ahead, Predicate<Subscription> gets) {
+    public record Request(Arrival arrival, long bytes, Load ahead, Predicate<Subscription> gets, long reportsBefore) {
+        /** For a message that cannot wait for a report. */
+        public Request(Arrival arrival, long bytes, Load ahead, Predicate<Subscription> gets) {
+            this(arrival, bytes, ahead, gets, 0);
+        }
+
         /** For a message that any subscription may get. */
         public Request(Arrival arrival, long bytes) {
             this(arrival, bytes, Load.NONE, any -> true);
@@ -104,6 +110,11 @@ public final class Quotas {
     }
 
     // Limits
+
+    /** How often this partition has asked another how full a bound queue is. */
+    public long reportsAsked() {
+        return depths.asked();
+    }
 
     /** The limit that keeps a message out; null if there is room. */
     public @Nullable Overflow overflow(Destination destination, Request request) {
@@ -203,7 +214,7 @@ public final class Quotas {
         Load coming = arriving.plus(binding.pending()).plus(binding.delayed());
         Load sure = binding.isSelective() ? request.ahead : coming;
         if (here == null) {
-            return depths.overflow(request.arrival, queue, sure, coming.minus(sure), request.bytes);
+            return depths.overflow(request, queue, sure, coming.minus(sure));
         }
         Load direct = underWayTo(here);
         Overflow full = overflowOf(here, sure.plus(direct), request);

@@ -97,7 +97,6 @@ final class BlockedProducers {
         final Destination destination;
         final @Nullable Subscription selective;
         final Set<Block> waiting = new LinkedHashSet<>();
-        long waitingBytes;
 
         /** With the length of the message for which room is kept. */
         final Map<ProducerProgress, Integer> called = new HashMap<>(); // for look-ups only
@@ -134,28 +133,36 @@ final class BlockedProducers {
     /** The limit that keeps a producer from sending now, where those that wait come first; null if there is room. */
     @Nullable
     Overflow overflow(ProducerProgress progress, Destination destination, int bytes, Predicate<Subscription> gets) {
-        Overflow full = overflow(destination, bytes, Load.NONE, gets);
+        progress.reportsBefore = Math.min(progress.reportsBefore, quotas.reportsAsked());
+        Overflow full = overflow(progress, destination, bytes, Load.NONE, gets);
         if (!lines.isEmpty()) {
             boolean called = false;
             for (Line line : linesOf(destination)) {
                 called |= line.takeCall(progress);
             }
-            full = full != null || called ? full : behindOthers(destination, bytes, gets);
+            full = full != null || called ? full : behindOthers(progress, destination, bytes, gets);
+        }
+        if (full == null || !full.provisional()) {
+            progress.reportsBefore = Long.MAX_VALUE;
         }
         boolean once = progress.exceedsLimitOnce;
         progress.exceedsLimitOnce = false;
         return full != null && full.blocks() && (once || journal.nowMs() >= progress.exceedsLimitsAtMs) ? null : full;
     }
 
-    private @Nullable Overflow overflow(Destination destination, int bytes, Load ahead, Predicate<Subscription> gets) {
-        return quotas.overflow(destination, new Quotas.Request(Arrival.SEND, bytes, ahead, gets));
+    private @Nullable Overflow overflow(
+            ProducerProgress progress, Destination destination, int bytes, Load ahead, Predicate<Subscription> gets) {
+        return quotas.overflow(
+                destination, new Quotas.Request(Arrival.SEND, bytes, ahead, gets, progress.reportsBefore));
     }
 
-    private @Nullable Overflow behindOthers(Destination destination, int bytes, Predicate<Subscription> gets) {
+    private @Nullable Overflow behindOthers(
+            ProducerProgress progress, Destination destination, int bytes, Predicate<Subscription> gets) {
         for (Line line : linesOf(destination)) {
             if (line.selective == null || gets.test(line.selective)) {
-                Load ahead = line.reserved().plus(line.waiting.size(), line.waitingBytes);
-                Overflow full = overflow(destination, bytes, ahead, line::isOf);
+                // A large message that waits must not stop small ones while there is room for them.
+                Load ahead = line.reserved().plus(line.waiting.size(), (long) line.waiting.size() * bytes);
+                Overflow full = overflow(progress, destination, bytes, ahead, line::isOf);
                 if (full != null && full.blocks()) {
                     return full;
                 }
@@ -264,9 +271,7 @@ final class BlockedProducers {
         }
         block.requestId = requestId;
         block.line = lineFor(block);
-        if (block.line.waiting.add(block)) {
-            block.line.waitingBytes += block.bytes;
-        }
+        block.line.waiting.add(block);
         countWaiting(block.destination);
         return block;
     }
@@ -287,7 +292,7 @@ final class BlockedProducers {
         }
         block.progress.exceeded.remove(block);
         if (block.line != null && block.line.waiting.remove(block)) {
-            block.line.waitingBytes -= block.bytes;
+
             timed.remove(block);
             countWaiting(block.destination);
             block.link.done(block.requestId);
@@ -325,10 +330,18 @@ final class BlockedProducers {
         for (int left = CALLS_PER_LINE; left > 0 && !line.waiting.isEmpty(); left--) {
             Block first = line.waiting.iterator().next();
             if (first.link.isOpen() && !destination.isDeleted()) {
-                Overflow own = overflow(destination, first.bytes, Load.NONE, line::isOf);
+                Overflow own = overflow(first.progress, destination, first.bytes, Load.NONE, line::isOf);
                 boolean mustFail = own != null && !own.blocks();
                 if (!mustFail
-                        && (own != null || overflow(destination, first.bytes, line.reserved(), line::isOf) != null)) {
+                        && (own != null
+                                || overflow(first.progress, destination, first.bytes, line.reserved(), line::isOf)
+                                        != null)) {
+                    if (fitsOnlyAlone(first)
+                            && line.waiting.size() > 1) { // that may take for ever, so it lets the others pass
+                        line.waiting.remove(first);
+                        line.waiting.add(first);
+                        continue;
+                    }
                     return;
                 }
                 if (line.called.isEmpty()) {
@@ -340,6 +353,11 @@ final class BlockedProducers {
             }
             end(first);
         }
+    }
+
+    private static boolean fitsOnlyAlone(Block block) {
+        long maxBytes = block.destination.settings().maxBytes();
+        return maxBytes > 0 && block.bytes > maxBytes;
     }
 
     /** When {@link #run} is due without any other event. */

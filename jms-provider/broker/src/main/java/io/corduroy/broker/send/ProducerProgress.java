@@ -38,6 +38,9 @@ final class ProducerProgress {
     /** Whether a blocking limit does not apply to its next send. */
     boolean exceedsLimitOnce;
 
+    /** While a send waits for news of a bound queue: how many reports had been asked for when it first arrived. */
+    long reportsBefore = Long.MAX_VALUE;
+
     /** From then on a blocking limit does not apply to it, because its session is closing. */
     long exceedsLimitsAtMs = Long.MAX_VALUE;
 

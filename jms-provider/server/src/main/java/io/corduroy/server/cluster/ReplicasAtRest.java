@@ -184,7 +184,7 @@ public final class ReplicasAtRest {
         claim(newIdentity, 0);
     }
 
-    /** @param replaced the cluster whose place a new one takes; 0 for none */
+    /** The same, where a new cluster takes the place of the one with the ID {@code replaced}, unless that is 0. */
     public void claim(LongSupplier newIdentity, long replaced) throws IOException {
         for (int partition = 1; partition <= counts.get().created(); partition++) {
             ReplicaFiles files = files(partition);
