@@ -114,7 +114,22 @@ final class Sessions {
                     partition,
                     Repetition.REPEATED_UNLESS_EXPIRED,
                     id -> new ClientFrame.CloseSession(partition, id, session.id),
-                    countdown);
+                    Completion.of(
+                            done -> {
+                                removeConsumers(session, partition);
+                                countdown.onDone(done);
+                            },
+                            countdown::onFailed));
+        }
+    }
+
+    /** While another partition has yet to respond, a reconnect must not open them again: nothing would close them. */
+    private void removeConsumers(SessionState session, int partition) {
+        for (ConsumerState consumer : registry.consumersOf(session.id)) {
+            if (consumer.partition() == partition) {
+                registry.remove(consumer);
+                outbox.onConsumerClosed(consumer.id(), Failure.sessionClosed());
+            }
         }
     }
 

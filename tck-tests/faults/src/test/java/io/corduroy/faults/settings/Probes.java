@@ -167,7 +167,7 @@ final class Probes {
                         "1s",
                         Map.of(),
                         nothing,
-                        () -> Await.until("the subscription is deleted", () -> it.number("subscriptions") == 0));
+                        () -> Await.until("the subscription is deleted", it::hasNoSubscription));
             case BOUND -> new Probe("true", Map.of(), nothing, this::isKeptWhenIdle);
         };
     }

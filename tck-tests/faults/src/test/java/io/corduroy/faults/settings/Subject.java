@@ -11,6 +11,7 @@ import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
+import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -266,6 +267,15 @@ final class Subject {
             session.commit();
         });
         return numbers;
+    }
+
+    /** A pattern's topic is deleted with its last subscription. */
+    boolean hasNoSubscription() throws JMSException {
+        try {
+            return number("subscriptions") == 0;
+        } catch (InvalidDestinationException deleted) {
+            return cell.type() == DestinationType.WILDCARD;
+        }
     }
 
     /** The number of the first message in another queue. */
