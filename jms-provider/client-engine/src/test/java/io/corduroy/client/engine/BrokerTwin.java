@@ -87,6 +87,10 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
     final List<ClientFrame> received = new ArrayList<>();
     Predicate<ClientFrame> cutBefore = frame -> false;
     Predicate<ClientFrame> cutAfter = frame -> false;
+
+    /** The frames that get no response. */
+    Predicate<ClientFrame> ignores = frame -> false;
+
     boolean unreachable;
     Optional<ServerFrame.Refused> refusal = Optional.empty();
     /** How many more are refused. */
@@ -156,7 +160,7 @@ public final class BrokerTwin extends RecordingOutbox implements ClientFrame.Han
                 ClientFrame frame = toBroker.remove();
                 if (cutBefore.test(frame)) {
                     cut();
-                } else {
+                } else if (!ignores.test(frame)) {
                     received.add(frame);
                     frame.dispatch(this);
                     dispatch();

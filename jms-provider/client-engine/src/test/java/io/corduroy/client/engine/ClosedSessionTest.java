@@ -60,6 +60,33 @@ class ClosedSessionTest extends EngineFixture {
     }
 
     @Test
+    void opensNoConsumerAgainWhileTheCloseWaitsForAnotherPartition() {
+        broker.partitions = 2;
+        connect();
+        openConsumer(1, 10);
+        engine.openProducer(1, 1, Completion.ignored());
+        engine.openProducer(1, 2, Completion.ignored());
+        broker.run();
+        int own = broker.received.stream()
+                .filter(ClientFrame.OpenConsumer.class::isInstance)
+                .map(ClientFrame.OpenConsumer.class::cast)
+                .findFirst()
+                .orElseThrow()
+                .partition();
+        broker.ignores = frame -> frame instanceof ClientFrame.CloseSession close && close.partition() != own;
+        Outcome<Nothing> closed = new Outcome<>();
+        engine.closeSession(1, closed);
+        broker.run();
+
+        broker.ignores = frame -> false;
+        broker.cut();
+        broker.run();
+
+        assertThat(closed.isDone()).isTrue();
+        assertThat(broker.sent(ClientFrame.OpenConsumer.class)).isOne();
+    }
+
+    @Test
     void endsABrowserWithItsSession() {
         connect();
         engine.openConsumer(browser(), Completion.ignored());
