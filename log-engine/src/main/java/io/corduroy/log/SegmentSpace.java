@@ -117,7 +117,8 @@ final class SegmentSpace {
 
     /** The files to prepare now, the reserve first. None if there are enough or the disk was full a moment ago. */
     List<MaintenanceTask.Spare> toPrepare(long nowMs) {
-        if (diskFull && nowMs - retryAtMs < 0) {
+        long waitMs = retryAtMs - nowMs; // longer before the first attempt if the clock is negative
+        if (diskFull && waitMs > 0 && waitMs <= config.diskFullRetryMs()) {
             return List.of();
         }
         List<MaintenanceTask.Spare> files = newReserve(missingReserveCount());
