@@ -82,6 +82,18 @@ class DiskTroubleTest {
     }
 
     @Test
+    void goesOnAfterAStartOnAFullDiskWhileTheClockIsNegative() throws IOException {
+        disk.setCapacityBytes(0);
+        PartitionLog log = Driver.open(disk.storage(), CONFIG);
+        assertThat(log.admission()).isNotEqualTo(Admission.OPEN);
+        disk.setCapacityBytes(Long.MAX_VALUE);
+
+        Driver.maintain(log, -1_000_000);
+
+        assertThat(log.admission()).isEqualTo(Admission.OPEN);
+    }
+
+    @Test
     void refusesWhatDoesNotFitInTheReserveAndStaysUsable() throws IOException {
         PartitionLog log = Driver.open(disk.storage(), CONFIG);
         int stored = 0;

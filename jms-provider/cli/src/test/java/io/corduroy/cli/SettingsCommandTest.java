@@ -1,6 +1,7 @@
 package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
@@ -141,6 +142,47 @@ class SettingsCommandTest {
         assertThat(run("queue alter orders.us --unset overflow --overflow block")
                         .err())
                 .contains("both set and unset");
+    }
+
+    @Test
+    void aMoveToAnotherLogCountsWhatForwardingAdds() throws Exception {
+        start();
+        must("queue create " + nameOnLog(2) + " --max-bytes 10000B --overflow drop-oldest");
+        try (JMSContext context = new CorduroyConnectionFactory(url).createContext(JMSContext.SESSION_TRANSACTED)) {
+            for (int i = 0; i < 200; i++) {
+                context.createProducer().send(context.createQueue(nameOnLog(1)), new byte[100]);
+            }
+            context.commit();
+        }
+
+        assertThat(run("message move " + nameOnLog(1) + " " + nameOnLog(2)).status())
+                .isEqualTo(4);
+
+        assertThat(queue(nameOnLog(2))).containsEntry("dropped", "0");
+        assertThat(Long.parseLong(queue(nameOnLog(2)).getOrDefault("bytes", "")))
+                .isBetween(7_000L, 10_000L);
+    }
+
+    @Test
+    void aBoundQueueOnAnotherLogRefusesOnlyWhenItIsFull() throws Exception {
+        start();
+        must("queue create work --layout 2 --max-messages 10");
+        must("topic create news --layout 1");
+        must("topic bind news work");
+        try (JMSContext sending = new CorduroyConnectionFactory(url).createContext();
+                JMSContext working = sending.createContext(JMSContext.SESSION_TRANSACTED)) {
+            Runnable send = () -> sending.createProducer().send(sending.createTopic("news"), "x");
+            JMSConsumer worker = working.createConsumer(working.createQueue("work"));
+            for (int round = 0; round < 100; round++) {
+                IntStream.range(0, 8).forEach(i -> send.run());
+                IntStream.range(0, 8)
+                        .forEach(i -> assertThat(worker.receive(60_000)).isNotNull());
+                working.commit();
+            }
+            IntStream.range(0, 10).forEach(i -> send.run());
+
+            assertThatThrownBy(send::run).hasMessageContaining("is full");
+        }
     }
 
     @Test
