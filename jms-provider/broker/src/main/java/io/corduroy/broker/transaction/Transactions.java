@@ -284,9 +284,11 @@ public final class Transactions {
     }
 
     private boolean isDecided(AttachedClient client, AttachedClient.SessionSide session, long number) {
+        TransactionName name = new TransactionName(client.instance, session.id, number);
         return number <= session.decidedTransaction
                 || number <= client.client().lastDecided(session.id)
-                || coordinator.denies(new TransactionName(client.instance, session.id, number));
+                || coordinator.denies(name)
+                || contains(aborting, name);
     }
 
     public void onCommit(AttachedClient client, Commit command) {
@@ -474,8 +476,12 @@ public final class Transactions {
 
     /** Whether a commit is decided and not yet applied. */
     public boolean isCommitting(TransactionName name) {
+        return contains(committing, name);
+    }
+
+    private static boolean contains(NumberMap<TransactionDraft> drafts, TransactionName name) {
         boolean[] found = new boolean[1];
-        committing.forEach(each -> found[0] |= each.name.equals(name));
+        drafts.forEach(each -> found[0] |= each.name.equals(name));
         return found[0];
     }
 
