@@ -55,7 +55,7 @@ class OverflowTest {
     }
 
     @Test
-    void aMessageAboveTheLimitHoldsUpNoOtherSender() {
+    void aLargeMessageKeepsItsTurnOnlyWhileTheBacklogShrinks() {
         alter("queue", "max-bytes", "10000B", "overflow", "block");
         client.send(producer, queue, "a".repeat(6_000), "stays");
         client.ask(client.message(producer, queue, "b".repeat(20_000)), ServerFrame.SendRejected.class);
@@ -70,6 +70,9 @@ class OverflowTest {
         TestClient worker = TestClient.attached(partition);
         worker.consume(1, worker.open(TestClient.ORDERS), 1);
         worker.acknowledge(1, worker.takeDeliveries());
+
+        assertThat(isDone(other, behind)).isFalse();
+        partition.advance(1_000);
 
         assertThat(List.of(isDone(client, large), isDone(other, behind))).containsExactly(false, true);
     }

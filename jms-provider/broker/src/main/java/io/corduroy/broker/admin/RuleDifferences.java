@@ -144,7 +144,7 @@ public final class RuleDifferences {
         return new Listing.Source<>() {
             @Override
             public void forEach(Consumer<Destination> action) {
-                context.state().destinations().forEach(action::accept);
+                context.state().destinations().forEach(action);
             }
 
             @Override

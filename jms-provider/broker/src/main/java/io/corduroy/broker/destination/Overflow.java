@@ -10,20 +10,25 @@ import org.jspecify.annotations.Nullable;
  * @param text names the limit and the remedy
  * @param blocks whether the producer is to wait; otherwise the send is rejected
  * @param selective the subscription or binding whose limit it is, if that takes only some messages
+ * @param waitingBytes the size of the full backlog, if its limit is one of bytes; otherwise 0
  * @param provisional whether there may be room after all, and the producer waits only until that is known
  */
 public record Overflow(
-        String text, boolean blocks, @Nullable Subscription selective, boolean provisional) {
+        String text, boolean blocks, @Nullable Subscription selective, long waitingBytes, boolean provisional) {
     /** A limit for all messages. */
     public Overflow(String text, boolean blocks) {
-        this(text, blocks, null, false);
+        this(text, blocks, null, 0, false);
     }
 
     static Overflow untilKnown(DestinationName name) {
-        return new Overflow("the backlog of " + name + " is being counted", true, null, true);
+        return new Overflow("the backlog of " + name + " is being counted", true, null, 0, true);
     }
 
     Overflow onlyFor(Subscription subscription) {
-        return new Overflow(text, blocks, subscription, provisional);
+        return new Overflow(text, blocks, subscription, waitingBytes, provisional);
+    }
+
+    Overflow withDetail(String detail) {
+        return new Overflow(text + detail, blocks, selective, waitingBytes, provisional);
     }
 }

@@ -41,6 +41,9 @@ final class BlockedProducers {
     /** How long room is kept for producers that were called. */
     private static final int RESERVATION_MS = 200;
 
+    /** How long the first in a line keeps smaller messages waiting while the backlog does not shrink. */
+    private static final int STANDSTILL_MS = 1_000;
+
     private static final int LINES_PER_TURN = 32;
     private static final int CALLS_PER_LINE = 64;
 
@@ -105,6 +108,11 @@ final class BlockedProducers {
 
         long calledUntilMs;
 
+        /** The smallest backlog since a producer was last called, and when it was reached. */
+        long leastBytes = Long.MAX_VALUE;
+
+        long leastSinceMs;
+
         Line(Block first) {
             destination = first.destination;
             selective = first.selective;
@@ -114,6 +122,14 @@ final class BlockedProducers {
             Integer bytes = called.remove(progress);
             calledBytes -= bytes == null ? 0 : bytes;
             return bytes != null;
+        }
+
+        boolean isAtStandstill(long waitingBytes, long nowMs) {
+            if (waitingBytes < leastBytes) {
+                leastBytes = waitingBytes;
+                leastSinceMs = nowMs;
+            }
+            return waitingBytes > 0 && nowMs >= leastSinceMs + STANDSTILL_MS;
         }
 
         Load reserved() {
@@ -311,7 +327,7 @@ final class BlockedProducers {
         }
         for (int left = Math.min(LINES_PER_TURN, lines.size()); left > 0; left--) {
             Line line = lines.iterator().next();
-            call(line.destination, line);
+            call(line);
             lines.remove(line);
             if (!line.waiting.isEmpty() || !line.called.isEmpty()) {
                 lines.add(line);
@@ -322,42 +338,46 @@ final class BlockedProducers {
         }
     }
 
-    private void call(Destination destination, Line line) {
+    private void call(Line line) {
         if (journal.nowMs() >= line.calledUntilMs) {
             line.called.clear();
             line.calledBytes = 0;
         }
         for (int left = CALLS_PER_LINE; left > 0 && !line.waiting.isEmpty(); left--) {
-            Block first = line.waiting.iterator().next();
-            if (first.link.isOpen() && !destination.isDeleted()) {
-                Overflow own = overflow(first.progress, destination, first.bytes, Load.NONE, line::isOf);
-                boolean mustFail = own != null && !own.blocks();
-                if (!mustFail
-                        && (own != null
-                                || overflow(first.progress, destination, first.bytes, line.reserved(), line::isOf)
-                                        != null)) {
-                    if (fitsOnlyAlone(first)
-                            && line.waiting.size() > 1) { // that may take for ever, so it lets the others pass
-                        line.waiting.remove(first);
-                        line.waiting.add(first);
-                        continue;
-                    }
-                    return;
+            Overflow full = callIfRoom(line, line.waiting.iterator().next());
+            if (full != null) {
+                // The room for a large message may never come, as behind one that nobody takes.
+                if (!full.provisional()
+                        && line.called.isEmpty()
+                        && line.isAtStandstill(full.waitingBytes(), journal.nowMs())) {
+                    line.leastSinceMs = journal.nowMs();
+                    line.waiting.stream().skip(1).limit(left).toList().forEach(each -> callIfRoom(line, each));
                 }
-                if (line.called.isEmpty()) {
-                    line.calledUntilMs = journal.nowMs() + RESERVATION_MS;
-                }
-                line.takeCall(first.progress);
-                line.called.put(first.progress, first.bytes);
-                line.calledBytes += first.bytes;
+                return;
             }
-            end(first);
         }
     }
 
-    private static boolean fitsOnlyAlone(Block block) {
-        long maxBytes = block.destination.settings().maxBytes();
-        return maxBytes > 0 && block.bytes > maxBytes;
+    /** Calls a producer that has room or must fail. Otherwise returns the limit that keeps it waiting. */
+    private @Nullable Overflow callIfRoom(Line line, Block block) {
+        if (block.link.isOpen() && !line.destination.isDeleted()) {
+            Overflow own = overflow(block.progress, line.destination, block.bytes, Load.NONE, line::isOf);
+            Overflow full = own != null
+                    ? own
+                    : overflow(block.progress, line.destination, block.bytes, line.reserved(), line::isOf);
+            if (full != null && (own == null || own.blocks())) {
+                return full;
+            }
+            if (line.called.isEmpty()) {
+                line.calledUntilMs = journal.nowMs() + RESERVATION_MS;
+            }
+            line.takeCall(block.progress);
+            line.called.put(block.progress, block.bytes);
+            line.calledBytes += block.bytes;
+        }
+        line.leastBytes = Long.MAX_VALUE;
+        end(block);
+        return null;
     }
 
     /** When {@link #run} is due without any other event. */
