@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -135,9 +136,12 @@ class ByteLimitTest {
         int[] reads = {0};
         partition.beforeRead = () -> reads[0]++;
         partition.crash();
-        assertThat(partition.engine.state().destination(queue).hasCountedBytes())
+        assertThat(Objects.requireNonNull(partition.engine.state().destination(queue))
+                        .hasCountedBytes())
                 .isTrue();
-        assertThat(partition.engine.state().destination(queue).waitingBytes()).isEqualTo(counted);
+        assertThat(Objects.requireNonNull(partition.engine.state().destination(queue))
+                        .waitingBytes())
+                .isEqualTo(counted);
         assertThat(reads[0])
                 .as("reads, of which the age of the oldest message takes one")
                 .isLessThanOrEqualTo(1);
@@ -166,7 +170,9 @@ class ByteLimitTest {
     void aQueueWithoutALimitStoresNoLengths() {
         create(ClusterLevel.NEWEST, Map.of());
         send(4_096, SMALL);
-        Lane lane = partition.engine.state().destination(queue).laneIfPresent(4);
+        Lane lane = Objects.requireNonNull(
+                Objects.requireNonNull(partition.engine.state().destination(queue))
+                        .laneIfPresent(4));
         long without = lane.footprintBytes();
 
         client.done(client.admin("queue.alter", Map.of("name", "orders", "max-bytes", "1GiB")));

@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
@@ -319,7 +320,9 @@ class OperationStepsTest {
         partition.advance(1_000);
 
         assertThat(forwardedTo).containsExactly(TestClient.ORDERS);
-        assertThat(partition.engine.state().destination(queue).scheduledCount()).isZero();
+        assertThat(Objects.requireNonNull(partition.engine.state().destination(queue))
+                        .scheduledCount())
+                .isZero();
     }
 
     private void sendDelayed(long producer, String text) {

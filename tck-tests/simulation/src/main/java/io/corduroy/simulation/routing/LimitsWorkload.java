@@ -210,7 +210,7 @@ public final class LimitsWorkload implements Workload {
         }
 
         private long atMost(int bytes) {
-            return bytes + (entry.equals(queue) ? HEAD_BYTES : FORWARDED_HEAD_BYTES);
+            return (long) bytes + (entry.equals(queue) ? HEAD_BYTES : FORWARDED_HEAD_BYTES);
         }
 
         private long atMost(List<Sent> messages) {
