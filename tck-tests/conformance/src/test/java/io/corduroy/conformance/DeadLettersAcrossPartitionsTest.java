@@ -73,7 +73,7 @@ class DeadLettersAcrossPartitionsTest {
 
     private void move(Queue from, Queue to, int expected) throws JMSException {
         assertThat(administer(AdminVerb.MESSAGE_MOVE, Map.of("from", from.getQueueName(), "to", to.getQueueName())))
-                .containsExactly(Map.of("affected", String.valueOf(expected)));
+                .containsExactly(Map.of("affected", String.valueOf(expected), "skipped", "0", "detail", ""));
     }
 
     @Test

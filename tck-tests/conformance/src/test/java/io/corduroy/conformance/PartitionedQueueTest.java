@@ -262,7 +262,7 @@ class PartitionedQueueTest {
         assertThat(administer(AdminVerb.MESSAGE_PURGE, Map.of("name", "orders", "limit", "14")))
                 .containsExactly(Map.of("affected", "14"));
         assertThat(administer(AdminVerb.MESSAGE_MOVE, Map.of("from", "orders", "to", "bills")))
-                .containsExactly(Map.of("affected", "16"));
+                .containsExactly(Map.of("affected", "16", "skipped", "0", "detail", ""));
 
         assertThat(stat()).containsEntry("messages", "0");
         assertThat(receiveAll(session.createConsumer(session.createQueue("bills"))))
@@ -275,7 +275,7 @@ class PartitionedQueueTest {
         sendFromSessions(6, 5);
 
         assertThat(administer(AdminVerb.MESSAGE_MOVE, Map.of("from", "orders", "to", "bills")))
-                .containsExactly(Map.of("affected", "30"));
+                .containsExactly(Map.of("affected", "30", "skipped", "0", "detail", ""));
 
         assertThat(stat()).containsEntry("messages", "0");
         assertThat(bySender(receiveAll(session.createConsumer(session.createQueue("bills"))))

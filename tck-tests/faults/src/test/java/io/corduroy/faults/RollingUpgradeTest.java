@@ -134,7 +134,9 @@ class RollingUpgradeTest {
             assertThatThrownBy(this::moveAcrossPartitions).hasMessageContaining("moved within a partition only");
             assertThat(corduroy(AdminVerb.CLUSTER_UPGRADE)).containsExactly(Map.of(AdminColumn.LEVEL.key(), "2"));
             work(history);
-            assertThat(moveAcrossPartitions()).containsExactly(Map.of("affected", "1"));
+            assertThat(moveAcrossPartitions())
+                    .extracting(row -> row.get("affected"))
+                    .containsExactly("1");
             assertThat(corduroy(AdminVerb.QUEUE_STAT, "name", "q0").get(0)).containsEntry("messages", "1");
 
             work.stopProducing();
