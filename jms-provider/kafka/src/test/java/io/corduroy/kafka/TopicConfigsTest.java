@@ -353,7 +353,8 @@ class TopicConfigsTest extends SharedBroker {
             assertThat(describe(client, ConfigResource.Type.TOPIC, "other")
                             .get("retention.ms")
                             .value())
-                    .isEqualTo("604800000");
+                    .as("from the defaults")
+                    .isEqualTo("-1");
         }
     }
 
