@@ -1,6 +1,7 @@
 package io.corduroy.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.NameLookups;
@@ -146,8 +147,8 @@ class ChangingNamesTest {
 
         watch.close();
 
-        try (ServerSocket next = new ServerSocket(nodes.port(1), 0, LOOPBACK.get(0))) {
-            assertThat(next.isBound()).isTrue();
-        }
+        assertThatCode(() -> new ServerSocket(nodes.port(1), 0, LOOPBACK.get(0)).close())
+                .as("its reserved port is free again")
+                .doesNotThrowAnyException();
     }
 }
