@@ -101,7 +101,12 @@ final class ClusterAdvise extends Action.OnServer {
                         first,
                         placement,
                         LoadSample.busiest(producers, destinations, queuesBefore, second.atMs() - first.atMs())),
-                available);
+                available,
+                nodes.stream()
+                        .collect(Collectors.toMap(
+                                row -> (int) LoadSample.number(row, AdminColumn.NODE),
+                                row -> LoadSample.words(row, AdminColumn.PROBLEMS)
+                                        .toList())));
     }
 
     private static List<Map<String, String>> ask(AdminConnection connection, AdminVerb verb) throws JMSException {

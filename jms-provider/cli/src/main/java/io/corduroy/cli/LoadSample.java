@@ -140,7 +140,7 @@ record LoadSample(long atMs, List<Map<String, String>> logs) {
         return words(row, column).map(Integer::valueOf).toList();
     }
 
-    private static Stream<String> words(Map<String, String> row, AdminColumn column) {
+    static Stream<String> words(Map<String, String> row, AdminColumn column) {
         return Stream.of(text(row, column).split("[ ,]", -1)).filter(word -> !word.isEmpty());
     }
 

@@ -5,6 +5,7 @@ import io.corduroy.server.text.Printable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -13,8 +14,10 @@ import java.util.stream.Collectors;
  * Decides what limits each log partition, and what to do next.
  *
  * @param nodes those that can take replicas
+ * @param problems the kinds of problem that each node reports
+ *
  */
-record ScalingAdvisor(List<LogLoad> logs, List<Integer> nodes) {
+record ScalingAdvisor(List<LogLoad> logs, List<Integer> nodes, Map<Integer, List<String>> problems) {
     /** Well below 1, because garbage collections and the gaps between flushes do not count as busy time. */
     private static final double SATURATED = 0.75;
 
@@ -61,17 +64,41 @@ record ScalingAdvisor(List<LogLoad> logs, List<Integer> nodes) {
     }
 
     private Advice advise(LogLoad log) {
-        return slowDisk(log).or(() -> slowConsumers(log)).orElseGet(() -> saturation(log));
+        return impairedDisk(log)
+                .or(() -> slowDisk(log))
+                .or(() -> slowConsumers(log))
+                .orElseGet(() -> saturation(log));
+    }
+
+    /** A node with a very slow disk hands over its leaderships, so only its own report shows it. */
+    private Optional<Advice> impairedDisk(LogLoad log) {
+        List<Integer> impaired = log.replicas().stream()
+                .filter(node -> reports(node, "disk-slow") || reports(node, "disk-stalled"))
+                .toList();
+        return impaired.isEmpty() || impaired.size() == log.replicas().size()
+                ? Optional.empty()
+                : Optional.of(new Advice(
+                        log,
+                        Limit.SLOW_DISK,
+                        "The disk of node " + impaired.get(0) + " takes seconds to respond.",
+                        "Check that disk, and what else uses it: corduroy cluster problems"));
+    }
+
+    private boolean reports(int node, String problem) {
+        return problems.getOrDefault(node, List.of()).contains(problem);
     }
 
     /** A disk that is slower than all other nodes' without writing much more. */
     private Optional<Advice> slowDisk(LogLoad log) {
         List<LogLoad> others = elsewhere(log);
         double theirsS = others.stream().mapToDouble(LogLoad::flushS).max().orElse(Double.POSITIVE_INFINITY);
+        if (others.isEmpty() && isOutvoted(log)) {
+            theirsS = log.busy().sends() / log.rates().sent();
+        }
         double mostBytes = others.stream()
                 .mapToDouble(other -> bytesOn(other.node()))
                 .max()
-                .orElse(0);
+                .orElse(Double.POSITIVE_INFINITY);
         if (log.busy().disk() < SATURATED
                 || log.flushS() < Math.max(SLOW_SEND_S, SLOWER_DISK * theirsS)
                 || bytesOn(log.node()) > 2 * mostBytes) {
@@ -84,6 +111,12 @@ record ScalingAdvisor(List<LogLoad> logs, List<Integer> nodes) {
                         + Math.round(Math.ceil(1_000 * theirsS)) + " ms on the other nodes.",
                 "Check that disk, and what else uses it. Meanwhile, let the other nodes lead: corduroy cluster drain "
                         + log.node()));
+    }
+
+    /** Whether sends are confirmed long before the leader's fsync ends, because its followers form the quorum. */
+    private static boolean isOutvoted(LogLoad log) {
+        return log.replicas().size() > 1
+                && SLOWER_DISK * log.busy().sends() < log.flushS() * log.rates().sent();
     }
 
     /** The log partitions on which other nodes' disks were measured. */
@@ -160,7 +193,10 @@ record ScalingAdvisor(List<LogLoad> logs, List<Integer> nodes) {
                             : spread(log, Limit.DISK, detail));
         }
         if (busy.loop() >= SATURATED) {
-            Advice advice = spread(log, Limit.LOOP, "The event loop of " + where + " is saturated.");
+            Advice advice = spread(
+                    log,
+                    Limit.LOOP,
+                    "The event loop of " + where + " is saturated, or its machine has no idle processor.");
             return logs.size() == 1 && nodes.size() == 1 && log.loops() == 1
                     ? new Advice(
                             log,
@@ -187,7 +223,7 @@ record ScalingAdvisor(List<LogLoad> logs, List<Integer> nodes) {
                             + " is busy, but this load does not show whether its bandwidth or its fsync is the limit.",
                     "Double the sending sessions, and measure again.");
         }
-        if (busy.disk() >= SATURATED) {
+        if (busy.disk() >= SATURATED && !isOutvoted(log)) {
             return ruleOutOneDisk(new Advice(
                     log,
                     Limit.FSYNC,
@@ -265,6 +301,7 @@ record ScalingAdvisor(List<LogLoad> logs, List<Integer> nodes) {
                 .mapToDouble(weight)
                 .sum();
         return nodes.stream()
+                .filter(node -> !reports(node, "out-of-sync"))
                 .filter(node -> !disk || !log.replicas().contains(node))
                 .filter(node ->
                         load.applyAsDouble(node) + weight.applyAsDouble(log) < 0.8 * load.applyAsDouble(log.node()))

@@ -33,6 +33,7 @@ class ScalingAdvisorTest {
             Map.entry("disk", new Load(LARGE, DISK, MANY)),
             Map.entry("throttled", new Load(new Rates(20, 20, 1e5, 5), DISK, MANY)),
             Map.entry("slow", new Load(new Rates(57, 57, 1e5, 14), DISK, MANY)),
+            Map.entry("outvoted", new Load(new Rates(80, 80, 1e4, 5), new Busy(0.1, 0, 1, 0.3), MANY)),
             Map.entry("growing", new Load(SMALL, LOOP, List.of(queue("a", 500), behind(2_000, 200)))),
             Map.entry("full", new Load(SMALL, LOOP, List.of(behind(50_000, 0)))),
             Map.entry("draining", new Load(SMALL, LOOP, List.of(behind(50_000, -300)))),
@@ -76,6 +77,7 @@ class ScalingAdvisorTest {
             6 | disk@123                   | DISK        | measure again: corduroy cluster move 1 --to 2,1,3
             6 | disk@123                   | DISK        | --to NEW --partitions 12
             3 | loop@123 slow@231          | SLOW_DISK   | cluster drain 2
+            3 | outvoted@123               | SLOW_DISK   | cluster drain 1
             3 | slow@123 slow@231          | FSYNC       | more sessions
             3 | growing@123                | CONSUMERS   | queue diagnose jobs
             1 | full@1                     | CONSUMERS   | queue diagnose jobs
@@ -101,7 +103,27 @@ class ScalingAdvisorTest {
         assertThat(advise(1, "odd@1").remedy()).contains("queue alter 'it'\\''s $HOME' --partitions");
     }
 
+    @Test
+    void namesASlowDiskThatNoLongerLeads() {
+        Advice advice = advise(3, "loop@213 loop@231", Map.of(1, List.of("disk-slow", "out-of-sync")));
+
+        assertThat(advice.limit()).isEqualTo(Limit.SLOW_DISK);
+        assertThat(advice.detail()).contains("node 1");
+    }
+
+    @Test
+    void movesNoLeaderToANodeThatIsOutOfSync() {
+        assertThat(advise(3, "loop@213 loop@231", Map.of(1, List.of("out-of-sync")))
+                        .remedy())
+                .contains("cluster move 1 --to 3,2,1");
+    }
+
     private static Advice advise(int nodes, String logs) {
+        return advise(nodes, logs, Map.of());
+    }
+
+    private static Advice advise(int nodes, String logs, Map<Integer, List<String>> problems) {
+
         List<LogLoad> loads = new ArrayList<>();
         for (String log : logs.split(" ", -1)) {
             String[] parts = log.split("@", -1);
@@ -110,7 +132,7 @@ class ScalingAdvisorTest {
                     parts[1].chars().mapToObj(digit -> digit - '0').toList();
             loads.add(new LogLoad(loads.size() + 1, replicas.get(0), 1, replicas, load.rates, load.busy, load.busiest));
         }
-        return new ScalingAdvisor(loads, IntStream.rangeClosed(1, nodes).boxed().toList())
+        return new ScalingAdvisor(loads, IntStream.rangeClosed(1, nodes).boxed().toList(), problems)
                 .advise()
                 .get(0);
     }

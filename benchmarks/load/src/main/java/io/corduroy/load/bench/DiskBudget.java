@@ -15,7 +15,7 @@ final class DiskBudget {
 
     /** Starts without a limit. */
     DiskBudget(Path file) throws IOException {
-        this.file = Files.write(file, new byte[2 * Long.BYTES]).toAbsolutePath();
+        this.file = Files.write(file, new byte[3 * Long.BYTES]).toAbsolutePath();
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             shared = channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size())
                     .order(ByteOrder.nativeOrder());
@@ -30,6 +30,11 @@ final class DiskBudget {
     /** Takes effect at once; 0 lifts the limit. */
     void limit(long bytesPerSecond) {
         shared.putLong(0, bytesPerSecond);
+    }
+
+    /** Makes each fsync longer from now on. */
+    void delayFsyncs(int delayMs) {
+        shared.putLong(2 * Long.BYTES, 1_000L * delayMs);
     }
 
     long writtenBytes() {

@@ -25,6 +25,7 @@ final class LocalNodes implements AutoCloseable {
     private final int firstPort;
     private final int logs;
     private final Delays delays;
+    private final List<String> settings = new ArrayList<>();
     private final List<Running> running = new ArrayList<>();
 
     record Running(ChildProcess process, DiskBudget disk) {}
@@ -38,6 +39,11 @@ final class LocalNodes implements AutoCloseable {
         delays = new Delays(fsyncMs, 0, 0, directory);
         delays.compile();
         ChildProcess.unbind();
+    }
+
+    /** Adds a setting for the nodes that start later. */
+    void set(String setting) {
+        settings.add("--set=" + setting);
     }
 
     int logs() {
@@ -71,6 +77,7 @@ final class LocalNodes implements AutoCloseable {
             command.addAll(List.of(disk.variable(), JAVA_OPTIONS, launcher.toString(), "server", "start"));
             command.addAll(List.of("--data=" + data(node), "--listen=" + address(node, 0), "--set=node.id=" + node));
             command.addAll(List.of("--set=node.partitions=" + logs, "--set=log.segment-size=8MiB"));
+            command.addAll(settings);
             if (count > 1) {
                 command.add("--set=cluster.nodes=" + peers);
             }

@@ -1,5 +1,6 @@
 package io.corduroy.load.bench;
 
+import io.corduroy.load.bench.FollowedAdvice.Bottleneck;
 import jakarta.jms.Connection;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
@@ -11,9 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The command that measures what several log partitions gain and cost. */
 @Command(
@@ -22,6 +25,7 @@ import picocli.CommandLine.Option;
         description = "Measures what several log partitions gain and cost.")
 public final class ScaleOut {
     private static final double LEAST_GAIN = 1.7;
+    private static final double LEAST_GAIN_FROM_ADVICE = 1.2;
     private static final long DISK_BYTES_PER_SECOND = 1 << 20;
     private static final int FSYNC_MS = 10;
     private static final int TRANSACTIONS = 100;
@@ -139,6 +143,25 @@ public final class ScaleOut {
                     ResourceUsage.of(node.process().pid()).cpuMs()));
         }
         return all;
+    }
+
+    @Command(
+            description = "Creates bottlenecks, and measures the throughput before and after following cluster advise.")
+    int advice(
+            @Parameters(paramLabel = "BOTTLENECK", description = "${COMPLETION-CANDIDATES} (default: all).")
+                    Bottleneck @Nullable [] chosen)
+            throws Exception {
+        Path work = Files.createTempDirectory(Files.createDirectories(directory), "advice");
+        double least = Double.POSITIVE_INFINITY;
+        for (Bottleneck each : chosen == null ? Bottleneck.values() : chosen) {
+            try (LocalNodes nodes =
+                    new LocalNodes(launcher, work.resolve(each.name()), port, each.logs, each.fsyncMs)) {
+                nodes.set("node.loops=" + each.logs);
+                least = Math.min(least, new FollowedAdvice(nodes, measureMs).gain(each));
+            }
+        }
+        Directories.delete(work);
+        return least >= LEAST_GAIN_FROM_ADVICE ? 0 : 1;
     }
 
     @Command(description = "Counts a standalone server's fsyncs per message and per transaction, with slow fsyncs.")

@@ -20,7 +20,7 @@ static const char *relayed_ports;
 
 /* Shared with the benchmark through a file; see DiskBudget. */
 static struct budget {
-    atomic_llong bytes_per_second, written_bytes;
+    atomic_llong bytes_per_second, written_bytes, added_fsync_us;
 } *budget;
 
 static void map_budget(const char *path) {
@@ -86,8 +86,9 @@ static void await_end_of_stall(void) {
 
 static int delayed(int (*call)(int), int file) {
     await_end_of_stall();
-    struct timespec left = {fsync_us / 1000000, fsync_us % 1000000 * 1000};
-    while (fsync_us > 0 && nanosleep(&left, &left) != 0) {
+        long delay_us = fsync_us + (budget ? budget->added_fsync_us : 0);
+    struct timespec left = {delay_us / 1000000, delay_us % 1000000 * 1000};
+    while (delay_us > 0 && nanosleep(&left, &left) != 0) {
     }
     return call(file);
 }
