@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryLock implements Closeable {
     static final String FILE = "lock";
 
+    /** Beyond the process ID, because Windows lets no other process read a locked range. Older releases lock the whole file. */
+    private static final long LOCKED_OFFSET = 1_024;
+
     /** Channels to lock files that this process holds without a guard. Closing or collecting one would release that lock. */
     private static final Queue<FileChannel> KEPT_OPEN = new ConcurrentLinkedQueue<>();
 
@@ -73,7 +76,7 @@ final class DirectoryLock implements Closeable {
                 directory.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         file = channel;
         try {
-            if (channel.tryLock() == null) {
+            if (channel.tryLock(LOCKED_OFFSET, 1, false) == null) {
                 throw new DirectoryLockedException("directory " + directory + " is in use by " + holder(channel)
                         + "; stop that process first, or choose another directory");
             }

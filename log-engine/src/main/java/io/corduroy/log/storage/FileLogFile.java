@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A {@link LogFile} on a file channel. Heap buffers are copied through one direct buffer per thread. The channel's own
@@ -22,7 +23,11 @@ final class FileLogFile implements LogFile {
     private final Path path;
     private final FileChannel channel;
 
-    FileLogFile(Path path, FileChannel channel) {
+    private final Set<LogFile> openFiles;
+
+    /** @param openFiles contains this file until it is closed */
+    FileLogFile(Path path, FileChannel channel, Set<LogFile> openFiles) {
+        this.openFiles = openFiles;
         this.path = path;
         this.channel = channel;
     }
@@ -111,6 +116,7 @@ final class FileLogFile implements LogFile {
 
     @Override
     public void close() throws IOException {
+        openFiles.remove(this);
         channel.close();
     }
 

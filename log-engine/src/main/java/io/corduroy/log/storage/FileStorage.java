@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Storage} on a real file system. */
@@ -26,7 +27,11 @@ public final class FileStorage implements Storage {
     private final boolean writable;
     private final @Nullable DirectoryLock lock;
 
-    private FileStorage(Path directory, boolean writable, @Nullable DirectoryLock lock) {
+    /** Shared with the subdirectories. A background task may hold a file that no log knows yet. */
+    private final Set<LogFile> openFiles;
+
+    private FileStorage(Path directory, boolean writable, @Nullable DirectoryLock lock, Set<LogFile> openFiles) {
+        this.openFiles = openFiles;
         this.directory = directory;
         this.writable = writable;
         this.lock = lock;
@@ -41,7 +46,7 @@ public final class FileStorage implements Storage {
      */
     public static FileStorage open(Path directory) throws IOException {
         createDurably(directory.toAbsolutePath().normalize(), true);
-        return new FileStorage(directory, true, DirectoryLock.acquire(directory));
+        return new FileStorage(directory, true, DirectoryLock.acquire(directory), ConcurrentHashMap.newKeySet());
     }
 
     /**
@@ -53,7 +58,7 @@ public final class FileStorage implements Storage {
         if (!Files.isDirectory(directory)) {
             throw new NotDirectoryException(directory.toString());
         }
-        return new FileStorage(directory, false, null);
+        return new FileStorage(directory, false, null, ConcurrentHashMap.newKeySet());
     }
 
     /** Whether a process holds the lock that {@link #open} takes on this directory. */
@@ -113,7 +118,7 @@ public final class FileStorage implements Storage {
         Path child = directory.resolve(name);
         if (writable) {
             createDurably(child.toAbsolutePath().normalize(), true);
-            return new FileStorage(child, true, null);
+            return new FileStorage(child, true, null, openFiles);
         }
         return readOnly(child);
     }
@@ -123,7 +128,7 @@ public final class FileStorage implements Storage {
         requireWritable();
         Path path = directory.resolve(name);
         try {
-            return new FileLogFile(
+            return opened(
                     path,
                     FileChannel.open(
                             path, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE));
@@ -135,11 +140,19 @@ public final class FileStorage implements Storage {
     @Override
     public LogFile open(String name) throws IOException {
         Path path = directory.resolve(name);
-        return new FileLogFile(
+        return opened(
                 path,
                 writable
                         ? FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)
                         : FileChannel.open(path, StandardOpenOption.READ));
+    }
+
+    private LogFile opened(Path path, FileChannel channel) {
+        LogFile file = new FileLogFile(path, channel, openFiles);
+        if (writable) {
+            openFiles.add(file);
+        }
+        return file;
     }
 
     @Override
@@ -167,7 +180,11 @@ public final class FileStorage implements Storage {
     @Override
     public void close() throws IOException {
         if (lock != null) {
-            lock.close();
+            try (lock) {
+                for (LogFile file : openFiles) {
+                    file.close();
+                }
+            }
         }
     }
 

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -56,6 +58,26 @@ class DirectoryLockTest {
 
             assertThat(probe()).isEqualTo("true");
         }
+    }
+
+    /** On Windows, no other process can read a locked range. */
+    @Test
+    void theLockLeavesTheProcessIdReadable() throws Exception {
+        try (FileStorage holder = FileStorage.open(directory);
+                FileChannel reader = FileChannel.open(directory.resolve("lock"));
+                FileLock text = reader.tryLock(0, reader.size(), true)) {
+            assertThat(text).as(holder.location()).isNotNull();
+        }
+    }
+
+    @Test
+    void releasingTheDirectoryClosesItsFiles() throws Exception {
+        LogFile forgotten;
+        try (FileStorage holder = FileStorage.open(directory)) {
+            forgotten = holder.directory("partition-1").create("segment");
+        }
+
+        assertThatThrownBy(forgotten::size).isInstanceOf(ClosedChannelException.class);
     }
 
     private String probe() throws IOException, InterruptedException {
