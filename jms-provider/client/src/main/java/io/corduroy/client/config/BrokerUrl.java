@@ -33,7 +33,7 @@ public record BrokerUrl(
         Scheme scheme, List<String> addresses, Map<String, String> options, Map<String, String> nodeOptions) {
 
     public static final int DEFAULT_PORT = 9750;
-    static final int DEFAULT_TLS_PORT = 9751;
+    public static final int DEFAULT_TLS_PORT = 9751;
 
     private static final String TCP_PREFIX = "corduroy://";
     private static final String TLS_PREFIX = "corduroy+ssl://";
