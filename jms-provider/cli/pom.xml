@@ -185,6 +185,7 @@
                             <target>
                                 <copy file="${project.basedir}/src/main/launcher/corduroy" todir="${project.build.directory}"/>
                                 <chmod file="${project.build.directory}/corduroy" perm="755"/>
+                                <copy file="${project.basedir}/src/main/launcher/corduroy.cmd" todir="${project.build.directory}"/>
                                 <!-- Without the archive, servers start more slowly, so a Java that cannot make one is good enough. -->
                                 <exec executable="${java.home}/bin/java" failonerror="false">
                                     <arg value="-jar"/>

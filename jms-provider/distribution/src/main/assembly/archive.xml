@@ -12,6 +12,11 @@
             <fileMode>0755</fileMode>
         </file>
         <file>
+            <source>${project.basedir}/../cli/src/main/launcher/corduroy.cmd</source>
+            <outputDirectory>bin</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
             <source>${project.basedir}/../cli/target/corduroy.jar</source>
             <outputDirectory>lib</outputDirectory>
             <fileMode>0644</fileMode>
