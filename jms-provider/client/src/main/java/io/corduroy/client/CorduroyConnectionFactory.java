@@ -169,6 +169,7 @@ public class CorduroyConnectionFactory extends CorduroyMigrationSetters
             parsed = BrokerUrl.parse(url);
             merged.putAll(parsed.options());
             merged.putAll(optionsOfSetters());
+            parsed.warnOfUnusedTls(url, merged);
             all = ClientOptions.of(merged);
             tokens = OAuthOptions.tokensOf(merged, tokenProvider).orElse(null);
         } catch (IllegalArgumentException e) {

@@ -4,6 +4,9 @@ import static io.corduroy.conformance.Broker.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.jndi.CorduroyInitialContextFactory;
 import io.corduroy.server.Node;
@@ -38,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Configuration and code from ActiveMQ Classic and Artemis, against a plaintext server with several partitions. */
 @Timeout(60)
@@ -110,6 +114,30 @@ class MigratedApplicationTest {
                 .isInstanceOf(JMSException.class)
                 .hasMessageContaining("TLS")
                 .hasMessageNotContaining("corduroy+ssl");
+    }
+
+    @Test
+    void aTlsSetterOnAPlaintextUrlIsReportedOnce() throws JMSException {
+        CorduroyConnectionFactory factory = factory("tcp://HOST?clientID=setter");
+        factory.setTrustStore("trust.p12");
+        Logger logger = (Logger) LoggerFactory.getLogger("io.corduroy.client.config.BrokerUrl");
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        logger.addAppender(log);
+
+        try {
+            factory.createConnection().close();
+            factory.createConnection().close();
+        } finally {
+            logger.detachAppender(log);
+        }
+
+        assertThat(log.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .filteredOn(line -> line.contains("clientID=setter"))
+                .singleElement()
+                .asString()
+                .contains("connects in plaintext");
     }
 
     @Test

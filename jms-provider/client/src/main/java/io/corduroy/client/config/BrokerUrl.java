@@ -142,16 +142,24 @@ public record BrokerUrl(
 
     /** A URL that asks for TLS never connects in plaintext. Naming a store does not ask for it, as in Artemis. */
     private static void requireNoTls(String written, Map<String, String> options) {
-        boolean hasTlsOption = options.entrySet().stream()
-                .anyMatch(option -> TLS_FILES.contains(option.getKey())
-                        && !option.getValue().isEmpty());
         // After a wrong separator, sslEnabled is part of the value of another option.
         if (written.matches("(?is).*sslEnabled=true.*")) {
             throw new IllegalArgumentException("the broker URL \"" + UrlText.withoutPasswords(written)
                     + "\" has TLS options but would connect in plaintext; use " + TLS_PREFIX
                     + " or remove the options");
         }
-        if (hasTlsOption) {
+        warnOfTlsFiles(written, options);
+    }
+
+    /** Warns if this URL is in plaintext although the options, with those of setters, name TLS files. */
+    public void warnOfUnusedTls(String written, Map<String, String> all) {
+        if (scheme == Scheme.TCP) {
+            warnOfTlsFiles(written, all);
+        }
+    }
+
+    private static void warnOfTlsFiles(String written, Map<String, String> options) {
+        if (TLS_FILES.stream().anyMatch(name -> !options.getOrDefault(name, "").isEmpty())) {
             String shown = UrlText.withoutPasswords(written);
             if (!shown.equals(LAST_WARNED.getAndSet(shown))) {
                 Log.of(BrokerUrl.class)
