@@ -110,10 +110,10 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
                 > limitBytes;
     }
 
-    /** Whether no send or acknowledgment is unconfirmed, no transaction is open, and no consumer holds a message. */
+    /** Whether no send or acknowledgment is unconfirmed, no transaction is open, and no consumer holds a message or is exclusive. */
     public boolean isSettled() {
         return registry.sessions().stream().allMatch(SessionState::isIdle)
-                && registry.consumers().stream().allMatch(ConsumerState::hasNoMessage);
+                && registry.consumers().stream().allMatch(ConsumerState::holdsNothing);
     }
 
     /** Whether a release of deliveries awaits its response. */

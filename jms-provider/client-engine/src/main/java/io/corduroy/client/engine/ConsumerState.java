@@ -482,9 +482,11 @@ final class ConsumerState {
         return all.toList();
     }
 
-    /** Whether it neither holds a message nor is returning one. */
-    boolean hasNoMessage() {
-        return held.isEmpty() && releases.stream().allMatch(release -> release.ranges.isEmpty());
+    /** Whether no other consumer has to wait for it: it is not exclusive, and neither holds a message nor is returning one. */
+    boolean holdsNothing() {
+        return spec.mode() != Mode.EXCLUSIVE
+                && held.isEmpty()
+                && releases.stream().allMatch(release -> release.ranges.isEmpty());
     }
 
     /** The messages that stay claimed when the consumer closes and releases the unseen ones. */

@@ -146,6 +146,19 @@ class CloseDuringOutageTest extends OutageFixture {
                 .isFalse();
     }
 
+    @Test
+    void anIdleExclusiveConsumerWaitsToGiveUpItsRole() throws Exception {
+        Connection connection = connect("closeTimeoutMs=60000&exclusive=true");
+        connection.createSession().createConsumer(queue);
+        MessageConsumer standby = directSession.createConsumer(queue);
+        proxy.begin(Outage.CLOSED);
+
+        assertCloseOutlastsTheOutage(connection);
+
+        send(0, 1, "");
+        assertThat(standby.receiveNoWait()).isNotNull();
+    }
+
     private void assertCloseOutlastsTheOutage(Connection connection) throws Exception {
         FutureTask<Object> closing = new FutureTask<>(() -> {
             connection.close();
