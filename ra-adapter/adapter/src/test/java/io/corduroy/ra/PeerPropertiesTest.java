@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.CorduroyTopic;
+import io.corduroy.ra.inbound.CorduroyActivationSpec;
 import jakarta.transaction.TransactionManager;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
@@ -23,12 +24,24 @@ class PeerPropertiesTest extends DeployedBeans {
     @ValueSource(
             strings = {"maxSession=1", "maxSession=0", "endpointPoolMaxSize=1", "maxPoolDepth= 1", "maxConcurrency=1"})
     void limitsTheSessions(String property) throws Exception {
-        deploy("destination=jobs", QUEUE, property, "maxSessions=10");
+        CorduroyActivationSpec spec = spec("destination=jobs", QUEUE, property);
+        spec.setMaxSessions(new CorduroyActivationSpec().getMaxSessions()); // as Open Liberty does
 
-        assertThat(ManagementFactory.getPlatformMBeanServer()
-                        .getAttribute(
-                                new ObjectName("io.corduroy:type=MessageDrivenBean,name=\"bean\""), "SessionsLimit"))
-                .isEqualTo(1);
+        adapter.endpointActivation(new TestServer.Bean(true, message -> {}), spec);
+
+        assertThat(sessionsLimit()).isEqualTo(1);
+    }
+
+    @Test
+    void maxSessionsWinsEvenWithItsDefaultValue() throws Exception {
+        deploy("destination=jobs", QUEUE, "maxSession=1", "maxSessions=10");
+
+        assertThat(sessionsLimit()).isEqualTo(10);
+    }
+
+    private static Object sessionsLimit() throws Exception {
+        return ManagementFactory.getPlatformMBeanServer()
+                .getAttribute(new ObjectName("io.corduroy:type=MessageDrivenBean,name=\"bean\""), "SessionsLimit");
     }
 
     @ParameterizedTest

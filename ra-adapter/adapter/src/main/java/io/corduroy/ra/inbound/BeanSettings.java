@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BeanSettings {
 
+    private static final int DEFAULT_SESSIONS = 10;
+
     private static final Set<String> DURABLE = Set.of("durable", "durableshared");
     private static final Set<String> NON_DURABLE = Set.of("", "nondurable", "nondurableshared");
 
@@ -134,10 +136,9 @@ final class BeanSettings {
         return Session.AUTO_ACKNOWLEDGE;
     }
 
-    /** Open Liberty sets every property to its default, so a default cannot overrule another spelling. */
     private int readMaxSessions() {
-        int own = spec.getMaxSessions();
-        if (own != CorduroyActivationSpec.DEFAULT_SESSIONS) {
+        Integer own = spec.getMaxSessions();
+        if (own != null) {
             return own;
         }
         return number("maxSession")
@@ -145,7 +146,7 @@ final class BeanSettings {
                 .or(() -> number("maxPoolDepth"))
                 .or(() -> number("maxConcurrency"))
                 .map(count -> Math.max(1, count))
-                .orElse(own);
+                .orElse(DEFAULT_SESSIONS);
     }
 
     private boolean is(String name, String value) {

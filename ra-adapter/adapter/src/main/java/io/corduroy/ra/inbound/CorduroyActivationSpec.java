@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class CorduroyActivationSpec extends PeerProperties implements ActivationSpec, EndpointSpec {
     private static final long serialVersionUID = 1L;
 
-    static final int DEFAULT_SESSIONS = 10;
-
     private transient @Nullable CorduroyResourceAdapter adapter;
 
     private @Nullable String destinationLookup;
@@ -49,7 +47,7 @@ public final class CorduroyActivationSpec extends PeerProperties implements Acti
     private @Nullable Long redeliveryMaxDelayMs;
     private @Nullable Boolean redeliveryBlocking;
     private @Nullable String deadLetterQueue;
-    private Integer maxSessions = DEFAULT_SESSIONS;
+    private @Nullable Integer maxSessions;
     private Integer sessionIdleMs = 60_000;
     private Integer longestPauseMs = 0;
     private Integer reconnectIntervalMs = 2_000;
@@ -324,13 +322,16 @@ public final class CorduroyActivationSpec extends PeerProperties implements Acti
         deadLetterQueue = newDeadLetterQueue;
     }
 
-    /** The maximum number of concurrent deliveries, 1 or more. */
-    public Integer getMaxSessions() {
+    /**
+     * The maximum number of concurrent deliveries, 1 or more; null uses another adapter's property, or 10. Open Liberty would set
+     * a default that this returned as if the application had.
+     */
+    public @Nullable Integer getMaxSessions() {
         return maxSessions;
     }
 
     /** Sets {@link #getMaxSessions}. */
-    public void setMaxSessions(Integer newMaxSessions) {
+    public void setMaxSessions(@Nullable Integer newMaxSessions) {
         maxSessions = newMaxSessions;
     }
 
