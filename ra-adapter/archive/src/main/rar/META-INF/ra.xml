@@ -57,6 +57,11 @@
                     <config-property-name>TransactionSupportLevel</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
+                <config-property>
+                    <description>true lets sessions outside JTA be transacted or acknowledged by the client</description>
+                    <config-property-name>AllowLocalTransactions</config-property-name>
+                    <config-property-type>java.lang.String</config-property-type>
+                </config-property>
                 <connectionfactory-interface>jakarta.jms.ConnectionFactory</connectionfactory-interface>
                 <connectionfactory-impl-class>io.corduroy.ra.outbound.PooledConnectionFactory</connectionfactory-impl-class>
                 <connection-interface>jakarta.jms.Connection</connection-interface>
@@ -94,6 +99,11 @@
                     <config-property-name>TransactionSupportLevel</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
+                <config-property>
+                    <description>true lets sessions outside JTA be transacted or acknowledged by the client</description>
+                    <config-property-name>AllowLocalTransactions</config-property-name>
+                    <config-property-type>java.lang.String</config-property-type>
+                </config-property>
                 <connectionfactory-interface>jakarta.jms.QueueConnectionFactory</connectionfactory-interface>
                 <connectionfactory-impl-class>io.corduroy.ra.outbound.PooledConnectionFactory</connectionfactory-impl-class>
                 <connection-interface>jakarta.jms.QueueConnection</connection-interface>
@@ -129,6 +139,11 @@
                 <config-property>
                     <description>NoTransaction keeps sessions out of XA transactions; by default the pool decides</description>
                     <config-property-name>TransactionSupportLevel</config-property-name>
+                    <config-property-type>java.lang.String</config-property-type>
+                </config-property>
+                <config-property>
+                    <description>true lets sessions outside JTA be transacted or acknowledged by the client</description>
+                    <config-property-name>AllowLocalTransactions</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <connectionfactory-interface>jakarta.jms.TopicConnectionFactory</connectionfactory-interface>

@@ -9,6 +9,7 @@ import io.corduroy.protocol.EmbeddedNodes;
 import jakarta.jms.ConnectionMetaData;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XAConnectionFactory;
 import jakarta.jms.XAJMSContext;
@@ -119,6 +120,11 @@ public class CorduroyXAConnectionFactory extends CorduroyConnectionFactory
      * @throws IllegalArgumentException if the connection is not Corduroy's or the session belongs to another one
      */
     public static JMSContext contextOver(XAConnection connection, XASession session) {
+        return contextOver(connection, (Session) session);
+    }
+
+    /** Like {@link #contextOver(XAConnection, XASession)}, for a session of any mode. */
+    public static JMSContext contextOver(XAConnection connection, Session session) {
         return Implementation.PROVIDER.contextOver(connection, session);
     }
 

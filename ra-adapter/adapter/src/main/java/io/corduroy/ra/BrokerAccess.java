@@ -61,6 +61,11 @@ public record BrokerAccess(
         return factory;
     }
 
+    /** A factory for recovery, which must not compete with the application for its client identifier. */
+    public CorduroyXAConnectionFactory factoryWithoutClientId() {
+        return new BrokerAccess(url, user, password, null).factory();
+    }
+
     /** The URL without its options, which may contain passwords. */
     public String broker() {
         return factory().getUrl().replaceFirst("[?].*", "");

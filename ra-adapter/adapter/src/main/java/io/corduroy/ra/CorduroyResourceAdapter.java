@@ -107,6 +107,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
             recovering.clear();
         }
         open.forEach(RecoveryResource::close);
+        JtsRecovery.stopRollbacks();
         embedded.ifPresent(EmbeddedNodes.Share::close);
         embedded = Optional.empty();
         synchronized (shown) {
@@ -200,7 +201,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
         }
         synchronized (recovering) {
             return brokers.stream()
-                    .map(access -> recovering.computeIfAbsent(access, RecoveryResource::new))
+                    .map(access -> recovering.computeIfAbsent(access, its -> new RecoveryResource(its::factory)))
                     .toArray(XAResource[]::new);
         }
     }

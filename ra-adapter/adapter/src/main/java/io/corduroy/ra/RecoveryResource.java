@@ -2,6 +2,8 @@ package io.corduroy.ra;
 
 import jakarta.jms.JMSException;
 import jakarta.jms.XAConnection;
+import jakarta.jms.XAConnectionFactory;
+import java.util.function.Supplier;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
@@ -16,13 +18,13 @@ final class RecoveryResource extends ForwardingResource {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryResource.class);
 
-    private final BrokerAccess access;
+    private final Supplier<XAConnectionFactory> factory;
     private @Nullable XAConnection connection; // guarded by this
     private @Nullable XAResource resource; // guarded by this
     private boolean closed; // guarded by this
 
-    RecoveryResource(BrokerAccess access) {
-        this.access = access;
+    RecoveryResource(Supplier<XAConnectionFactory> factory) {
+        this.factory = factory;
     }
 
     private synchronized XAResource connected() throws XAException {
@@ -34,7 +36,7 @@ final class RecoveryResource extends ForwardingResource {
             throw unreachable("the resource adapter is stopped", null);
         }
         try {
-            XAConnection made = access.factory().createXAConnection();
+            XAConnection made = factory.get().createXAConnection();
             connection = made;
             made.setExceptionListener(why -> disconnect());
             XAResource its = made.createXASession().getXAResource();

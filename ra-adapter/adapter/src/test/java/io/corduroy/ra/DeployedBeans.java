@@ -13,6 +13,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -115,6 +116,10 @@ abstract class DeployedBeans {
 
     final String next() throws InterruptedException {
         return String.valueOf(seen.poll(60, TimeUnit.SECONDS));
+    }
+
+    final List<String> logged(String part) {
+        return log.stream().filter(line -> line.contains(part)).toList();
     }
 
     /** Skips the adapter's log up to a line with this text, and returns that line. */

@@ -3,17 +3,17 @@ package io.corduroy.client.provider;
 import io.corduroy.client.context.CorduroyContext;
 import io.corduroy.client.session.ConnectionSetup;
 import io.corduroy.client.session.CorduroyConnection;
+import io.corduroy.client.session.CorduroySession;
 import io.corduroy.client.spi.ConnectionProvider;
 import io.corduroy.client.spi.ConnectionRequest;
 import io.corduroy.client.xa.CorduroyXAConnection;
 import io.corduroy.client.xa.CorduroyXAContext;
-import io.corduroy.client.xa.CorduroyXASession;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XAJMSContext;
-import jakarta.jms.XASession;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Assembles connections and contexts. The connection factories load this class by name. */
@@ -41,11 +41,11 @@ public final class DefaultConnectionProvider implements ConnectionProvider {
     }
 
     @Override
-    public JMSContext contextOver(XAConnection connection, XASession session) {
+    public JMSContext contextOver(XAConnection connection, Session session) {
         if (connection instanceof CorduroyXAConnection ours
-                && session instanceof CorduroyXASession its
+                && session instanceof CorduroySession its
                 && its.isOf(ours)) {
-            return new CorduroyContext(ours, new AtomicInteger(1), JMSContext.AUTO_ACKNOWLEDGE, its);
+            return new CorduroyContext(ours, new AtomicInteger(1), its.mode(), its);
         }
         throw new IllegalArgumentException("expected a Corduroy XA connection and one of its sessions: " + session);
     }

@@ -100,6 +100,11 @@ public class CorduroySession extends SessionOverloads {
         return id;
     }
 
+    /** The mode outside managed transactions. */
+    public int mode() {
+        return mode;
+    }
+
     public ServerSessionMessages loaded() {
         return deliveries.loaded;
     }

@@ -3,9 +3,9 @@ package io.corduroy.client.spi;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XAJMSContext;
-import jakarta.jms.XASession;
 
 /** What the connection factories need from the implementation. */
 public interface ConnectionProvider {
@@ -23,5 +23,5 @@ public interface ConnectionProvider {
     XAJMSContext createXAContext(ConnectionRequest request) throws JMSException;
 
     /** Wraps an existing session of the connection in a context. */
-    JMSContext contextOver(XAConnection connection, XASession session);
+    JMSContext contextOver(XAConnection connection, Session session);
 }

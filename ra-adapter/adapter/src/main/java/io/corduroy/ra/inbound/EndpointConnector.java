@@ -63,7 +63,14 @@ final class EndpointConnector {
         }
         XAConnection connection = shared(factory).createXAConnection();
         try {
-            EndpointPool pool = new EndpointPool(connection, bean, timeout, endpoints, threads, deliveries);
+            EndpointPool pool = new EndpointPool(
+                    connection,
+                    () -> factoryLike(factory, BrokerAccess.UNSAID),
+                    bean,
+                    timeout,
+                    endpoints,
+                    threads,
+                    deliveries);
             ConnectionConsumer consumer = consume(connection, source, pool);
             connection.setExceptionListener(why -> {
                 if (!JmsExceptions.isGap(why)) { // the client logs a gap; reconnecting would make another

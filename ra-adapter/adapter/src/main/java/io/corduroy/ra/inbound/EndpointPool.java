@@ -1,5 +1,6 @@
 package io.corduroy.ra.inbound;
 
+import io.corduroy.ra.JtsResource;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
@@ -7,6 +8,7 @@ import jakarta.jms.ServerSession;
 import jakarta.jms.ServerSessionPool;
 import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
+import jakarta.jms.XAConnectionFactory;
 import jakarta.jms.XASession;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
@@ -15,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +34,7 @@ final class EndpointPool implements ServerSessionPool {
     static final Method ON_MESSAGE = onMessage();
 
     private final XAConnection connection;
+    private final Supplier<XAConnectionFactory> broker;
     private final BeanSettings settings;
     private final TransactionTimeout transactionTimeout;
     private final MessageEndpointFactory endpoints;
@@ -53,6 +57,7 @@ final class EndpointPool implements ServerSessionPool {
 
     EndpointPool(
             XAConnection connection,
+            Supplier<XAConnectionFactory> broker,
             BeanSettings settings,
             TransactionTimeout transactionTimeout,
             MessageEndpointFactory endpoints,
@@ -60,6 +65,7 @@ final class EndpointPool implements ServerSessionPool {
             DeliveryCounters deliveries)
             throws ResourceException {
         this.connection = connection;
+        this.broker = broker;
         this.settings = settings;
         this.transactionTimeout = transactionTimeout;
         this.endpoints = endpoints;
@@ -126,7 +132,7 @@ final class EndpointPool implements ServerSessionPool {
             return new EndpointSession(this, session, null, endpoints, threads, deliveries);
         }
         XASession session = connection.createXASession();
-        BeanResource resource = new BeanResource(session.getXAResource(), deliveries);
+        BeanResource resource = new BeanResource(new JtsResource(session.getXAResource(), broker), deliveries);
         return new EndpointSession(this, session, resource, endpoints, threads, deliveries);
     }
 

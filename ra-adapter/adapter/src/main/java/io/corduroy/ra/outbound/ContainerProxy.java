@@ -94,11 +94,14 @@ final class ContainerProxy implements InvocationHandler {
             Rule rule = Rule.of(method);
             requireAllowed(rule, method, arguments);
             use.domain().requireAllowed(method.getName());
-            if (made == null && MODE_DEPENDENT.contains(method.getName()) && !use.isInTransaction()) {
-                return outsideTransaction(method.getName());
-            }
-            if (method.getName().equals("getSessionMode")) {
-                return JMSContext.SESSION_TRANSACTED;
+            LocalSession local = use.local();
+            if (local == null && made == null && MODE_DEPENDENT.contains(method.getName())) {
+                if (!use.isInTransaction()) {
+                    return outsideTransaction(method.getName());
+                }
+                if (method.getName().equals("getSessionMode")) {
+                    return JMSContext.SESSION_TRANSACTED;
+                }
             }
             if (method.getName().equals("getXAResource")) {
                 return use.resource();
@@ -120,7 +123,14 @@ final class ContainerProxy implements InvocationHandler {
             if (target instanceof JMSContext && startsOrWaits(method, arguments)) {
                 return null;
             }
+            if (local != null
+                    && (method.getName().equals("commit") || method.getName().equals("rollback"))) {
+                local.onEnding(method.getName().equals("commit"));
+            }
             Object result = method.invoke(target, arguments);
+            if (local != null && rule.isWork && (result != null || method.getReturnType() == void.class)) {
+                local.onWork();
+            }
             if (made != null) {
                 made.onCalled(method, arguments);
             }
@@ -140,7 +150,8 @@ final class ContainerProxy implements InvocationHandler {
             case "recover" -> null; // every received message is acknowledged already
             default ->
                 throw new IllegalStateException("cannot " + method
-                        + ": the session is not transacted; in a web or EJB container, use a JTA transaction");
+                        + ": the session is not transacted; in a web or EJB container, use a JTA transaction, or set"
+                        + " allowLocalTransactions on the connection factory");
         };
     }
 

@@ -1,9 +1,11 @@
 package io.corduroy.ra.outbound;
 
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.protocol.BooleanText;
 import io.corduroy.ra.BrokerAccess;
 import io.corduroy.ra.BrokerProperties;
 import io.corduroy.ra.CorduroyResourceAdapter;
+import io.corduroy.ra.JtsRecovery;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
@@ -27,10 +29,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The configuration of one connection pool. Unset properties default to the resource adapter's. Its connection
@@ -45,6 +50,10 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
         implements ManagedConnectionFactory, ValidatingManagedConnectionFactory, ResourceAdapterAssociation {
     private static final long serialVersionUID = 1L;
 
+    private static final Logger LOG = LoggerFactory.getLogger(CorduroyManagedConnectionFactory.class);
+
+    private static final String LOCAL_TRANSACTIONS_PROPERTY = "corduroy.allow-local-transactions";
+
     private static final int MAX_FACTORIES = 64;
 
     /** WildFly recovers a pool only with a user and a password. This value of both stands for the configured login. */
@@ -52,12 +61,14 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
 
     private @Nullable String clientId;
     private @Nullable String transactionSupportLevel;
+    private @Nullable String allowLocalTransactions;
     private @Nullable CorduroyResourceAdapter adapter;
     private transient @Nullable PrintWriter logWriter;
     private transient @Nullable PoolMetrics metrics; // guarded by this
     private transient @Nullable Map<BrokerAccess, CorduroyXAConnectionFactory> factories; // guarded by this
     private transient volatile @Nullable Container container;
     private transient volatile boolean lazy;
+    private transient volatile boolean warnedOfMode;
 
     /** Called by the application server. */
     public CorduroyManagedConnectionFactory() {}
@@ -115,6 +126,40 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("transactionSupportLevel is \"" + name
                         + "\", expected XATransaction or NoTransaction; set LocalTransaction on the pool"));
+    }
+
+    /**
+     * {@code true} lets sessions outside JTA be transacted or acknowledged by the client, and {@code false} ignores those modes. Null
+     * selects the system property {@code corduroy.allow-local-transactions}; without either, they are ignored with a warning.
+     */
+    public @Nullable String getAllowLocalTransactions() {
+        return allowLocalTransactions;
+    }
+
+    /** Sets {@link #getAllowLocalTransactions}. */
+    @ConfigProperty
+    public void setAllowLocalTransactions(@Nullable String allowed) {
+        allowLocalTransactions = allowed;
+    }
+
+    /** The parsed {@link #getAllowLocalTransactions}; empty if it is not configured. */
+    Optional<Boolean> localTransactions() {
+        String own = allowLocalTransactions;
+        String text = own == null || own.isBlank() ? System.getProperty(LOCAL_TRANSACTIONS_PROPERTY, "") : own;
+        return text.isBlank() ? Optional.empty() : Optional.of(BooleanText.require("allowLocalTransactions", text));
+    }
+
+    /** Warns once for this pool, unless the configuration asks for that behavior. */
+    void onModeIgnored(Throwable place) {
+        if (!warnedOfMode && localTransactions().isEmpty()) {
+            warnedOfMode = true;
+            LOG.warn(
+                    "a session outside JTA asks for a local transaction or client acknowledgment, but acknowledges and sends at once,"
+                            + " so a message whose processing fails is lost; set allowLocalTransactions on the connection factory, or the"
+                            + " system property {}, to true, or to false if the application never commits",
+                    LOCAL_TRANSACTIONS_PROPERTY,
+                    place);
+        }
     }
 
     @Override
@@ -223,8 +268,13 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
     @Override
     public ManagedConnection createManagedConnection(@Nullable Subject subject, @Nullable ConnectionRequestInfo request)
             throws ResourceException {
+        BrokerAccess access = access(subject, request);
+        return request == null ? JtsRecovery.open(access, () -> connect(access, null)) : connect(access, request);
+    }
+
+    private ManagedConnection connect(BrokerAccess access, @Nullable ConnectionRequestInfo request)
+            throws ResourceException {
         try {
-            BrokerAccess access = access(subject, request);
             if (container == Container.APPLICATION_CLIENT) {
                 return new ClientSignOn(access);
             }
@@ -246,6 +296,7 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
 
     private ManagedSession open(BrokerAccess access) throws JMSException {
         XAConnectionFactory factory = factoryFor(access);
+        localTransactions(); // fails for an invalid value
         boolean detached = getTransactionSupport() == TransactionSupportLevel.NoTransaction;
         ManagedSession session =
                 lazy ? new LazySession(access, factory, metrics()) : new ManagedSession(access, factory, metrics());
@@ -305,6 +356,7 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
         return other instanceof CorduroyManagedConnectionFactory factory
                 && factory.getClass() == getClass()
                 && Objects.equals(factory.transactionSupportLevel, transactionSupportLevel)
+                && Objects.equals(factory.allowLocalTransactions, allowLocalTransactions)
                 && factory.access().equals(access());
     }
 

@@ -41,6 +41,12 @@ enum Domain {
                 : new Class<?>[] {QueueSession.class, TopicSession.class, XAQueueSession.class, XATopicSession.class};
     }
 
+    Class<?>[] interfacesWithoutXa() {
+        return this == CONTEXT
+                ? new Class<?>[] {JMSContext.class}
+                : new Class<?>[] {QueueSession.class, TopicSession.class};
+    }
+
     void requireAllowed(String method) throws IllegalStateException {
         for (String prefix : excludedPrefixes) {
             if (method.startsWith(prefix)) {

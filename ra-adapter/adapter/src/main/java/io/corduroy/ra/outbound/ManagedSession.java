@@ -4,6 +4,7 @@ import io.corduroy.client.ContainerSession;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.ra.BrokerAccess;
+import io.corduroy.ra.JtsResource;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
@@ -58,7 +59,7 @@ class ManagedSession implements ManagedConnection {
             connection.setExceptionListener(this::onLost);
             session = (ContainerSession) connection.createXASession();
             context = CorduroyXAConnectionFactory.contextOver(connection, session);
-            resource = new WatchedResource(session.getXAResource());
+            resource = new WatchedResource(new JtsResource(session.getXAResource(), access::factoryWithoutClientId));
         } catch (JMSException | RuntimeException e) {
             connection.close();
             throw e;
@@ -92,6 +93,15 @@ class ManagedSession implements ManagedConnection {
 
     JMSContext context() {
         return context;
+    }
+
+    /** Opens a further session, which the server does not know. The caller closes it. */
+    Session openLocal(int mode) throws JMSException {
+        return connection.createSession(mode);
+    }
+
+    JMSContext contextOver(Session local) {
+        return CorduroyXAConnectionFactory.contextOver(connection, local);
     }
 
     @Override

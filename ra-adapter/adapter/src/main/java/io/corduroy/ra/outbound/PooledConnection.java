@@ -105,7 +105,7 @@ final class PooledConnection
         return transacted ? Session.SESSION_TRANSACTED : acknowledgeMode;
     }
 
-    /** The session is in the caller's transaction if there is one, and otherwise acknowledges automatically (12.3). */
+    /** The session is in the caller's transaction if there is one, and otherwise acknowledges automatically (12.3) unless the factory allows local transactions. */
     @Override
     public Session createSession(boolean transacted, int acknowledgeMode) throws JMSException {
         return (Session) open(Domain.SESSION, modeOf(transacted, acknowledgeMode));

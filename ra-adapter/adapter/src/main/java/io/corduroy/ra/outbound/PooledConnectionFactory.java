@@ -132,7 +132,7 @@ public final class PooledConnectionFactory
         return createContext(user, password, JMSContext.AUTO_ACKNOWLEDGE);
     }
 
-    /** In a server the session is in the caller's transaction if there is one, and otherwise acknowledges automatically (12.3). */
+    /** In a server the session is in the caller's transaction if there is one, as for {@link Connection#createSession(int)}. */
     @Override
     public JMSContext createContext(@Nullable String user, @Nullable String password, int sessionMode) {
         ServerPool sessions = poolFor(user, password);

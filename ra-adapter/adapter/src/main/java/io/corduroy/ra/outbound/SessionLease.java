@@ -42,7 +42,10 @@ final class SessionLease {
     /** Whether it lost its session to a timeout. The fence follows the application to its next session. */
     private volatile boolean fenced;
 
-    private volatile boolean dupsOk;
+    /** The session mode that the application asked for. */
+    private volatile int mode = Session.AUTO_ACKNOWLEDGE;
+    /** Set if that mode takes effect, in place of the session that the server enlists. */
+    private volatile @Nullable LocalSession local;
     /** False after the warning, or once the pool has shown that it takes no part in transactions. */
     private volatile boolean warnsOfTransaction = true;
 
@@ -85,7 +88,8 @@ final class SessionLease {
      */
     static Object open(Object given, ServerPool pool, Domain domain, boolean start, int mode) throws JMSException {
         SessionLease use = of(given);
-        use.dupsOk = mode == Session.DUPS_OK_ACKNOWLEDGE;
+        use.mode = mode;
+        use.local = null;
         use.domain = domain;
         use.started = start;
         boolean allocated = use.pool == null; // otherwise it was kept
@@ -96,20 +100,35 @@ final class SessionLease {
                 use.onAllocated();
             }
             use.prepare(use.managed());
-            use.requireKnown(mode);
+            use.applyMode(pool);
         } catch (JMSException | RuntimeException e) {
             use.close();
             throw e;
         }
-        return proxy(new ContainerProxy(use, use.beginTurn(), null, given), domain.interfaces());
+        return proxy(
+                new ContainerProxy(use, use.beginTurn(), null, given),
+                use.local == null ? domain.interfaces() : domain.interfacesWithoutXa());
     }
 
     /** Inside a transaction the mode is ignored, whatever it is (12.3). */
-    private void requireKnown(int mode) throws JMSException {
-        if ((mode < Session.SESSION_TRANSACTED || mode > Session.DUPS_OK_ACKNOWLEDGE) && !isInTransaction()) {
+    private void applyMode(ServerPool source) throws JMSException {
+        if (!isAutomatic() && source.configuration().localTransactions().orElse(false) && !isInTransaction()) {
+            LocalSession opened = new LocalSession(this, mode);
+            opened.sessionIn(managed());
+            local = opened;
+        } else if ((mode < Session.SESSION_TRANSACTED || mode > Session.DUPS_OK_ACKNOWLEDGE) && !isInTransaction()) {
             throw new JMSException("session mode " + mode + " is not available in a web or EJB container:"
                     + " use AUTO_ACKNOWLEDGE (1), DUPS_OK_ACKNOWLEDGE (3) or a JTA transaction");
         }
+    }
+
+    private boolean isAutomatic() {
+        return mode == Session.AUTO_ACKNOWLEDGE || mode == Session.DUPS_OK_ACKNOWLEDGE;
+    }
+
+    @Nullable
+    LocalSession local() {
+        return local;
     }
 
     Domain domain() {
@@ -173,12 +192,19 @@ final class SessionLease {
     /** The client session or context that receives the calls. */
     Object target() throws JMSException {
         ManagedSession present = managed();
+        LocalSession own = local;
+        if (own != null) {
+            return isContext() ? own.contextIn(present) : own.sessionIn(present);
+        }
         return isContext() ? present.context() : present.session();
     }
 
     /** Call before each send or receive, because some servers enlist a session lazily. */
     void enlist() throws JMSException {
         followTransaction();
+        if (local != null) {
+            return;
+        }
         ServerPool requested = pool;
         if (requested != null) {
             requested.enlist(managed());
@@ -209,9 +235,9 @@ final class SessionLease {
         return resource;
     }
 
-    /** Containers have neither local transactions nor client acknowledgment (12.3). */
+    /** By default, containers have neither local transactions nor client acknowledgment (12.3). */
     int modeOutsideTransaction() {
-        return dupsOk ? Session.DUPS_OK_ACKNOWLEDGE : Session.AUTO_ACKNOWLEDGE;
+        return isAutomatic() ? mode : Session.AUTO_ACKNOWLEDGE;
     }
 
     void setStarted(boolean start) throws JMSException {
@@ -248,8 +274,18 @@ final class SessionLease {
     /** Where neither the server nor the adapter can move the session into the caller's transaction, that must not go unnoticed. */
     void checkTransaction() throws JMSException {
         ManagedSession session = managed();
-        session.resource.requireNoOtherThread();
-        if (warnsOfTransaction && (!session.resource.servesCaller() || isLeftOut(session))) {
+        ServerPool source = pool;
+        boolean apart;
+        if (local == null) {
+            session.resource.requireNoOtherThread();
+            apart = !session.resource.servesCaller() || isLeftOut(session);
+            if (source != null && !isAutomatic() && !session.isInTransaction() && !session.isFenced()) {
+                source.configuration().onModeIgnored(place);
+            }
+        } else {
+            apart = session.resource.callerTransaction() != null;
+        }
+        if (warnsOfTransaction && apart) {
             warnsOfTransaction = false;
             LOG.warn(
                     "a session that was created in another transaction, or outside of any, does not commit or roll back with its"

@@ -1,0 +1,82 @@
+package io.corduroy.ra.outbound;
+
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Session;
+import jakarta.jms.TransactionRolledBackException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A transacted or client-acknowledged session outside JTA. It is a plain session on the pooled connection, and is closed when its lease
+ * leaves that connection, so no unfinished work reaches the connection's next user. Thread-safe.
+ */
+final class LocalSession implements AutoCloseable {
+
+    private final SessionLease lease;
+    private final int mode;
+
+    // Guarded by this
+    private @Nullable Session session;
+    private @Nullable JMSContext context;
+    private boolean hasWork;
+    /** Whether a part of the application's current transaction was rolled back with an earlier session. */
+    private boolean lostWork;
+
+    LocalSession(SessionLease lease, int mode) {
+        this.lease = lease;
+        this.mode = mode;
+    }
+
+    /** The client's session, opened if necessary. */
+    synchronized Session sessionIn(ManagedSession pooled) throws JMSException {
+        if (session == null) {
+            session = pooled.openLocal(mode);
+            lease.objects.onMade(this);
+            lease.objects.pin(this);
+        }
+        return session;
+    }
+
+    synchronized JMSContext contextIn(ManagedSession pooled) throws JMSException {
+        if (context == null) {
+            context = pooled.contextOver(sessionIn(pooled));
+            context.setAutoStart(lease.isStarted());
+        }
+        return context;
+    }
+
+    /** The application has sent or received a message. */
+    synchronized void onWork() {
+        hasWork = mode == Session.SESSION_TRANSACTED;
+    }
+
+    /** Call before the application's commit or rollback. */
+    synchronized void onEnding(boolean commit) throws JMSException {
+        boolean incomplete = lostWork;
+        hasWork = false;
+        lostWork = false;
+        if (commit && incomplete) {
+            if (session != null) {
+                session.rollback();
+            }
+            throw new TransactionRolledBackException(
+                    "the server took the pooled connection back during the local transaction; commit in the request that does the work",
+                    "TRANSACTION_ROLLED_BACK");
+        }
+    }
+
+    /** Rolls back, and returns the unacknowledged messages. */
+    @Override
+    public void close() throws JMSException {
+        Session former;
+        synchronized (this) {
+            former = session;
+            session = null;
+            context = null;
+            lostWork |= hasWork;
+        }
+        if (former != null) {
+            former.close();
+        }
+    }
+}
