@@ -53,7 +53,7 @@ final class ReassignmentPlanner {
             return List.of();
         }
         ReassignmentPlanner relocation = new ReassignmentPlanner(image);
-        Optional<Placed> redirected = relocation.redirect();
+        Optional<Placed> redirected = relocation.redirect().or(relocation::dropAnother);
         long moving =
                 image.partitions().values().stream().filter(Partition::isMoving).count();
         if (redirected.isPresent() || moving >= MOST_MOVING) {
@@ -162,6 +162,23 @@ final class ReassignmentPlanner {
                         .or(() -> target(partition, target.get()))
                         .or(() -> former.stream().findFirst());
                 return Optional.of(replace(partition, target.get(), instead));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Redirects the removal of a working replica to one that has gone offline since, if the rest would lack a quorum. */
+    private Optional<Placed> dropAnother() {
+        for (Partition partition : image.partitions().values()) {
+            List<Integer> kept = partition.replicas();
+            List<Integer> voters = partition.copies().voters();
+            List<Integer> offline =
+                    kept.stream().filter(node -> !image.isPresent(node)).toList();
+            Optional<Integer> dropped = voters.stream()
+                    .filter(node -> !kept.contains(node) && isFit(node))
+                    .findFirst();
+            if (voters.containsAll(kept) && 2 * offline.size() >= kept.size() && dropped.isPresent()) {
+                return Optional.of(replace(partition, offline.get(0), dropped));
             }
         }
         return Optional.empty();

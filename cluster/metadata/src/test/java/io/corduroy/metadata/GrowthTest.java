@@ -78,6 +78,19 @@ class GrowthTest {
     }
 
     @Test
+    void aLowerFactorChoosesAgainIfAKeptReplicaGoesOffline() {
+        ClusterTwin cluster = running(3, 1);
+        cluster.tell(new ReplicationFactor(2));
+        cluster.tell(new Rebalancing(true));
+        cluster.tell(new Fact.Placed(1, List.of(1, 3)));
+        cluster.kill(3);
+
+        cluster.run(5_000);
+
+        assertThat(cluster.held()).isEqualTo(Map.of(1, 1, 2, 1));
+    }
+
+    @Test
     void countsNeverDecreaseAndCheckpointsKeepTheSettings() {
         ClusterImage image = running(3, 3)
                 .image

@@ -36,6 +36,11 @@ final class LeaderState {
     private long roomEndPosition = Long.MAX_VALUE;
     private long heartbeatNs;
 
+    /** The target of the latest reassignment, and since when this leader has known it. */
+    private @Nullable Membership wished;
+
+    private long wishedSinceNs;
+
     /** Logged only when its membership is committed: an operator may stop another node on reading it. */
     private @Nullable String diskChange;
 
@@ -155,6 +160,24 @@ final class LeaderState {
                 || (isReachable(node, nowNs)
                         && hasCaughtUp(node)
                         && (!membership().isVoter(node) || membership().isVoter(node, diskOf(node))));
+    }
+
+    /**
+     * The next step of a reassignment. It relies only on nodes that have responded since the reassignment began, because one that
+     * stopped just before still holds its lease.
+     */
+    Optional<Membership> stepTowards(Membership target, long nowNs) {
+        if (!target.equals(wished)) {
+            wished = target;
+            wishedSinceNs = nowNs;
+        }
+        return membership()
+                .towards(target, node -> isInSync(node, nowNs) && hasRespondedSince(node, wishedSinceNs), self);
+    }
+
+    private boolean hasRespondedSince(int node, long timeNs) {
+        FollowerTracker peer = peers.get(node);
+        return node == self || (peer != null && peer.respondedSentNs - timeNs >= 0);
     }
 
     /** Reachable voters that lag by more than the replication window or cannot yet vote with their current disk. */

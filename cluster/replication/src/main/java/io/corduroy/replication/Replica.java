@@ -335,7 +335,7 @@ public final class Replica {
             return;
         }
         Membership now = membership();
-        Optional<Membership> next = now.towards(wished, node -> leading.isInSync(node, nowNs), self);
+        Optional<Membership> next = leading.stepTowards(wished, nowNs);
         if (next.isPresent()) {
             if (leading.change(next.get(), nowNs)) {
                 LOG.info(

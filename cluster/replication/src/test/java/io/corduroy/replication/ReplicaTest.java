@@ -32,6 +32,21 @@ class ReplicaTest extends ThreeReplicas {
     }
 
     @Test
+    void aVoterStaysIfItsQuorumWouldRestOnANodeThatHasJustGone() {
+        SimulatedNode leader = elect(0);
+        cluster.isolate(2, true);
+        cluster.advance(MS);
+
+        for (int i = 0; i < 100; i++) {
+            leader.replica().moveTowards(new Membership(List.of(0, 2), List.of()), 0, leader.clockNs());
+            cluster.advance(10 * MS);
+        }
+
+        assertThat(leader.replica().membership().voters()).containsExactly(0, 1, 2);
+        assertThat(isServing(0)).isTrue();
+    }
+
+    @Test
     void aFollowerThatHasLostAnAcknowledgedBatchGetsItAgain() {
         elect(0);
         node(0).append("one", 100);
