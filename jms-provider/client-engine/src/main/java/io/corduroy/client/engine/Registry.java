@@ -4,6 +4,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
+import io.corduroy.transport.Log;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A connection's open sessions, producers, consumers and destinations. Iteration order is deterministic. */
 final class Registry {
+    private static final Log LOG = Log.of(Registry.class);
 
     /** Destinations remembered beyond those in use. */
     private static final int MAX_REMEMBERED_DESTINATIONS = 10_000;
@@ -67,7 +69,10 @@ final class Registry {
         image = newer;
         for (PartitionInfo info : newer.partitions()) {
             Long before = info.logId() == 0 ? null : logIds.put(info.partition(), info.logId());
-            if (before != null && before != info.logId()) { // the broker has started again without its data
+            if (before != null && before != info.logId()) {
+                LOG.warn(
+                        "the broker has other data than before; it was restarted without its data, or its address now leads to another installation: partition={}",
+                        info.partition());
                 destinationsOn(info.partition()).forEach(DestinationState::onLogReplaced);
             }
         }
