@@ -1,6 +1,7 @@
 package io.corduroy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.log.storage.FileStorage;
 import io.corduroy.log.storage.Storage;
@@ -98,6 +99,10 @@ class ReplacedClusterTest {
             awaitStop(old);
             fresh.awaitReadiness(200);
         }
+        String former = String.valueOf(3 - writer);
+        assertThatThrownBy(() -> start(former, 3 - writer, 1).close()).hasMessageContainingAll("obsolete", "delete");
+        Files.delete(directory.resolve(former).resolve("superseded"));
+        start(former, 3 - writer, 1).close();
     }
 
     @Test
@@ -125,6 +130,7 @@ class ReplacedClusterTest {
 
     @Test
     void aNodeThatHasNotHeardOfItsClusterAcceptsNoLogin() throws IOException {
+        start("1", 1, 1).close();
         try (TestNode empty = start("1", 1, 1)) {
             assertThat(empty.post("cluster/problems").status()).isNotEqualTo(200);
             try (TestNode second = start("2", 2, 1)) {

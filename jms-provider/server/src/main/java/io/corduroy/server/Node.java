@@ -106,21 +106,14 @@ public final class Node implements AutoCloseable {
     private final BufferBudget clientBuffers;
     private volatile UserLinks userLinks;
     private final NodeHealth health;
-    private final boolean startedEmpty;
     private volatile Optional<HttpService.Listener> http = Optional.empty();
 
     // Guarded by this.
     private boolean listening;
     private boolean closed;
 
-    private Node(
-            Closeables resources,
-            NodeLoops loops,
-            NodePartitions host,
-            NodeMode mode,
-            Authenticator configured,
-            boolean startedEmpty) {
-        this.startedEmpty = startedEmpty;
+    private Node(Closeables resources, NodeLoops loops, NodePartitions host, NodeMode mode, Authenticator configured)
+            throws IOException {
         this.resources = resources;
         this.host = host;
         this.mode = mode;
@@ -136,6 +129,7 @@ public final class Node implements AutoCloseable {
         guard.objection().ifPresent(why -> {
             throw new ConfigException(why);
         });
+        guard.readMark(host.storage, host.disks.background()::submit);
         this.authenticator = guard.authenticator(this::storedLogins, this::lacksReplica);
         this.watchdog =
                 resources.own("the watchdog", LoopWatchdog.start(loops.all(), config.get(Settings.NODE_STALL_TIMEOUT)));
@@ -271,8 +265,12 @@ public final class Node implements AutoCloseable {
             if (standalone) {
                 Restoration.completeIfDue(given, identity, storage);
             }
-            boolean joins = !standalone
-                    && !NodeAtRest.replicas(storage, identity, given).areOfCluster();
+            StoredUsersGuard.markIfJoining(
+                    given,
+                    authenticator,
+                    storage,
+                    !standalone
+                            && !NodeAtRest.replicas(storage, identity, given).areOfCluster());
             NodePartitions host = new NodePartitions(given, identity, storage, loops.main(), disks, clockMs);
             resources.onClose("the partitions", host::stop);
             LoopTimes loopTimes = new LoopTimes(loops.all());
@@ -281,7 +279,7 @@ public final class Node implements AutoCloseable {
                     ? new StandalonePartitions(host, afterLastWrite)
                     : new ClusterMember(host, release, resources, afterLastWrite);
             host.clusterId = () -> standalone ? 0 : mode.topology().clusterId();
-            return new Node(resources, loops, host, mode, authenticator, joins).open(definitions);
+            return new Node(resources, loops, host, mode, authenticator).open(definitions);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
             throw e;
@@ -292,12 +290,11 @@ public final class Node implements AutoCloseable {
         return logins;
     }
 
-    /** Whether only a leader can say if users are stored. The replicas of a node that joins count once it has asked. */
+    /** Whether only a leader can say if users are stored. */
     private boolean lacksReplica() {
-        return (startedEmpty && !logins.isKnown())
-                || mode.health()
-                        .filter(cluster -> cluster.servesWithout(host.node()))
-                        .isPresent();
+        return mode.health()
+                .filter(cluster -> cluster.servesWithout(host.node()))
+                .isPresent();
     }
 
     /** Nodes, leaders and replicas as this node knows them. */

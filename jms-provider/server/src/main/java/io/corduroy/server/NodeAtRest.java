@@ -4,6 +4,7 @@ import io.corduroy.log.storage.FileStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.server.NodeIdentity.Kind;
+import io.corduroy.server.cluster.DirectoryMark;
 import io.corduroy.server.cluster.ReplicasAtRest;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
@@ -152,6 +153,7 @@ public final class NodeAtRest implements AutoCloseable {
         takeBest(others);
         new FormerCluster(replicas.clusterId(), true).write(storage);
         replicas.forgetCluster();
+        DirectoryMark.SUPERSEDED.clear(storage);
         identity.as(Kind.STANDALONE).write(storage);
     }
 
@@ -201,6 +203,7 @@ public final class NodeAtRest implements AutoCloseable {
         identity.as(Kind.UNDECIDED).write(storage);
         replicas.claim(() -> random.nextLong(1, Long.MAX_VALUE), replaced);
         new PowerLossMarker(storage, replicas).begin(false); // the surviving data is fsynced and authoritative
+        DirectoryMark.SUPERSEDED.clear(storage);
         identity.as(Kind.MEMBER).write(storage);
         FormerCluster.forget(storage);
     }
@@ -220,6 +223,12 @@ public final class NodeAtRest implements AutoCloseable {
         if (config.isStandalone() && identity.kind() == Kind.MEMBER) {
             throw new ConfigException(data + " belongs to a cluster node: set cluster.nodes."
                     + " If the others are permanently lost, see \"corduroy cluster recover --help\"");
+        }
+        if (DirectoryMark.SUPERSEDED.isIn(storage)) {
+            throw new ConfigException(data
+                    + " is obsolete: its cluster was recovered without this node, or replaced after a split or a restore."
+                    + " Start with an empty directory to rejoin. Only if the newer cluster was given up, delete the file \""
+                    + DirectoryMark.SUPERSEDED.file() + "\" there");
         }
         if (!config.isStandalone() && identity.kind() == Kind.STANDALONE) {
             ReplicasAtRest replicas = replicas(storage, identity, config);

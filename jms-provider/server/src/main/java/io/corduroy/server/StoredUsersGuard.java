@@ -1,6 +1,8 @@
 package io.corduroy.server;
 
 import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.log.storage.Storage;
+import io.corduroy.server.cluster.DirectoryMark;
 import io.corduroy.server.config.LoginSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.link.FrontDoor;
@@ -8,17 +10,23 @@ import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Identity;
 import io.corduroy.server.login.StoredLogins;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a node without authentication from serving data that has stored users. It checks the start, each login and the open connections,
  * because a node that joins a cluster learns of the users later. Any thread.
  */
 final class StoredUsersGuard {
+    private static final Logger LOG = LoggerFactory.getLogger(StoredUsersGuard.class);
     private static final String REFUSAL =
             "the data has stored users, but this server has no authentication: set login.users to a users file,"
                     + " or set login.ignore-stored-users=true to accept every client without a password";
@@ -32,10 +40,37 @@ final class StoredUsersGuard {
     private final Authenticator configured;
     private final Supplier<AccessPolicy> policy;
 
+    /** Clears the mark {@link DirectoryMark#JOINING}; null without that mark. */
+    private volatile @Nullable Runnable joining;
+
     StoredUsersGuard(NodeConfig config, Authenticator configured, Supplier<AccessPolicy> policy) {
-        this.applies = !configured.vouches() && !config.get(LoginSettings.IGNORE_STORED_USERS);
+        this.applies = applies(config, configured);
         this.configured = configured;
         this.policy = policy;
+    }
+
+    /** Call it before a cluster node opens its replicas. Until it has joined, they say nothing about the users. */
+    static void markIfJoining(NodeConfig config, Authenticator configured, Storage directory, boolean empty)
+            throws IOException {
+        if (empty && applies(config, configured)) {
+            DirectoryMark.JOINING.set(directory);
+        }
+    }
+
+    private static boolean applies(NodeConfig config, Authenticator configured) {
+        return !configured.vouches() && !config.get(LoginSettings.IGNORE_STORED_USERS);
+    }
+
+    void readMark(Storage directory, Executor disk) throws IOException {
+        if (DirectoryMark.JOINING.isIn(directory)) {
+            joining = () -> disk.execute(() -> {
+                try {
+                    DirectoryMark.JOINING.clear(directory);
+                } catch (IOException e) {
+                    LOG.warn("cannot record that the node has joined; after a restart, logins wait for a leader", e);
+                }
+            });
+        }
     }
 
     /** Why the node must not serve clients; empty if it may. */
@@ -54,10 +89,15 @@ final class StoredUsersGuard {
 
     /** Ends the connections that the node accepted before it learned of the users. Call it regularly. */
     void review(FrontDoor clients, StoredLogins cluster, BooleanSupplier lacksReplica) {
-        if (applies && !cluster.isKnown() && lacksReplica.getAsBoolean()) {
+        if (applies && !cluster.isKnown() && (joining != null || lacksReplica.getAsBoolean())) {
             cluster.refresh(); // for the next review
         }
         objection().ifPresent(clients::endLogins);
+        Runnable clearMark = joining;
+        if (applies && clearMark != null && cluster.isKnown() && objection().isEmpty()) {
+            joining = null;
+            clearMark.run();
+        }
     }
 
     private final class Guarded implements Authenticator {
@@ -86,7 +126,8 @@ final class StoredUsersGuard {
 
         /** Without a replica the node hears of no change, so it asks for each login. Silence never means that there are no users. */
         private CompletionStage<Optional<String>> refusal(int asksLeft) {
-            if (!lacksReplica.getAsBoolean()) {
+            if (!lacksReplica.getAsBoolean()
+                    && (joining == null || cluster.get().isKnown())) {
                 return CompletableFuture.completedFuture(objection());
             }
             if (asksLeft == 0) {

@@ -73,6 +73,7 @@ public final class Cluster implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
     private final int node;
+    private final Storage storage;
     private final long incarnation;
     private final String peerAddress;
     private final String zone;
@@ -156,6 +157,7 @@ public final class Cluster implements AutoCloseable {
             Optional<PartitionHost> host)
             throws IOException {
         this.node = node;
+        this.storage = storage;
         this.around = around;
         incarnation = around.nowMs();
         zone = config.get(Settings.NODE_ZONE);
@@ -303,6 +305,12 @@ public final class Cluster implements AutoCloseable {
 
         @Override
         public void onLeftBehind(int by) {
+            try {
+                DirectoryMark.SUPERSEDED.set(
+                        storage); // or it would serve again whenever the new cluster is out of reach
+            } catch (IOException e) {
+                LOG.warn("cannot record that this directory is obsolete; do not start a node on it", e);
+            }
             stopAsExcluded(
                     "the cluster was recovered without this node (\"corduroy cluster recover\"), or replaced after a split or a restore, as node "
                             + by + " reports; its data is obsolete. Start it with an empty directory to rejoin");

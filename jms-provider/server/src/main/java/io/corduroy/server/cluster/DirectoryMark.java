@@ -1,0 +1,42 @@
+package io.corduroy.server.cluster;
+
+import io.corduroy.log.storage.LogFile;
+import io.corduroy.log.storage.Storage;
+import java.io.IOException;
+
+/** What a cluster node must remember across restarts, as an empty file in its data directory. */
+public enum DirectoryMark {
+    /** It started empty and without authentication, and has yet to learn that its cluster stores no users. */
+    JOINING("joining"),
+
+    /** It has reached a cluster that took the place of its own. */
+    SUPERSEDED("superseded");
+
+    private final String file;
+
+    DirectoryMark(String file) {
+        this.file = file;
+    }
+
+    public String file() {
+        return file;
+    }
+
+    public boolean isIn(Storage directory) throws IOException {
+        return directory.list().contains(file);
+    }
+
+    public void set(Storage directory) throws IOException {
+        if (!isIn(directory)) {
+            try (LogFile created = directory.create(file)) {
+                created.force();
+            }
+            directory.forceDirectory();
+        }
+    }
+
+    public void clear(Storage directory) throws IOException {
+        directory.delete(file);
+        directory.forceDirectory();
+    }
+}
