@@ -3,8 +3,11 @@ package io.corduroy.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.transport.LocalPorts;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -146,6 +149,38 @@ class ExamplesTest {
                 .contains(REDELIVERED)
                 .doesNotContain(EMBEDDED)
                 .doesNotContain(LINKAGE_PROBLEMS);
+    }
+
+    @Test
+    @Tag("full")
+    void quarkusWithMessagesAndADatabaseInOneTransaction() throws Exception {
+        Example example = Example.build("quarkus-xa", repository);
+
+        assertThat(example.run("-Dcorduroy.url=" + url, "-jar", "target/quarkus-app/quarkus-run.jar"))
+                .contains(REDELIVERED, "rows: 1")
+                .doesNotContain(LINKAGE_PROBLEMS);
+        assertNothingIsLeftIn("xa.orders", "xa.confirmations");
+    }
+
+    @Test
+    @Tag("full")
+    void micronaut() throws Exception {
+        assertThat(Example.build("micronaut", repository).run("-Dcorduroy.url=" + url, "-jar", JAR))
+                .contains(REDELIVERED)
+                .doesNotContain(LINKAGE_PROBLEMS);
+        assertNothingIsLeftIn("micronaut.orders", "micronaut.confirmations");
+    }
+
+    private static void assertNothingIsLeftIn(String... queues) throws JMSException {
+        try (JMSContext jms = new CorduroyConnectionFactory(url).createContext()) {
+            for (String queue : queues) {
+                assertThat(jms.createBrowser(jms.createQueue(queue))
+                                .getEnumeration()
+                                .hasMoreElements())
+                        .as(queue)
+                        .isFalse();
+            }
+        }
     }
 
     @Test

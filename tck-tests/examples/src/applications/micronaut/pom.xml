@@ -1,0 +1,49 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.micronaut.platform</groupId>
+        <artifactId>micronaut-parent</artifactId>
+        <version>4.10.8</version>
+        <relativePath/>
+    </parent>
+    <groupId>example</groupId>
+    <artifactId>micronaut</artifactId>
+    <version>1.0</version>
+    <properties>
+        <jdk.version>17</jdk.version>
+        <release.version>17</release.version>
+        <exec.mainClass>example.Orders</exec.mainClass>
+        <corduroy.version>0.7.0-SNAPSHOT</corduroy.version>
+    </properties>
+    <dependencies>
+        <dependency>
+            <groupId>io.micronaut.jms</groupId>
+            <artifactId>micronaut-jms-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client</artifactId>
+            <version>${corduroy.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>io.micronaut</groupId>
+            <artifactId>micronaut-jackson-databind</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>ch.qos.logback</groupId>
+            <artifactId>logback-classic</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+    </dependencies>
+    <build>
+        <finalName>application</finalName>
+        <plugins>
+            <plugin>
+                <groupId>io.micronaut.maven</groupId>
+                <artifactId>micronaut-maven-plugin</artifactId>
+            </plugin>
+        </plugins>
+    </build>
+</project>
