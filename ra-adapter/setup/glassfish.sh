@@ -1,6 +1,6 @@
 #!/bin/sh
 # Makes Corduroy the default messaging provider of a running GlassFish or Payara domain, and stops the domain from
-# starting its built-in broker. Restart the domain afterwards.
+# starting its built-in broker. On Payara 5 it installs the archive for javax.jms. Restart the domain afterwards.
 #
 #     sh glassfish.sh $GLASSFISH corduroy://localhost:9750 [asadmin options, such as --port 4848]
 set -eu
@@ -15,11 +15,16 @@ shift 2
 here=$(cd "$(dirname "$0")" && pwd)
 set -- "$home/bin/asadmin" "$@"
 
+api=jakarta archive=corduroy-ra.rar
+if grep -qs javax/jms/Queue "$home"/glassfish/modules/*.jms-api.jar; then
+    api=javax archive=corduroy-ra-javax.rar
+fi
+
 cp "$here/corduroy-glassfish.jar" "$home/glassfish/modules/"
 "$@" create-resource-adapter-config --property "Url=$url" corduroy-ra
 # The order starts the adapter before applications that were deployed earlier.
-"$@" deploy --name corduroy-ra --deploymentorder 50 "$here/corduroy-ra.rar"
-"$@" create-connector-connection-pool --raname corduroy-ra --connectiondefinition jakarta.jms.ConnectionFactory \
+"$@" deploy --name corduroy-ra --deploymentorder 50 "$here/$archive"
+"$@" create-connector-connection-pool --raname corduroy-ra --connectiondefinition $api.jms.ConnectionFactory \
     --transactionsupport XATransaction --steadypoolsize 1 --maxpoolsize 250 corduroy-pool
 "$@" create-connector-resource --poolname corduroy-pool jms/corduroy
 "$@" create-system-properties corduroy.default-provider=true

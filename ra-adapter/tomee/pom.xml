@@ -13,6 +13,7 @@
 
     <properties>
         <module.name>io.corduroy.ra.tomee</module.name>
+        <javax.classes>${project.build.directory}/javax-classes</javax.classes>
     </properties>
 
     <dependencies>
@@ -103,5 +104,67 @@
 
     <build>
         <finalName>corduroy-tomee</finalName>
+        <!-- These make corduroy-tomee-javax.jar, for TomEE 8. -->
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-resources-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>take-classes</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>copy-resources</goal>
+                        </goals>
+                        <configuration>
+                            <outputDirectory>${javax.classes}</outputDirectory>
+                            <overwrite>true</overwrite>
+                            <resources>
+                                <resource>
+                                    <directory>${project.build.outputDirectory}</directory>
+                                </resource>
+                            </resources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.eclipse.transformer</groupId>
+                <artifactId>transformer-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>classes-to-javax</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>transform</goal>
+                        </goals>
+                        <configuration>
+                            <transformDirectory>${javax.classes}</transformDirectory>
+                            <rules>
+                                <renames>
+                                    <rename>../archive-javax/to-javax.properties</rename>
+                                </renames>
+                            </rules>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>javax</id>
+                        <goals>
+                            <goal>jar</goal>
+                        </goals>
+                        <configuration>
+                            <classifier>javax</classifier>
+                            <classesDirectory>${javax.classes}</classesDirectory>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
     </build>
 </project>

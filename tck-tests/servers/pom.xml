@@ -36,6 +36,10 @@
         <resource.adapter>corduroy-ra</resource.adapter>
         <!-- Whether the server itself lets go of an application that is undeployed. -->
         <server.forgets>true</server.forgets>
+        <!-- The profile "javax" changes these, and runs the same tests on a server of Java EE 8. -->
+        <server.javax>false</server.javax>
+        <jms.package>jakarta.jms</jms.package>
+        <archive.suffix/>
         <setup.sources>${project.basedir}/../../../ra-adapter/setup</setup.sources>
         <!-- Each module assembles its part of the distribution's folder "ra" here, and sets its server up from it. -->
         <ra.directory>${project.build.directory}/ra</ra.directory>
@@ -60,6 +64,18 @@
                 <artifactId>corduroy-ra-archive</artifactId>
                 <version>${project.version}</version>
                 <type>rar</type>
+            </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-ra-archive-javax</artifactId>
+                <version>${project.version}</version>
+                <type>rar</type>
+                <exclusions>
+                    <exclusion>
+                        <groupId>*</groupId>
+                        <artifactId>*</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
         </dependencies>
     </dependencyManagement>
@@ -101,6 +117,8 @@
                             <data.source>${data.source}</data.source>
                             <resource.adapter>${resource.adapter}</resource.adapter>
                             <server.forgets>${server.forgets}</server.forgets>
+                            <server.kind>${server.kind}</server.kind>
+                            <server.javax>${server.javax}</server.javax>
                             <server.home>${server.home}</server.home>
                             <server.command>${server.command}</server.command>
                             <server.deployments>${server.deployments}</server.deployments>
@@ -134,6 +152,15 @@
                 <module>tomee</module>
                 <module>wildfly-javax</module>
             </modules>
+        </profile>
+        <profile>
+            <!-- mvn -T1 -Pservers,javax …: on Open Liberty with Java EE 8 features, Payara 5 and TomEE 8. -->
+            <id>javax</id>
+            <properties>
+                <server.javax>true</server.javax>
+                <jms.package>javax.jms</jms.package>
+                <archive.suffix>-javax</archive.suffix>
+            </properties>
         </profile>
     </profiles>
 </project>

@@ -11,6 +11,7 @@
     <name>Corduroy: on GlassFish</name>
 
     <properties>
+        <server.kind>glassfish</server.kind>
         <distribution.group>org.glassfish.main.distributions</distribution.group>
         <distribution>glassfish</distribution>
         <distribution.version>${glassfish.version}</distribution.version>
@@ -42,7 +43,7 @@
         </dependency>
         <dependency>
             <groupId>io.corduroy</groupId>
-            <artifactId>corduroy-ra-archive</artifactId>
+            <artifactId>corduroy-ra-archive${archive.suffix}</artifactId>
             <type>rar</type>
             <scope>test</scope>
         </dependency>
@@ -100,11 +101,11 @@
                             <artifactItems>
                                 <artifactItem>
                                     <groupId>io.corduroy</groupId>
-                                    <artifactId>corduroy-ra-archive</artifactId>
+                                    <artifactId>corduroy-ra-archive${archive.suffix}</artifactId>
                                     <version>${project.version}</version>
                                     <type>rar</type>
                                     <outputDirectory>${ra.directory}</outputDirectory>
-                                    <destFileName>corduroy-ra.rar</destFileName>
+                                    <destFileName>corduroy-ra${archive.suffix}.rar</destFileName>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>io.corduroy</groupId>
@@ -208,6 +209,16 @@
                 <distribution>payara</distribution>
                 <distribution.version>6.2025.9</distribution.version>
                 <server.home>${project.build.directory}/payara6</server.home>
+                <driver.directory>${server.home}/glassfish/lib</driver.directory>
+            </properties>
+        </profile>
+        <profile>
+            <id>javax</id>
+            <properties>
+                <distribution.group>fish.payara.distributions</distribution.group>
+                <distribution>payara</distribution>
+                <distribution.version>${payara-javax.version}</distribution.version>
+                <server.home>${project.build.directory}/payara5</server.home>
                 <driver.directory>${server.home}/glassfish/lib</driver.directory>
             </properties>
         </profile>

@@ -11,9 +11,13 @@
     <name>Corduroy: on Open Liberty</name>
 
     <properties>
+        <server.kind>liberty</server.kind>
         <liberty.version>26.0.0.3</liberty.version>
         <liberty-arquillian.version>2.1.3</liberty-arquillian.version>
         <resource.adapter>corduroy</resource.adapter>
+        <ejb.feature>enterpriseBeansLite-4.0</ejb.feature>
+        <cdi.feature>cdi-4.0</cdi.feature>
+        <servlet.feature>servlet-6.0</servlet.feature>
         <http.port>19180</http.port>
         <server.home>${project.build.directory}/wlp</server.home>
         <server.directory>${server.home}/usr/servers/defaultServer</server.directory>
@@ -31,7 +35,7 @@
         </dependency>
         <dependency>
             <groupId>io.corduroy</groupId>
-            <artifactId>corduroy-ra-archive</artifactId>
+            <artifactId>corduroy-ra-archive${archive.suffix}</artifactId>
             <type>rar</type>
             <scope>test</scope>
         </dependency>
@@ -83,11 +87,11 @@
                             <artifactItems>
                                 <artifactItem>
                                     <groupId>io.corduroy</groupId>
-                                    <artifactId>corduroy-ra-archive</artifactId>
+                                    <artifactId>corduroy-ra-archive${archive.suffix}</artifactId>
                                     <version>${project.version}</version>
                                     <type>rar</type>
                                     <outputDirectory>${server.directory}</outputDirectory>
-                                    <destFileName>corduroy-ra.rar</destFileName>
+                                    <destFileName>corduroy-ra${archive.suffix}.rar</destFileName>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.derby</groupId>
@@ -128,7 +132,7 @@
                                 <resource>
                                     <directory>${setup.sources}</directory>
                                     <includes>
-                                        <include>liberty.xml</include>
+                                        <include>liberty${archive.suffix}.xml</include>
                                     </includes>
                                 </resource>
                             </resources>
@@ -157,4 +161,15 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>javax</id>
+            <properties>
+                <ejb.feature>ejbLite-3.2</ejb.feature>
+                <cdi.feature>cdi-2.0</cdi.feature>
+                <servlet.feature>servlet-4.0</servlet.feature>
+            </properties>
+        </profile>
+    </profiles>
 </project>

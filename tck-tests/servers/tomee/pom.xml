@@ -11,13 +11,17 @@
     <name>Corduroy: on TomEE</name>
 
     <properties>
+        <server.kind>tomee</server.kind>
         <connection.factory>openejb:Resource/jms/corduroy</connection.factory>
         <data.source>openejb:Resource/jdbc/orders</data.source>
         <!-- TomEE passes over the connection factories and administered objects that an application defines. -->
         <resource.adapter>none</resource.adapter>
+        <distribution.version>${tomee.version}</distribution.version>
+        <tomee-arquillian.version>${tomee.version}</tomee-arquillian.version>
+        <plugin.classifier/>
         <http.port>19380</http.port>
         <stop.port>19305</stop.port>
-        <server.home>${project.build.directory}/apache-tomee-plus-${tomee.version}</server.home>
+        <server.home>${project.build.directory}/apache-tomee-plus-${distribution.version}</server.home>
         <server.deployments>${server.home}/webapps</server.deployments>
         <server.transactions>${server.home}/txlog</server.transactions>
         <server.url>http://127.0.0.1:${http.port}</server.url>
@@ -32,7 +36,7 @@
         </dependency>
         <dependency>
             <groupId>io.corduroy</groupId>
-            <artifactId>corduroy-ra-archive</artifactId>
+            <artifactId>corduroy-ra-archive${archive.suffix}</artifactId>
             <type>rar</type>
             <scope>test</scope>
         </dependency>
@@ -51,7 +55,7 @@
         <dependency>
             <groupId>org.apache.tomee</groupId>
             <artifactId>arquillian-tomee-remote</artifactId>
-            <version>${tomee.version}</version>
+            <version>${tomee-arquillian.version}</version>
             <scope>test</scope>
         </dependency>
     </dependencies>
@@ -89,7 +93,7 @@
                                 <artifactItem>
                                     <groupId>org.apache.tomee</groupId>
                                     <artifactId>apache-tomee</artifactId>
-                                    <version>${tomee.version}</version>
+                                    <version>${distribution.version}</version>
                                     <classifier>plus</classifier>
                                     <type>tar.gz</type>
                                 </artifactItem>
@@ -107,18 +111,19 @@
                             <artifactItems>
                                 <artifactItem>
                                     <groupId>io.corduroy</groupId>
-                                    <artifactId>corduroy-ra-archive</artifactId>
+                                    <artifactId>corduroy-ra-archive${archive.suffix}</artifactId>
                                     <version>${project.version}</version>
                                     <type>rar</type>
                                     <outputDirectory>${ra.directory}</outputDirectory>
-                                    <destFileName>corduroy-ra.rar</destFileName>
+                                    <destFileName>corduroy-ra${archive.suffix}.rar</destFileName>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>io.corduroy</groupId>
                                     <artifactId>corduroy-ra-tomee</artifactId>
                                     <version>${project.version}</version>
+                                    <classifier>${plugin.classifier}</classifier>
                                     <outputDirectory>${ra.directory}</outputDirectory>
-                                    <destFileName>corduroy-tomee.jar</destFileName>
+                                    <destFileName>corduroy-tomee${archive.suffix}.jar</destFileName>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.derby</groupId>
@@ -178,4 +183,15 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>javax</id>
+            <properties>
+                <distribution.version>${tomee-javax.version}</distribution.version>
+                <tomee-arquillian.version>8.0.9</tomee-arquillian.version>
+                <plugin.classifier>javax</plugin.classifier>
+            </properties>
+        </profile>
+    </profiles>
 </project>

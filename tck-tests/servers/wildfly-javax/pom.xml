@@ -12,6 +12,7 @@
     <description>The same application and its tests, transformed to javax as the resource adapter is.</description>
 
     <properties>
+        <server.kind>wildfly</server.kind>
         <wildfly.version>26.1.3.Final</wildfly.version>
         <wildfly-arquillian.version>5.1.0.Final</wildfly-arquillian.version>
         <jakartaee.version>8.0.0</jakartaee.version>

@@ -11,6 +11,7 @@
     <name>Corduroy: on WildFly</name>
 
     <properties>
+        <server.kind>wildfly</server.kind>
         <wildfly-arquillian.version>5.1.0.Final</wildfly-arquillian.version>
         <connection.factory>java:/jms/corduroy</connection.factory>
         <data.source>java:/jdbc/orders</data.source>

@@ -47,6 +47,11 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
+            <source>${project.basedir}/../../ra-adapter/tomee/target/corduroy-tomee-javax.jar</source>
+            <outputDirectory>ra</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
             <source>${project.basedir}/../../LICENSE</source>
             <outputDirectory>.</outputDirectory>
             <fileMode>0644</fileMode>

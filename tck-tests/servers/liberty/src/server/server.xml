@@ -1,15 +1,15 @@
 <server>
     <featureManager>
-        <feature>enterpriseBeansLite-4.0</feature>
-        <feature>cdi-4.0</feature>
+        <feature>${ejb.feature}</feature>
+        <feature>${cdi.feature}</feature>
         <feature>jdbc-4.2</feature>
-        <feature>servlet-6.0</feature>
+        <feature>${servlet.feature}</feature>
         <!-- Only for Arquillian. -->
         <feature>localConnector-1.0</feature>
     </featureManager>
     <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${http.port}" httpsPort="-1"/>
 
-    <include location="liberty.xml"/>
+    <include location="liberty${archive.suffix}.xml"/>
     <variable name="corduroy.url" value="${broker.url}"/>
     <resourceAdapter id="corduroy">
         <properties.corduroy User="${broker.user}" Password="${broker.password}"/>
@@ -19,6 +19,8 @@
     <jmsActivationSpec id="plain/NoticeBean"><properties.corduroy/></jmsActivationSpec>
     <jmsActivationSpec id="plain/ConfiguredBean"><properties.corduroy/></jmsActivationSpec>
     <jmsActivationSpec id="plain/UnnamedBean"><properties.corduroy/></jmsActivationSpec>
+    <jmsActivationSpec id="plain/LibertyBean"><properties.corduroy/></jmsActivationSpec>
+    <jmsTopic jndiName="jms/spaced"><properties.corduroy topicSpace="plain.space"/></jmsTopic>
     <jmsQueue id="configured" jndiName="jms/configured"><properties.corduroy queueName="plain.configured"/></jmsQueue>
 
     <!-- For each bean its activation, and its queue or topic under the name that it says. -->

@@ -196,6 +196,11 @@
                 <config-property-type>java.lang.String</config-property-type>
             </config-property>
             <config-property>
+                <description>On Open Liberty, the name of a topic that has no Name</description>
+                <config-property-name>TopicSpace</config-property-name>
+                <config-property-type>java.lang.String</config-property-type>
+            </config-property>
+            <config-property>
                 <description>The name of the topic on the broker</description>
                 <config-property-name>Name</config-property-name>
                 <config-property-type>java.lang.String</config-property-type>

@@ -41,6 +41,14 @@ public abstract class AdministeredObject implements AdministeredDestination, Ref
         name = newName;
     }
 
+    /**
+     * The configured name. Open Liberty's own provider has a default for it, so there this one applies. Elsewhere a
+     * missing name is a mistake, which must not merge destinations.
+     */
+    final String nameOr(String defaultOnLiberty) {
+        return name.isEmpty() && System.getProperty("wlp.install.dir") != null ? defaultOnLiberty : name;
+    }
+
     @Override
     public final void setReference(Reference newReference) {
         reference = newReference;
@@ -73,6 +81,6 @@ public abstract class AdministeredObject implements AdministeredDestination, Ref
     /** The name only, like the destination it represents. */
     @Override
     public final String toString() {
-        return name;
+        return CorduroyDestination.find(this).map(Object::toString).orElse(name);
     }
 }

@@ -16,7 +16,7 @@ public final class AdministeredQueue extends AdministeredObject implements Queue
 
     @Override
     public String getQueueName() {
-        return getName();
+        return nameOr("Default.Queue");
     }
 
     /** Alias of {@link #setName}, as Liberty's own provider calls it. An empty value, which servers pass for an unset alias, is ignored. */
@@ -29,6 +29,6 @@ public final class AdministeredQueue extends AdministeredObject implements Queue
 
     @Override
     public CorduroyDestination destination() {
-        return new CorduroyQueue(getName());
+        return new CorduroyQueue(getQueueName());
     }
 }

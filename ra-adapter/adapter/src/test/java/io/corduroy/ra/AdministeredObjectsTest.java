@@ -1,6 +1,7 @@
 package io.corduroy.ra;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyQueue;
@@ -63,6 +64,24 @@ class AdministeredObjectsTest {
                 .hasSameHashCodeAs(new AdministeredQueue())
                 .isNotEqualTo(queue);
         assertThat((Object) new CorduroyQueue("administered")).isNotEqualTo(unnamed);
+    }
+
+    @Test
+    void onlyOnLibertyHasTheDefaultsOfItsOwnProvider() {
+        AdministeredTopic spaced = new AdministeredTopic();
+        spaced.setTopicSpace("quotes");
+        topic.setTopicSpace("quotes");
+        assertThatThrownBy(new AdministeredQueue()::destination).isInstanceOf(IllegalArgumentException.class);
+
+        System.setProperty("wlp.install.dir", "wlp");
+        try {
+            assertThat(new AdministeredQueue().destination()).isEqualTo(new CorduroyQueue("Default.Queue"));
+            assertThat(new AdministeredTopic().destination()).isEqualTo(new CorduroyTopic("Default.Topic"));
+            assertThat(spaced.destination()).isEqualTo(new CorduroyTopic("quotes"));
+            assertThat(topic.destination()).isEqualTo(new CorduroyTopic("administered"));
+        } finally {
+            System.clearProperty("wlp.install.dir");
+        }
     }
 
     @Test

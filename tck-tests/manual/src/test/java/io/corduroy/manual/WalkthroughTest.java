@@ -121,6 +121,8 @@ class WalkthroughTest {
                         "ra/corduroy-ra-javax.rar",
                         "ra/wildfly.cli",
                         "ra/corduroy-wildfly.jar",
+                        "ra/corduroy-tomee-javax.jar",
+                        "ra/liberty-javax.xml",
                         "docs/security.md",
                         "licenses",
                         "monitoring"))

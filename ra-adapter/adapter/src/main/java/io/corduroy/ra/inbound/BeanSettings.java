@@ -101,7 +101,7 @@ final class BeanSettings {
 
     /** GlassFish takes {@code @MessageDriven(mappedName)} for the destination, but passes it only to its own adapter. */
     private static @Nullable String mappedName(MessageEndpointFactory endpoints) {
-        Class<?> bean = endpoints.getEndpointClass();
+        Class<?> bean = BeanIdentity.type(endpoints).orElse(null);
         for (Annotation each : bean == null ? new Annotation[0] : bean.getAnnotations()) {
             if (each.annotationType().getName().endsWith(".ejb.MessageDriven")) {
                 try {

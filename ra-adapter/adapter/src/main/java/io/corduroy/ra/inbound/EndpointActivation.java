@@ -102,7 +102,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
     public void start() {
         bean.warnings.forEach(warning -> LOG.warn("activation property {}: {}", warning, bean));
         synchronized (this) {
-            shown = Shown.as("MessageDrivenBean", String.valueOf(endpoints.getActivationName()), this);
+            shown = Shown.as("MessageDrivenBean", BeanIdentity.name(endpoints).orElseGet(bean::toString), this);
         }
         connectSoon();
         int idleMs = spec.getSessionIdleMs();

@@ -100,7 +100,7 @@ public final class DefaultProvider implements ApplicationLifecycleInterceptor {
 
     private static void assignBean(EjbMessageBeanDescriptor bean) {
         if (!isDefault(bean.getResourceAdapterMid())
-                || !"jakarta.jms.MessageListener".equals(bean.getMessageListenerType())) {
+                || !String.valueOf(bean.getMessageListenerType()).matches("(jakarta|javax)\\.jms\\.MessageListener")) {
             return;
         }
         bean.setResourceAdapterMid(ADAPTER);

@@ -1,7 +1,9 @@
 package io.corduroy.ra.wildfly;
 
+import java.util.List;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
+import org.jboss.msc.service.ServiceRegistry;
 
 /** The deployed resource adapter. Its classes are found anew for each lookup, because it can be redeployed. */
 final class Adapter {
@@ -9,11 +11,20 @@ final class Adapter {
     static final String ARCHIVE = "corduroy-ra.rar";
     static final String POOLED_FACTORY = "java:/jms/corduroy";
 
+    private static final List<String> OWN_NAMES = List.of("", "corduroy-ra", ARCHIVE);
+    private static final List<String> BUILT_IN_NAMES = List.of("activemq-ra", "activemq-ra.rar");
+
     private Adapter() {}
 
-    /** Whether a definition with this {@code resourceAdapter} attribute belongs to Corduroy. */
-    static boolean serves(String resourceAdapter) {
-        return resourceAdapter.isEmpty() || resourceAdapter.equals(ARCHIVE) || ARCHIVE.equals(resourceAdapter + ".rar");
+    /** Whether a bean or definition that names this resource adapter belongs to Corduroy. */
+    static boolean serves(String resourceAdapter, ServiceRegistry server) {
+        return OWN_NAMES.contains(resourceAdapter)
+                || (BUILT_IN_NAMES.contains(resourceAdapter) && !hasAdapterWithBuiltInName(server));
+    }
+
+    /** Whether an archive, a configured adapter or a pool for a remote Artemis has taken that name. */
+    private static boolean hasAdapterWithBuiltInName(ServiceRegistry server) {
+        return server.getServiceNames().stream().anyMatch(name -> BUILT_IN_NAMES.contains(name.getSimpleName()));
     }
 
     static Object destination(boolean topic, String name) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jboss.as.ee.component.BindingConfiguration;
+import org.jboss.as.ee.component.ComponentDescription;
 import org.jboss.as.ee.component.EEModuleDescription;
 import org.jboss.as.ee.component.InjectionSource;
 import org.jboss.as.ee.resource.definition.ResourceDefinitionInjectionSource;
@@ -20,7 +21,7 @@ import org.wildfly.extension.messaging.activemq.deployment.JMSConnectionFactoryD
 import org.wildfly.extension.messaging.activemq.deployment.JMSDestinationDefinitionInjectionSource;
 import org.wildfly.extension.messaging.activemq.deployment.MessagingAttachments;
 
-/** Moves to Corduroy what a deployment defines in annotations, in descriptors and in {@code *-jms.xml} files. */
+/** Moves to Corduroy a deployment's beans, and what it defines in annotations, descriptors and {@code *-jms.xml} files. */
 final class Definitions implements DeploymentUnitProcessor {
 
     @Override
@@ -33,8 +34,10 @@ final class Definitions implements DeploymentUnitProcessor {
         module.getBindingConfigurations().replaceAll(move);
         module.getClassDescriptions()
                 .forEach(type -> type.getBindingConfigurations().replaceAll(move));
-        module.getComponentDescriptions()
-                .forEach(bean -> bean.getBindingConfigurations().replaceAll(move));
+        for (ComponentDescription bean : module.getComponentDescriptions()) {
+            bean.getBindingConfigurations().replaceAll(move);
+            assign(bean, phase);
+        }
 
         for (Object file : takeJmsXml(phase.getDeploymentUnit())) {
             bind(Fields.of(file).get("queues", List.class), false, module);
@@ -42,18 +45,27 @@ final class Definitions implements DeploymentUnitProcessor {
         }
     }
 
+    /** WildFly has merged {@code @ResourceAdapter} and {@code jboss-ejb3.xml} into the description by now. */
+    private static void assign(ComponentDescription bean, DeploymentPhaseContext phase) {
+        Fields description = Fields.of(bean);
+        if (bean.getClass().getSimpleName().equals("MessageDrivenComponentDescription")
+                && Adapter.serves(description.text("resourceAdapterName"), phase.getServiceRegistry())) {
+            description.set("resourceAdapterName", Adapter.ARCHIVE);
+        }
+    }
+
     private static BindingConfiguration moved(BindingConfiguration binding, DeploymentPhaseContext phase) {
         InjectionSource source = binding.getSource();
         Fields definition = Fields.of(source);
         if (source instanceof JMSConnectionFactoryDefinitionInjectionSource
-                && Adapter.serves(definition.text("resourceAdapter"))) {
+                && Adapter.serves(definition.text("resourceAdapter"), phase.getServiceRegistry())) {
             phase.addToAttachmentList(
                     NEXT_PHASE_DEPS,
                     ContextNames.bindInfoFor(Adapter.POOLED_FACTORY).getBinderServiceName());
             return new BindingConfiguration(binding.getName(), new FactorySource(source));
         }
         if (source instanceof JMSDestinationDefinitionInjectionSource
-                && Adapter.serves(definition.text("resourceAdapter"))) {
+                && Adapter.serves(definition.text("resourceAdapter"), phase.getServiceRegistry())) {
             return new BindingConfiguration(binding.getName(), destination(binding.getName(), source));
         }
         return binding;

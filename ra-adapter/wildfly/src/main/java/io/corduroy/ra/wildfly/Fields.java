@@ -4,7 +4,7 @@ import java.lang.reflect.Field;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of an object of WildFly's messaging subsystem, whose definitions have no public accessors. */
+/** The fields of an object of WildFly that has no accessors, or whose class this module cannot see. */
 record Fields(Class<?> type, @Nullable Object owner) {
 
     static Fields of(Object owner) {

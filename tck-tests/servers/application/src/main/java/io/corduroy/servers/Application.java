@@ -83,7 +83,7 @@ final class Application {
 
     /** @param build what the servlet of calls says of it */
     static WebArchive archive(String build) {
-        return ShrinkWrap.create(WebArchive.class, "orders.war")
+        WebArchive archive = ShrinkWrap.create(WebArchive.class, "orders.war")
                 .addPackage(OrderBean.class.getPackage())
                 .addClasses(definitions())
                 .addAsWebInfResource(new StringAsset("<beans bean-discovery-mode=\"all\"/>"), "beans.xml")
@@ -97,6 +97,7 @@ final class Application {
                         System.getProperty("resource.adapter"),
                         System.getProperty("broker.port"),
                         build)));
+        return JavaEe8.adapt(archive);
     }
 
     private static Class<?>[] definitions() {

@@ -109,14 +109,14 @@ class DefaultProviderTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "server.home", matches = ".*wildfly.*")
+    @EnabledIfSystemProperty(named = "server.kind", matches = "wildfly")
     void wildFlysPooledFactoriesSendInTheTransaction() throws Exception {
         assertTransactional("java:/JmsXA");
         assertTransactional("java:jboss/DefaultJMSConnectionFactory");
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "server.home", matches = ".*wildfly.*")
+    @EnabledIfSystemProperty(named = "server.kind", matches = "wildfly")
     void wildFlysPlainFactoryStaysOutOfTheTransaction() throws Exception {
         send("java:/ConnectionFactory", DESCRIBED, "outside", false);
 
@@ -124,7 +124,7 @@ class DefaultProviderTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "server.home", matches = ".*wildfly.*")
+    @EnabledIfSystemProperty(named = "server.kind", matches = "wildfly")
     void aQueueOfAJmsXmlFileIsOnCorduroy() throws Exception {
         send("injected", "java:/queue/deployed", "deployed", true);
 
@@ -132,9 +132,25 @@ class DefaultProviderTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "server.home", matches = ".*glassfish.*")
-    void aBeanForGlassFishsOwnAdapterConsumesFromCorduroy() {
+    void aBeanForTheBuiltInAdapterConsumesFromCorduroy() {
         assertConsumed("plain.bound");
+    }
+
+    @Test
+    void aFactoryThatIsDefinedForTheBuiltInAdapterSendsInTheTransaction() throws Exception {
+        assertTransactional("java:app/jms/builtInFactory");
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "server.kind", matches = "liberty")
+    void aTopicWithOnlyATopicSpaceIsNamedAfterIt() throws Exception {
+        try (JMSContext context = Brokers.clients(BROKER.url()).createContext()) {
+            JMSConsumer subscriber = context.createConsumer(context.createTopic("plain.space"));
+
+            send("injected", "jms/spaced", "quote", true);
+
+            assertThat(subscriber.receiveBody(String.class, 30_000)).isEqualTo("quote");
+        }
     }
 
     private void assertTransactional(String factory) throws Exception {

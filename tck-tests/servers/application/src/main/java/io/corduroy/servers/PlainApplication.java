@@ -1,7 +1,10 @@
 package io.corduroy.servers;
 
 import io.corduroy.servers.plain.BoundBean;
+import io.corduroy.servers.plain.LibertyBean;
 import io.corduroy.servers.plain.SendServlet;
+import io.corduroy.servers.plain.TomEeBean;
+import io.corduroy.servers.plain.WildFlyBean;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -36,9 +39,9 @@ final class PlainApplication {
             </jms-connection-factory>
             <jms-destination><name>java:app/jms/jobs</name>%1$s</jms-destination>
             <jms-destination><name>java:global/jms/notices</name>%1$s</jms-destination>
-            <jms-destination>
-                <name>java:app/jms/unnamed</name>%1$s<destination-name>unnamed</destination-name>
-            </jms-destination>
+            <jms-destination><name>java:app/jms/unnamed</name>%1$s</jms-destination>
+            <jms-destination><name>java:app/jms/builtIn</name>%1$s</jms-destination>
+            <jms-connection-factory><name>java:app/jms/builtInFactory</name>%1$s</jms-connection-factory>
             """.formatted(LIBERTY_ADAPTER);
 
     /** WildFly reads this for its built-in broker, and other servers ignore it. */
@@ -69,7 +72,7 @@ final class PlainApplication {
     private PlainApplication() {}
 
     static WebArchive archive() {
-        String webXml = System.getProperty("server.home").endsWith("wlp")
+        String webXml = System.getProperty("server.kind").equals("liberty")
                 ? WEB_XML.formatted(LIBERTY_ADAPTER, LIBERTY_OVERRIDES)
                 : WEB_XML.formatted("", "");
         WebArchive archive = ShrinkWrap.create(WebArchive.class, "plain.war")
@@ -78,8 +81,15 @@ final class PlainApplication {
                 .addAsWebInfResource(new StringAsset(JMS_XML), "plain-jms.xml")
                 .addAsWebInfResource(new StringAsset(RESOURCES_XML), "resources.xml")
                 .setWebXML(new StringAsset(webXml));
-        return System.getProperty("server.home").contains("glassfish")
-                ? archive.addAsWebInfResource(new StringAsset(GLASSFISH_XML), "glassfish-ejb-jar.xml")
-                : archive.deleteClass(BoundBean.class);
+        archive.deleteClasses(BoundBean.class, WildFlyBean.class, TomEeBean.class, LibertyBean.class);
+        switch (System.getProperty("server.kind")) {
+            case "wildfly" -> archive.addClass(WildFlyBean.class);
+            case "liberty" -> archive.addClass(LibertyBean.class);
+            case "tomee" -> archive.addClass(TomEeBean.class);
+            default ->
+                archive.addClass(BoundBean.class)
+                        .addAsWebInfResource(new StringAsset(GLASSFISH_XML), "glassfish-ejb-jar.xml");
+        }
+        return JavaEe8.adapt(archive);
     }
 }
