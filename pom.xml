@@ -108,6 +108,7 @@
         <glassfish.version>7.0.21</glassfish.version>
         <!-- The modules of that GlassFish are not published separately. -->
         <glassfish-modules.version>7.0.0</glassfish-modules.version>
+        <wildfly-javax.version>26.1.3.Final</wildfly-javax.version>
         <payara-javax.version>5.2022.5</payara-javax.version>
         <tomee-javax.version>8.0.13</tomee-javax.version>
         <tomee.version>9.0.0</tomee.version>

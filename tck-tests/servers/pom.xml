@@ -150,11 +150,10 @@
                 <module>liberty</module>
                 <module>glassfish</module>
                 <module>tomee</module>
-                <module>wildfly-javax</module>
             </modules>
         </profile>
         <profile>
-            <!-- mvn -T1 -Pservers,javax …: on Open Liberty with Java EE 8 features, Payara 5 and TomEE 8. -->
+            <!-- mvn -T1 -Pservers,javax …: on WildFly 26, Open Liberty with Java EE 8 features, Payara 5 and TomEE 8. -->
             <id>javax</id>
             <properties>
                 <server.javax>true</server.javax>

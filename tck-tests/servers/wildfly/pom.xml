@@ -35,7 +35,7 @@
         </dependency>
         <dependency>
             <groupId>io.corduroy</groupId>
-            <artifactId>corduroy-ra-archive</artifactId>
+            <artifactId>corduroy-ra-archive${archive.suffix}</artifactId>
             <type>rar</type>
             <scope>test</scope>
         </dependency>
@@ -93,11 +93,11 @@
                             <artifactItems>
                                 <artifactItem>
                                     <groupId>io.corduroy</groupId>
-                                    <artifactId>corduroy-ra-archive</artifactId>
+                                    <artifactId>corduroy-ra-archive${archive.suffix}</artifactId>
                                     <version>${project.version}</version>
                                     <type>rar</type>
                                     <outputDirectory>${ra.directory}</outputDirectory>
-                                    <destFileName>corduroy-ra.rar</destFileName>
+                                    <destFileName>corduroy-ra${archive.suffix}.rar</destFileName>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>io.corduroy</groupId>
@@ -159,7 +159,7 @@
                                 </concat>
                                 <exec executable="${server.home}/bin/jboss-cli.sh" dir="${ra.directory}" failonerror="true">
                                     <env key="JAVA_TOOL_OPTIONS" value="-XX:TieredStopAtLevel=1"/>
-                                    <arg line="--file=setup.cli -Durl=${broker.url}"/>
+                                    <arg line="--file=setup.cli -Durl=${broker.url} -Darchive=corduroy-ra${archive.suffix}.rar"/>
                                 </exec>
                             </target>
                         </configuration>
@@ -168,4 +168,13 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>javax</id>
+            <properties>
+                <wildfly.version>${wildfly-javax.version}</wildfly.version>
+            </properties>
+        </profile>
+    </profiles>
 </project>
