@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyQueue;
 import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSException;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.reflect.Proxy;
@@ -57,6 +58,29 @@ class BeanDeliveryTest extends DeployedBeans {
             database.complete(null);
         }
         assertThat(next()).isEqualTo(rollsBack ? "a1" : "a2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBeanThatDiscardsRedeliveriesCanGetThemUnmarked(boolean marks) throws Exception {
+        AtomicInteger deliveries = new AtomicInteger();
+        deploy(
+                new TestServer.Bean(true, message -> {
+                    if (deliveries.incrementAndGet() == 1) {
+                        throw new IllegalStateException("the first attempt fails");
+                    }
+                    try {
+                        seen.add(message.getJMSRedelivered() + " " + message.getIntProperty("JMSXDeliveryCount"));
+                    } catch (JMSException e) {
+                        seen.add(e.toString());
+                    }
+                }),
+                "destination=orders",
+                marks ? QUEUE : "markRedelivered=false");
+
+        send("orders", "1");
+
+        assertThat(next()).isEqualTo(marks + " 2");
     }
 
     @Test

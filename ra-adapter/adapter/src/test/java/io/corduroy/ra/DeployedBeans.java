@@ -93,7 +93,12 @@ abstract class DeployedBeans {
                     .filter(each -> each.getName().equals(name))
                     .findAny()
                     .orElseThrow();
-            setter.invoke(spec, setter.getParameterTypes()[0] == Integer.class ? Integer.valueOf(parts[1]) : parts[1]);
+            Class<?> type = setter.getParameterTypes()[0];
+            setter.invoke(
+                    spec,
+                    type == String.class
+                            ? parts[1]
+                            : type.getMethod("valueOf", String.class).invoke(null, parts[1]));
         }
         return spec;
     }

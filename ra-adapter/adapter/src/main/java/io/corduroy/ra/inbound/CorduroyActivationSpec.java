@@ -47,6 +47,7 @@ public final class CorduroyActivationSpec extends PeerProperties implements Acti
     private @Nullable Long redeliveryMaxDelayMs;
     private @Nullable Boolean redeliveryBlocking;
     private @Nullable String deadLetterQueue;
+    private Boolean markRedelivered = true;
     private @Nullable Integer maxSessions;
     private Integer sessionIdleMs = 60_000;
     private Integer longestPauseMs = 0;
@@ -366,6 +367,19 @@ public final class CorduroyActivationSpec extends PeerProperties implements Acti
     /** Sets {@link #getReconnectIntervalMs}. */
     public void setReconnectIntervalMs(Integer newReconnectIntervalMs) {
         reconnectIntervalMs = newReconnectIntervalMs;
+    }
+
+    /**
+     * Whether the bean sees {@code JMSRedelivered}; true by default. False is for a bean that discards such messages,
+     * because a broker crash also marks some that it never got. {@code JMSXDeliveryCount} does not change.
+     */
+    public Boolean getMarkRedelivered() {
+        return markRedelivered;
+    }
+
+    /** Sets {@link #getMarkRedelivered}. */
+    public void setMarkRedelivered(Boolean newMarkRedelivered) {
+        markRedelivered = newMarkRedelivered;
     }
 
     /** The number of reconnect attempts; −1 is unlimited. */

@@ -136,6 +136,10 @@ final class EndpointPool implements ServerSessionPool {
         return new EndpointSession(this, session, resource, endpoints, threads, deliveries);
     }
 
+    boolean marksRedelivered() {
+        return settings.spec.getMarkRedelivered();
+    }
+
     TransactionTimeout transactionTimeout() {
         return transactionTimeout;
     }

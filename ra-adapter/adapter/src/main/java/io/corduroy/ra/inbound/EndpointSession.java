@@ -121,6 +121,9 @@ final class EndpointSession implements ContainerServerSession, MessageListener {
         if (!(endpoint instanceof MessageListener bean)) {
             throw new IllegalStateException("the server's endpoint is not a MessageListener: " + endpoint);
         }
+        if (!pool.marksRedelivered()) {
+            unmark(present);
+        }
         deliveries.delivered.incrementAndGet();
         message = present;
         try {
@@ -136,6 +139,14 @@ final class EndpointSession implements ContainerServerSession, MessageListener {
                 throw e; // the client releases the message
             }
             LOG.debug("message-driven bean failed; its transaction is rolled back", e);
+        }
+    }
+
+    private static void unmark(Message message) {
+        try {
+            message.setJMSRedelivered(false);
+        } catch (JMSException e) {
+            throw new IllegalStateException("cannot clear JMSRedelivered", e);
         }
     }
 
