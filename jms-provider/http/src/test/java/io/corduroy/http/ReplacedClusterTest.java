@@ -130,7 +130,7 @@ class ReplacedClusterTest {
 
     @Test
     void aNodeThatHasNotHeardOfItsClusterAcceptsNoLogin() throws IOException {
-        start("1", 1, 1).close();
+        start("1", 1, 1, "login.ignore-stored-users=true").close();
         try (TestNode empty = start("1", 1, 1)) {
             assertThat(empty.post("cluster/problems").status()).isNotEqualTo(200);
             try (TestNode second = start("2", 2, 1)) {

@@ -15,6 +15,7 @@ import io.corduroy.server.admin.NodeResources;
 import io.corduroy.server.admin.PolicySource;
 import io.corduroy.server.admin.StartupImport;
 import io.corduroy.server.cluster.ClusterHealth;
+import io.corduroy.server.cluster.DirectoryMark;
 import io.corduroy.server.cluster.PeerPort;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ConfigException;
@@ -265,12 +266,10 @@ public final class Node implements AutoCloseable {
             if (standalone) {
                 Restoration.completeIfDue(given, identity, storage);
             }
-            StoredUsersGuard.markIfJoining(
-                    given,
-                    authenticator,
-                    storage,
-                    !standalone
-                            && !NodeAtRest.replicas(storage, identity, given).areOfCluster());
+            if (!standalone && !NodeAtRest.replicas(storage, identity, given).areOfCluster()) {
+                DirectoryMark.JOINING.set(
+                        storage); // before the replicas are opened, which makes them look like a member's
+            }
             NodePartitions host = new NodePartitions(given, identity, storage, loops.main(), disks, clockMs);
             resources.onClose("the partitions", host::stop);
             LoopTimes loopTimes = new LoopTimes(loops.all());

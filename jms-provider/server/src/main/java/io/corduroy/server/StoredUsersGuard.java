@@ -44,21 +44,9 @@ final class StoredUsersGuard {
     private volatile @Nullable Runnable joining;
 
     StoredUsersGuard(NodeConfig config, Authenticator configured, Supplier<AccessPolicy> policy) {
-        this.applies = applies(config, configured);
+        this.applies = !configured.vouches() && !config.get(LoginSettings.IGNORE_STORED_USERS);
         this.configured = configured;
         this.policy = policy;
-    }
-
-    /** Call it before a cluster node opens its replicas. Until it has joined, they say nothing about the users. */
-    static void markIfJoining(NodeConfig config, Authenticator configured, Storage directory, boolean empty)
-            throws IOException {
-        if (empty && applies(config, configured)) {
-            DirectoryMark.JOINING.set(directory);
-        }
-    }
-
-    private static boolean applies(NodeConfig config, Authenticator configured) {
-        return !configured.vouches() && !config.get(LoginSettings.IGNORE_STORED_USERS);
     }
 
     void readMark(Storage directory, Executor disk) throws IOException {
@@ -94,7 +82,9 @@ final class StoredUsersGuard {
         }
         objection().ifPresent(clients::endLogins);
         Runnable clearMark = joining;
-        if (applies && clearMark != null && cluster.isKnown() && objection().isEmpty()) {
+        if (clearMark != null
+                && cluster.isKnown()
+                && policy.get().logins().accounts().isEmpty()) {
             joining = null;
             clearMark.run();
         }

@@ -6,7 +6,7 @@ import java.io.IOException;
 
 /** What a cluster node must remember across restarts, as an empty file in its data directory. */
 public enum DirectoryMark {
-    /** It started empty and without authentication, and has yet to learn that its cluster stores no users. */
+    /** It started empty, and has not learned that its cluster stores no users. Without authentication, its logins wait for a leader. */
     JOINING("joining"),
 
     /** It has reached a cluster that took the place of its own. */
