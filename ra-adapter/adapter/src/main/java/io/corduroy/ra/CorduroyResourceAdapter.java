@@ -107,7 +107,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
             recovering.clear();
         }
         open.forEach(RecoveryResource::close);
-        JtsRecovery.stopRollbacks();
+        JtsRecovery.onAdapterStopped();
         embedded.ifPresent(EmbeddedNodes.Share::close);
         embedded = Optional.empty();
         synchronized (shown) {

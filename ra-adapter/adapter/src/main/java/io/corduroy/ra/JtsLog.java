@@ -97,6 +97,25 @@ final class JtsLog {
         return field.get(null);
     }
 
+    /**
+     * Drops the finished transactions from the log, as JTS does from time to time. It buffers the record that ends its last transaction,
+     * and loses that at an orderly stop too, so the next start would find a decision.
+     */
+    void compact() {
+        try {
+            boolean recovered =
+                    field("resyncThread") instanceof Thread reader && reader.getState() == Thread.State.TERMINATED;
+            // If a database has missed a decision, the loss of that record is what lets the next start repeat it.
+            if (recovered && field("inCompleteTxMap") instanceof Map<?, ?> failed && failed.isEmpty()) {
+                Method keypoint = server.loadClass(PACKAGE + "CoordinatorLog").getDeclaredMethod("keypoint");
+                keypoint.setAccessible(true);
+                keypoint.invoke(null);
+            }
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            LOG.debug("cannot compact the server's transaction log", e);
+        }
+    }
+
     /** Whether this server began the branch's transaction before its last start. */
     boolean isOfEarlierRun(Xid xid) {
         byte[] ours = sampleTransactionId();

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,9 @@ public final class JtsRecovery {
     private static final int WHOLE_SCAN = XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN;
 
     private static final Set<Thread> BACKGROUND = ConcurrentHashMap.newKeySet();
+
+    /** The server's log, if it could read that at its start. */
+    private static volatile @Nullable JtsLog scanned;
 
     /** Opens a connection of a pool. */
     public interface Opener {
@@ -48,6 +52,9 @@ public final class JtsRecovery {
         JtsLog log = JtsLog.ofScanningCaller().orElse(null);
         if (log == null) {
             return pool.open();
+        }
+        if (log.content() != JtsLog.Content.MISSING) {
+            scanned = log;
         }
         try (Retries retries = new Retries()) {
             while (true) {
@@ -174,10 +181,14 @@ public final class JtsRecovery {
     }
 
     /** Leaves the pending rollbacks to the server's next start. Commits go on waiting, or the server would forget them. */
-    static void stopRollbacks() {
+    static void onAdapterStopped() {
         for (Thread each : Set.copyOf(BACKGROUND)) {
             BACKGROUND.remove(each);
             each.interrupt();
+        }
+        JtsLog log = scanned;
+        if (log != null) {
+            log.compact();
         }
     }
 
