@@ -25,6 +25,9 @@
         <broker.user>server</broker.user>
         <broker.password>secret</broker.password>
         <database.port>19527</database.port>
+        <!-- PowerCutTest runs on the servers that name their data source for PostgreSQL. -->
+        <bookings.source/>
+        <bookings.port>19528</bookings.port>
         <!-- -Pfull runs these, on WildFly; with -Pservers there is everything. -->
         <tests>**/KilledBrokerTest.java</tests>
         <kills>3</kills>
@@ -113,6 +116,8 @@
                             <broker.user>${broker.user}</broker.user>
                             <broker.password>${broker.password}</broker.password>
                             <database.port>${database.port}</database.port>
+                            <bookings.source>${bookings.source}</bookings.source>
+                            <bookings.port>${bookings.port}</bookings.port>
                             <connection.factory>${connection.factory}</connection.factory>
                             <data.source>${data.source}</data.source>
                             <resource.adapter>${resource.adapter}</resource.adapter>

@@ -18,6 +18,7 @@
         <!-- GlassFish has a driver of its own. -->
         <driver.directory>${project.build.directory}/server</driver.directory>
         <glassfish-arquillian.version>2.1.0</glassfish-arquillian.version>
+        <bookings.source>jdbc/bookings</bookings.source>
         <!-- GlassFish takes many ports, from this one on. -->
         <port.base>19200</port.base>
         <jms.port>19276</jms.port>
@@ -113,6 +114,13 @@
                                     <version>${project.version}</version>
                                     <outputDirectory>${ra.directory}</outputDirectory>
                                     <destFileName>corduroy-glassfish.jar</destFileName>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.postgresql</groupId>
+                                    <artifactId>postgresql</artifactId>
+                                    <version>${postgresql.version}</version>
+                                    <outputDirectory>${server.home}/glassfish/lib</outputDirectory>
+                                    <destFileName>postgresql.jar</destFileName>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.derby</groupId>

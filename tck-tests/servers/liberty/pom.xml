@@ -18,6 +18,7 @@
         <ejb.feature>enterpriseBeansLite-4.0</ejb.feature>
         <cdi.feature>cdi-4.0</cdi.feature>
         <servlet.feature>servlet-6.0</servlet.feature>
+        <bookings.source>jdbc/bookings</bookings.source>
         <http.port>19180</http.port>
         <server.home>${project.build.directory}/wlp</server.home>
         <server.directory>${server.home}/usr/servers/defaultServer</server.directory>

@@ -15,6 +15,7 @@
         <wildfly-arquillian.version>5.1.0.Final</wildfly-arquillian.version>
         <connection.factory>java:/jms/corduroy</connection.factory>
         <data.source>java:/jdbc/orders</data.source>
+        <bookings.source>java:/jdbc/bookings</bookings.source>
         <port.offset>11000</port.offset>
         <management.port>20990</management.port>
         <server.home>${project.build.directory}/wildfly-${wildfly.version}</server.home>
@@ -105,6 +106,13 @@
                                     <version>${project.version}</version>
                                     <outputDirectory>${ra.directory}</outputDirectory>
                                     <destFileName>corduroy-wildfly.jar</destFileName>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.postgresql</groupId>
+                                    <artifactId>postgresql</artifactId>
+                                    <version>${postgresql.version}</version>
+                                    <outputDirectory>${server.deployments}</outputDirectory>
+                                    <destFileName>postgresql.jar</destFileName>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.derby</groupId>

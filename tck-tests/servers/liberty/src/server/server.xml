@@ -43,4 +43,8 @@
         </jdbcDriver>
         <properties serverName="127.0.0.1" portNumber="${database.port}" databaseName="orders" user="app" password="app"/>
     </dataSource>
+    <dataSource jndiName="jdbc/bookings" type="javax.sql.XADataSource">
+        <jdbcDriver libraryRef="global"/>
+        <properties.postgresql serverName="127.0.0.1" portNumber="${bookings.port}" databaseName="postgres" user="test" password="test"/>
+    </dataSource>
 </server>

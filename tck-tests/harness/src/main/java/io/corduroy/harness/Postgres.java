@@ -26,7 +26,7 @@ public final class Postgres implements AutoCloseable {
     private final Path logs;
     private final Path programs;
     private final Path data;
-    private final Program server;
+    private Program server;
 
     public Postgres(Path logs) throws Exception {
         this.logs = logs;
@@ -40,14 +40,33 @@ public final class Postgres implements AutoCloseable {
         try (Program initdb = start("initdb", "--username=test", "--auth=trust", "--no-sync", "--encoding=UTF8")) {
             initdb.finish();
         }
-        server = start(
+        server = startServer();
+        awaitReady();
+    }
+
+    private Program startServer() throws IOException {
+        return start(
                 "postgres",
                 "--listen_addresses=127.0.0.1",
                 "--port=" + port,
                 "--unix_socket_directories=",
                 "--max_prepared_transactions=100",
                 "--wal_level=logical");
+    }
+
+    private void awaitReady() throws IOException {
         Await.until("PostgreSQL accepts connections", this::isReady);
+    }
+
+    /** Sends SIGKILL to all its processes. */
+    public void kill() {
+        server.killWithDescendants();
+    }
+
+    /** Starts it again after {@link #kill}. */
+    public void restart() throws IOException {
+        server = startServer();
+        awaitReady();
     }
 
     public Connection connect() throws SQLException {
@@ -97,9 +116,10 @@ public final class Postgres implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (server;
-                Program stop = start("pg_ctl", "stop", "--mode=immediate")) {
+        try (Program stop = start("pg_ctl", "stop", "--mode=immediate")) {
             Await.until("PostgreSQL has stopped", () -> !stop.isRunning());
+        } finally {
+            server.close();
         }
         try (Stream<Path> files = Files.walk(data)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

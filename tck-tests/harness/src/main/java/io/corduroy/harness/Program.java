@@ -74,6 +74,14 @@ public final class Program implements AutoCloseable {
         return process.isAlive();
     }
 
+    /** Sends SIGKILL to it and its descendants, and waits until they are gone. */
+    public void killWithDescendants() {
+        List<ProcessHandle> descendants = process.descendants().toList();
+        close();
+        descendants.forEach(ProcessHandle::destroyForcibly);
+        descendants.forEach(each -> each.onExit().join());
+    }
+
     /** Waits for a successful exit and returns the standard output. */
     public List<String> finish() throws Exception {
         Await.until("the program that writes " + out + " exits", () -> !process.isAlive());

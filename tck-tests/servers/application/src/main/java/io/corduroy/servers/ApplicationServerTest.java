@@ -147,6 +147,13 @@ class ApplicationServerTest {
     }
 
     @Test
+    void aLocalTransactionReturnsAFailedJob(@ArquillianResource URL application) throws Exception {
+        assertThat(answer(application, "local")).isEqualTo("job, job");
+
+        assertThat(next("local jobs")).isEqualTo("job");
+    }
+
+    @Test
     @Timeout(120)
     void aTimedOutTransactionNeitherSendsNorConsumes(@ArquillianResource URL application) throws Exception {
         for (String state : List.of("used", "open", "absent")) {

@@ -18,8 +18,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.Nullable;
 
 /** The application's server, started as its documentation says, with the application in its folder for deployments. */
@@ -40,11 +42,22 @@ final class ServerProcess implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+    private final Function<String, WebArchive> application;
+
     private @Nullable Process process;
     private @Nullable ProcessWatch watch;
     private int builds;
     /** What has to be served: GlassFish serves at its start what it remembers, until it looks. */
     private String build = NONE;
+
+    ServerProcess() {
+        this(Application::archive);
+    }
+
+    /** @param application makes the archive of a build, whose servlet {@code /calls} responds to the call "build" */
+    ServerProcess(Function<String, WebArchive> application) {
+        this.application = application;
+    }
 
     /**
      * Starts the server without its old transaction log, whose broker and database are gone, and waits until the
@@ -70,7 +83,7 @@ final class ServerProcess implements AutoCloseable {
         build = ProcessHandle.current().pid() + "-" + ++builds;
         Files.createDirectories(deployed.getParent());
         Path made = Path.of(System.getProperty("work.dir"), "orders-" + build);
-        Application.archive(build).as(ZipExporter.class).exportTo(made.toFile(), true);
+        application.apply(build).as(ZipExporter.class).exportTo(made.toFile(), true);
         Files.move(made, deployed, StandardCopyOption.REPLACE_EXISTING);
     }
 
@@ -162,6 +175,17 @@ final class ServerProcess implements AutoCloseable {
             throw new IllegalStateException("the server does not run");
         }
         return present;
+    }
+
+    /** Lets the server shut down in order. */
+    void stop() {
+        if (watch != null) {
+            watch.expectExit();
+        }
+        List<ProcessHandle> all = withDescendants(running());
+        all.stream().filter(each -> each.children().findAny().isEmpty()).forEach(ProcessHandle::destroy);
+        Await.until("the server has stopped", () -> all.stream().noneMatch(ProcessHandle::isAlive));
+        process = null;
     }
 
     /** As {@code kill -9}, of the server and of the script that has started it. */
