@@ -13,6 +13,7 @@ import io.corduroy.broker.attachment.WorkScheduler;
 import io.corduroy.broker.command.CommandRouter;
 import io.corduroy.broker.command.DeferredCommands;
 import io.corduroy.broker.command.DestinationOpener;
+import io.corduroy.broker.command.FanOutPacing;
 import io.corduroy.broker.command.FrameRules;
 import io.corduroy.broker.command.RequestLimits;
 import io.corduroy.broker.command.Revocations;
@@ -129,7 +130,8 @@ final class PartitionComponents {
         state = new PartitionState(new LogLiveness(log), new LogLiveness(logs.transientLog()), lanes);
         journal = new Journal(log, logs.transientLog(), state, config, replication, effects);
         PartitionContext context = new PartitionContext(partition, config, state, journal, effects);
-        heldBack = new DeferredCommands(log, logs.transientLog(), journal, config.maxPendingBytes());
+        heldBack = new DeferredCommands(
+                log, logs.transientLog(), journal, new FanOutPacing(state, journal), config.maxPendingBytes());
         heldBack.resize(config.memoryBytes());
         slices = new WorkScheduler(shell.messagesPerSlice(), config.memoryBytes(), journal::whenApplied);
         PartitionDeliveryPort port = new PartitionDeliveryPort(context, logs);

@@ -91,6 +91,9 @@ final class TurnRunner {
             parts.router.runOperations(() -> !journal.isWaitingForSpace() && !parts.heldBack.isBusy());
         }
         journal.applyTransient();
+        if (parts.heldBack.onTurnEnd()) {
+            shell.continueSoon();
+        }
         parts.limits.onTurnEnd();
         parts.sends.flushConfirmations();
         if (started && !journal.isWaitingForSpace()) {

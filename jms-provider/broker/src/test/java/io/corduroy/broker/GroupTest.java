@@ -9,6 +9,7 @@ import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MessageFields;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -248,6 +249,16 @@ class GroupTest {
         partition.settle();
 
         assertThat(other.takeTexts()).containsExactly("2");
+    }
+
+    @Test
+    void theConsumerListNamesAStandby() {
+        consumeExclusively(client, 1, 1, List.of());
+        consumeExclusively(other, 1, 10, List.of());
+
+        assertThat(client.rows("consumer.list", Map.of()))
+                .extracting(row -> row.get("status"))
+                .containsExactly("active", "standby");
     }
 
     @Test

@@ -98,7 +98,7 @@ public enum AdminColumn {
     PROTOCOL("protocol", "The protocol that the client speaks: corduroy, kafka, openwire, amqp or stomp."),
     STATUS(
             "status",
-            "connected or reconnecting; of a producer also closed; of a consumer: active, browsing, closed or reconnecting."),
+            "connected or reconnecting; of a producer also closed; of a consumer: active, standby, browsing, closed or reconnecting."),
     CONNECTED_MS("connected-ms", "Milliseconds since the client connected or last reconnected."),
     CONSUMER("consumer", "Number of the consumer within its connection."),
     HELD_MS("held-ms", "Milliseconds for which it has held messages without settling one; empty if it holds none."),

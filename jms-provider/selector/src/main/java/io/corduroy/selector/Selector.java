@@ -1,6 +1,7 @@
 package io.corduroy.selector;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ public final class Selector {
     private final boolean usesExtensions;
     private final boolean usesActiveMqSyntax;
     private final boolean usesForeignNames;
-    private final @Nullable RequiredValue requiredValue;
+    private final List<RequiredValues> requiredValues;
 
     /** The state of the last finished evaluation, reused so that nothing is allocated per message. */
     private final AtomicReference<@Nullable Evaluation> idle = new AtomicReference<>();
@@ -58,7 +59,7 @@ public final class Selector {
         this.usesExtensions = parser.usesExtensions();
         this.usesActiveMqSyntax = parser.usesActiveMqSyntax();
         this.usesForeignNames = parser.usesForeignNames();
-        this.requiredValue = RequiredValue.of(condition);
+        this.requiredValues = RequiredValues.of(condition);
     }
 
     /**
@@ -156,9 +157,9 @@ public final class Selector {
         return usesForeignNames;
     }
 
-    /** Returns the first equality with a string or a small integer that all matches satisfy, or null. */
-    public @Nullable RequiredValue requiredValue() {
-        return requiredValue;
+    /** Returns up to four equality or {@code IN} terms that all matches satisfy. */
+    public List<RequiredValues> requiredValues() {
+        return requiredValues;
     }
 
     /** Selectors are equal if their texts are equal. */

@@ -43,8 +43,9 @@ class ConversionTest {
 
     @Test
     void onlyPlainTextIsLookedUpInAnIndex() throws SelectorException {
-        assertThat(parse("a = 7 AND b = '7' AND c = 'true' AND d = 'ada'").requiredValue())
-                .isEqualTo(new RequiredValue("d", RequiredValue.hashOf("ada")));
+        assertThat(parse("a = 7 AND b = '7' AND c = 'true' AND d = 'ada'").requiredValues())
+                .extracting(RequiredValues::identifier)
+                .containsExactly("d");
     }
 
     @Test

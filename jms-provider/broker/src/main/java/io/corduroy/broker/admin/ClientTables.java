@@ -150,7 +150,11 @@ record ClientTables(int partition, AttachedClients clients, LongSupplier clockMs
         if (consumer.isClosed()) {
             return "closed";
         }
-        return consumer.browser() == null ? "active" : "browsing";
+        if (consumer.browser() != null) {
+            return "browsing";
+        }
+        SubscriptionDelivery delivery = consumer.delivery();
+        return delivery != null && delivery.isStandby(consumer) ? "standby" : "active";
     }
 
     private Map<AdminColumn, String> cellsOf(AttachedClient client) {

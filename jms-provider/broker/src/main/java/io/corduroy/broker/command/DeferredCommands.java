@@ -31,6 +31,7 @@ public final class DeferredCommands {
     private final PartitionLog transientLog;
     private final Journal journal;
     private final BulkPacing bulk = new BulkPacing();
+    private final FanOutPacing fanOut;
     private final long maxPendingBytes;
 
     /** In the order of their turns. */
@@ -63,7 +64,9 @@ public final class DeferredCommands {
         }
     }
 
-    public DeferredCommands(PartitionLog log, PartitionLog transientLog, Journal journal, long maxPendingBytes) {
+    public DeferredCommands(
+            PartitionLog log, PartitionLog transientLog, Journal journal, FanOutPacing fanOut, long maxPendingBytes) {
+        this.fanOut = fanOut;
         this.log = log;
         this.transientLog = transientLog;
         this.journal = journal;
@@ -92,6 +95,11 @@ public final class DeferredCommands {
     /** When a paced send may run; {@link Long#MAX_VALUE} if none waits. */
     public long nextDueMs() {
         return bulk.nextDueMs(journal.nowMs());
+    }
+
+    /** The transient log is applied. Returns whether waiting sends need another turn. */
+    public boolean onTurnEnd() {
+        return fanOut.onTurnEnd();
     }
 
     /** Returns false if the command can run now. */
@@ -142,7 +150,8 @@ public final class DeferredCommands {
                                 && bulk.admits(client, command, journal.nowMs())
                                 && (rationed == null
                                         || rationed.merge(client, CommandSizes.heapBytes(command), Long::sum)
-                                                <= TURN_BYTES)));
+                                                <= TURN_BYTES)
+                                && fanOut.admits(command)));
     }
 
     /** A restarted application must find its predecessor disconnected before it takes over the client ID or the messages. */

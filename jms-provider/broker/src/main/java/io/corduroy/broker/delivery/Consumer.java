@@ -28,8 +28,13 @@ public final class Consumer implements Holder {
     private final Mode mode;
     private final @Nullable Selector selector;
     private final RedeliveryPolicy redelivery;
+    /** Its waiting lists; null while it takes messages straight from the lanes. */
+    @Nullable
+    Selection selection;
+
+    /** Per lane, how far it has passed messages without a group that are reserved for others. */
     private long[] scannedTo = {};
-    /** Per lane, the first matching message that this consumer had to skip. */
+    /** Per lane, the first of those. */
     private long[] skippedFrom = {};
     /** Revoked deliveries that the session still has; usually null. */
     private @Nullable LaneRangeSet former;
@@ -454,9 +459,9 @@ public final class Consumer implements Holder {
         return Math.max(0, nowMs - recalls.activeMs);
     }
 
-    /** Whether it has passed a matching message that belongs to another consumer for now. */
+    /** Whether a matching message belongs to another consumer for now. */
     boolean hasSkipped() {
-        return skippedFrom.length > 0;
+        return skippedFrom.length > 0 || (selection != null && selection.groupLists > 0);
     }
 
     /** What it holds, in order. */
@@ -599,7 +604,7 @@ public final class Consumer implements Holder {
         skippedFrom = new long[0];
     }
 
-    /** Restarts the scan, because withheld messages may now match. */
+    /** Restarts the scan, because the reservations of the previous epoch have ended. */
     void rescanAll() {
         scannedTo = new long[0];
         skippedFrom = new long[0];

@@ -264,6 +264,10 @@ public final class Consumers {
         return false;
     }
 
+    boolean isOnlyOpen(Consumer consumer) {
+        return !hasOpenBut(each -> each == consumer);
+    }
+
     /** How many are open. */
     public int openCount() {
         int open = 0;

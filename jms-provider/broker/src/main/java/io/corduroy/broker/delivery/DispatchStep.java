@@ -3,7 +3,6 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.SelectorProgress;
 import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
@@ -14,6 +13,7 @@ import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.selector.Selector;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One step of a subscription's dispatch: finds a consumer's next message, decides whether it may take it, and delivers it. */
@@ -53,8 +53,8 @@ final class DispatchStep {
         LOOKED,
         /** The consumer has no credit, and was told that it could take a message. */
         ANNOUNCED,
-        /** A lagging consumer must catch up first, so that each message is read once. */
-        YIELDED,
+        /** The consumer has read a message that may be for it, and keeps its turn. */
+        FOUND,
         NOTHING,
         /** The next message is not for this consumer yet, and nothing may overtake it. */
         HELD_UP,
@@ -73,8 +73,10 @@ final class DispatchStep {
     private final SelectorView view;
 
     final DispatchMarks marks;
-    final SelectorScan scan;
-    final SelectorIndex index;
+
+    /** Null until a consumer has a selector, or has to pass a message of a group. */
+    @Nullable
+    WaitingLists lists;
 
     /** Null until one is told of a message; most subscriptions have none. */
     @Nullable
@@ -108,8 +110,35 @@ final class DispatchStep {
         this.suspects = suspects;
         this.timers = timers;
         this.marks = new DispatchMarks(dispatcher.port, subscription);
-        this.scan = new SelectorScan(delivery.consumers());
-        this.index = new SelectorIndex(dispatcher.indexBudget);
+    }
+
+    /** From now on, a consumer finds its messages in waiting lists. */
+    void useLists(Consumer consumer) {
+        lists = lists == null ? new WaitingLists(dispatcher, holdings, delivery.consumers()) : lists;
+        lists.attach(consumer);
+    }
+
+    /** The waiting lists, if a consumer uses them. */
+    private @Nullable WaitingLists listsOf(Consumer consumer) {
+        if (consumer.selection == null && lists != null && lists.servesAll()) {
+            useLists(consumer);
+        }
+        return consumer.selection == null ? null : lists;
+    }
+
+    /** Whether a lane has a message that a consumer may be able to take. */
+    boolean hasCandidate(Consumer consumer, int lane, LaneProgress progress) {
+        if (consumer.isClosed()) {
+            return false;
+        }
+        WaitingLists waiting = listsOf(consumer);
+        return waiting == null
+                ? progress.nextAvailable(consumer.scannedTo(lane)) >= 0
+                : switch (waiting.find(consumer, lane, progress, false)) {
+                    case READ, TAKE -> true;
+                    case RETRY -> progress.nextAvailable(0) >= 0;
+                    case NOTHING -> false;
+                };
     }
 
     /** What the last step has cost beyond one, in steps. */
@@ -163,25 +192,63 @@ final class DispatchStep {
             availableLanes &= ~(1 << lane);
             return Step.NOTHING;
         }
-        long sequence = progress.nextAvailable(consumer.scannedTo(lane));
+        dispatcher.countVisit();
+        WaitingLists waiting = listsOf(consumer);
+        if (waiting == null) {
+            return stepAt(consumer, progress, lane, progress.nextAvailable(consumer.scannedTo(lane)), null);
+        }
+        return switch (waiting.find(consumer, lane, progress, !delivery.awaitsClients())) {
+            case READ -> classify(consumer, progress, lane, waiting);
+            case TAKE -> stepAt(consumer, progress, lane, waiting.sequence, waiting);
+            case RETRY -> Step.FOUND;
+            case NOTHING -> stepAt(consumer, progress, lane, -1, waiting);
+        };
+    }
+
+    /** Reads a message to learn whom it is for. */
+    private Step classify(Consumer consumer, LaneProgress progress, int lane, WaitingLists waiting) {
+        Step instead = load(consumer, progress, lane, waiting.sequence, false);
+        if (instead != null) {
+            return instead;
+        }
+        Origin origin = dispatcher.port.origin(subscription.destination(), progress.lane(), waiting.sequence, message);
+        view.of(message, dispatcher.port.logId()).movedFrom(origin);
+        boolean found = waiting.onRead(consumer, lane, progress, Groups.of(message.groupId()), view);
+        otherSelectors += waiting.takeEvaluations();
+        return found ? Step.FOUND : Step.LOOKED;
+    }
+
+    /**
+     * Offers a message to a consumer.
+     *
+     * @param sequence -1 if it has none in this lane
+     * @param waiting the lists that have proposed the message, if any
+     */
+    private Step stepAt(
+            Consumer consumer, LaneProgress progress, int lane, long sequence, @Nullable WaitingLists waiting) {
         if (reservedRuns != null
                 && sequence >= 0
-                && consumer.selector() == null // others pass at a match, so that they index what they reject
+                && waiting == null
                 && passesRuns(consumer)
                 && !progress.awaitsReplay(sequence)
                 && reservedRuns.pass(consumer, lane, sequence)) {
             return Step.LOOKED;
         }
-        Step instead = load(consumer, progress, lane, sequence);
+        // With a selector the mark moves only for a match, because a list may propose others.
+        Step instead = load(consumer, progress, lane, sequence, consumer.selector() == null);
         if (instead != null) {
             return instead;
         }
         Origin origin = dispatcher.port.origin(subscription.destination(), progress.lane(), sequence, message);
+        long group = Groups.of(message.groupId());
+        if (waiting != null && !waiting.isListedFor(group)) {
+            waiting.pass(consumer, lane);
+            return Step.LOOKED;
+        }
         instead = select(consumer, progress, lane, sequence, origin);
         if (instead != null) {
             return instead;
         }
-        long group = Groups.of(message.groupId());
         instead = admit(consumer, progress, lane, sequence, group, origin);
         if (instead != null) {
             return instead;
@@ -198,6 +265,9 @@ final class DispatchStep {
         if (!consumer.admits(dispatcher.port.partition(), message)) {
             return Step.LOOKED;
         }
+        if (waiting != null) {
+            waiting.pass(consumer, lane);
+        }
         deliver(consumer, progress, lane, sequence, group, origin);
         return Step.DELIVERED;
     }
@@ -207,8 +277,12 @@ final class DispatchStep {
         return consumer.mode() != Mode.EXCLUSIVE && !delivery.mayHaveGroups() && !delivery.awaitsClients();
     }
 
-    /** Reads the candidate into {@link #message}; null if it is there, otherwise how the step ends. */
-    private @Nullable Step load(Consumer consumer, LaneProgress progress, int lane, long sequence) {
+    /**
+     * Reads the candidate into {@link #message}; null if it is there, otherwise how the step ends.
+     *
+     * @param marking whether the dispatch mark has to cover it first
+     */
+    private @Nullable Step load(Consumer consumer, LaneProgress progress, int lane, long sequence, boolean marking) {
         if (progress.awaitsReplay(sequence)) {
             return Step.BLOCKED;
         }
@@ -222,19 +296,11 @@ final class DispatchStep {
         if (durable && sequence < progress.redeliveredBelow() && delivery.awaitsClients()) {
             return Step.HELD_UP;
         }
-        long candidate = index.nextCandidate(consumer.selector(), lane, sequence);
-        if (candidate > sequence) {
-            consumer.scanned(lane, candidate - 1);
-            return Step.LOOKED;
-        }
-        if (scan.mustWait(consumer, lane)) {
-            return Step.YIELDED;
-        }
+
         if (!subscription.hasUnfiltered() && expire(progress, lane, sequence)) {
             return Step.LOOKED;
         }
-        // With a selector the mark moves only for a match, because most messages are none.
-        if (durable && consumer.selector() == null && !marks.cover(consumer, progress, lane, sequence)) {
+        if (durable && marking && !marks.cover(consumer, progress, lane, sequence)) {
             return Step.BLOCKED;
         }
         long position = progress.lane().positionOf(sequence);
@@ -271,9 +337,7 @@ final class DispatchStep {
         }
         verdict = test(consumer.selector(), consumer, lane, sequence, origin);
         if (verdict == Verdict.NO_MATCH) {
-            index.onPassed(lane, progress, sequence, view);
-            otherSelectors +=
-                    scan.lookedAt(consumer, lane, sequence, other -> mayMatch(other, consumer, lane, sequence));
+            Objects.requireNonNull(lists).pass(consumer, lane);
         }
         if (verdict != Verdict.MATCH) {
             return Step.LOOKED;
@@ -297,13 +361,6 @@ final class DispatchStep {
         }
         view.of(message, dispatcher.port.logId()).movedFrom(origin);
         return scanning.progress.test(selector, lane, sequence, view, dispatcher.selectorBudget);
-    }
-
-    /** False if another consumer's selector rejects the message in view. A costly one is left to that consumer's own turn. */
-    private boolean mayMatch(Selector other, Consumer scanning, int lane, long sequence) {
-        return dispatcher.selectorBudget.isSpent()
-                || !SelectorProgress.isCheap(other, view)
-                || scanning.progress.test(other, lane, sequence, view, dispatcher.selectorBudget) == Verdict.MATCH;
     }
 
     /** Null if groups, reservations and limits let the consumer take the message, otherwise how the step ends. */
@@ -351,11 +408,17 @@ final class DispatchStep {
             holdings.reserveGroup(
                     group, reserver); // skipping only this message would let the rest of its group pass it
         }
-        if (group == Groups.NONE ? reserver != null : !holdings.mayTake(consumer, group)) {
-            if (holdings.isReturning(group) && delivery.consumers().openCount() == 1) {
+        if (group == Groups.NONE && reserver != null) {
+            consumer.skipped(lane, sequence);
+            return Step.LOOKED;
+        }
+        if (!holdings.mayTake(consumer, group)) {
+            if (holdings.isReturning(group) && delivery.consumers().isOnlyOpen(consumer)) {
                 return Step.HELD_UP; // an only consumer sees all groups in send order
             }
-            consumer.skipped(lane, sequence);
+            if (consumer.selection == null) {
+                useLists(consumer);
+            }
             return Step.LOOKED;
         }
         if (suspects.needsRequest(consumer, lane, sequence)) {
@@ -381,9 +444,7 @@ final class DispatchStep {
     }
 
     private void deliver(Consumer consumer, LaneProgress progress, int lane, long sequence, long group, Origin origin) {
-        if (consumer.selector() != null) {
-            scan.lookedAt(consumer, lane, sequence, other -> false); // no other consumer can have it now
-        }
+
         if (holdings.isFree(group)) {
             delivery.consumers().onFreeMessageTaken();
         }

@@ -23,7 +23,8 @@ public final class Dispatcher {
     final BatchReads reads;
     final DeliveryBudget budget;
     final GroupOwners groupOwners;
-    final SelectorIndex.Budget indexBudget;
+    final ListMemory listMemory;
+    final ListMemory indexMemory;
     final SelectorBudget selectorBudget = new SelectorBudget();
 
     /** Shared by all turns: it refers to a whole log batch, which an idle subscription or browser must not keep. */
@@ -39,6 +40,7 @@ public final class Dispatcher {
 
     private final PriorityQueue<Alarm> alarms = new PriorityQueue<>(Comparator.comparingLong(Alarm::timeMs));
     private boolean stopped;
+    private long visits;
 
     /** A dispatch task. */
     interface Turn {
@@ -65,14 +67,31 @@ public final class Dispatcher {
         reads = new BatchReads(port);
         budget = new DeliveryBudget(memoryBytes);
         groupOwners = new GroupOwners(memoryBytes);
-        indexBudget = new SelectorIndex.Budget(memoryBytes);
+        listMemory = new ListMemory(memoryBytes);
+        indexMemory = new ListMemory(memoryBytes);
     }
 
     /** Derives the limits from a new heap budget. */
     public void resize(long memoryBytes) {
         budget.resize(memoryBytes);
         groupOwners.resize(memoryBytes);
-        indexBudget.resize(memoryBytes);
+        listMemory.resize(memoryBytes);
+        indexMemory.resize(memoryBytes);
+    }
+
+    /** Dispatch or expiry has looked at an entry, or at a consumer that had nothing to take. */
+    public void countVisit() {
+        visits++;
+    }
+
+    /** The number of calls of {@link #countVisit}. */
+    public long visits() {
+        return visits;
+    }
+
+    /** The heap that the waiting lists and selector indexes take. */
+    public long cacheBytes() {
+        return listMemory.usedBytes() + indexMemory.usedBytes();
     }
 
     /** Nothing is dispatched from now on. */

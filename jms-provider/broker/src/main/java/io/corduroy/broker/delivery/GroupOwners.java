@@ -2,6 +2,7 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.state.NumberMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +22,8 @@ final class GroupOwners {
     private long generationSize;
     private NumberMap<Owner> current = new NumberMap<>();
     private NumberMap<Owner> previous = new NumberMap<>();
-    /** The subscriptions whose consumers skipped a message because of an entry. */
-    private final Set<Holdings.Listener> skipping = new LinkedHashSet<>();
+    /** The subscriptions that have filed a waiting list by an entry. */
+    private final Set<Holdings.Listener> filing = new LinkedHashSet<>();
 
     /** @param memoryBytes the partition's heap budget */
     GroupOwners(long memoryBytes) {
@@ -46,9 +47,9 @@ final class GroupOwners {
         if (current.size() >= generationSize) {
             previous = current;
             current = new NumberMap<>();
-            // A consumer must go back to the messages that it skipped before it takes a later one of a dropped group.
-            skipping.forEach(Holdings.Listener::onFreed);
-            skipping.clear();
+            List<Holdings.Listener> affected = List.copyOf(filing);
+            filing.clear();
+            affected.forEach(Holdings.Listener::onOwnersDropped);
         }
     }
 
@@ -58,11 +59,11 @@ final class GroupOwners {
         return previous.remove(key) != null || wasCurrent;
     }
 
-    void onSkipped(Holdings.Listener subscription) {
-        skipping.add(subscription);
+    void onFiled(Holdings.Listener subscription) {
+        filing.add(subscription);
     }
 
     void onDeleted(Holdings.Listener subscription) {
-        skipping.remove(subscription);
+        filing.remove(subscription);
     }
 }

@@ -7,6 +7,7 @@ import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Assigns a subscription's message groups to consumers (JMSXGroupID; Jakarta Messaging 3.1, 3.5.6).
@@ -81,10 +82,32 @@ final class Groups {
         boolean exclusive = consumer.mode() == Mode.EXCLUSIVE; // overrides the standby consumers' groups
         boolean waitsForFavourite = !exclusive && favourite != null && favourite != consumer;
         if (waitsForFavourite && (custody == null || !custody.includes(consumer))) {
-            owners.onSkipped(listener);
+
             return false; // until that one is closed
         }
         return custody == null || custody.isFreeFor(consumer);
+    }
+
+    /**
+     * The only consumer that may get the next message of a group; null if there may be several.
+     *
+     * @param exclusive whether the subscription has an exclusive consumer
+     */
+    @Nullable
+    Consumer takerOf(long group, boolean exclusive) {
+        HolderCounts custody = custodies.get(group);
+        Consumer holder = custody == null ? null : custody.firstOpenConsumer();
+        Consumer favourite = holder != null || exclusive ? null : owners.of(group ^ salt);
+        if (favourite != null) {
+            owners.onFiled(listener);
+        }
+        return favourite == null ? holder : favourite;
+    }
+
+    /** Whether a group waits for a redelivery delay, and for no rollback. */
+    boolean isDelayed(long group) {
+        HolderCounts custody = custodies.get(group);
+        return custody != null && custody.includes(Holder.Nobody.RESTING) && !custody.includes(Holder.Nobody.RETURNING);
     }
 
     /** Whether a group has a message in flight, or sticks to an open consumer. */
@@ -106,6 +129,9 @@ final class Groups {
         used = true;
         Consumer before = owners.of(group ^ salt);
         owners.assign(group ^ salt, consumer);
+        if (before != consumer) {
+            listener.onGroupChanged(group);
+        }
         if (before != null && before != consumer) {
             listener.onFreed();
         }
@@ -114,6 +140,7 @@ final class Groups {
     /** A consumer has processed the message that ends a group: once that is settled, any consumer may get the next one. */
     void close(long group) {
         if (isGroup(group) && owners.remove(group ^ salt)) {
+            listener.onGroupChanged(group);
             listener.onFreed();
         }
     }
@@ -131,6 +158,7 @@ final class Groups {
             peak = Math.max(peak, custodies.size());
         }
         custody.add(holder);
+        listener.onGroupChanged(group);
     }
 
     /**
@@ -150,6 +178,7 @@ final class Groups {
                 compact();
             }
         }
+        listener.onGroupChanged(group);
         return freed;
     }
 

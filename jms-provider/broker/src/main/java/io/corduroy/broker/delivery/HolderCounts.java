@@ -79,6 +79,16 @@ final class HolderCounts {
         return shares.stream().allMatch(share -> test.test(share.holder));
     }
 
+    @Nullable
+    Consumer firstOpenConsumer() {
+        for (int i = 0; i < shares.size(); i++) {
+            if (shares.get(i).holder instanceof Consumer consumer && !consumer.isClosed()) {
+                return consumer;
+            }
+        }
+        return null;
+    }
+
     /** The holders that are consumers. */
     List<Consumer> consumers() {
         List<Consumer> consumers = new ArrayList<>(shares.size());

@@ -33,6 +33,12 @@ final class Holdings implements GroupReader.Learner {
         /** Blocked consumers may now proceed. */
         void onFreed();
 
+        /** The holders of a group, or the consumer that it sticks to, may have changed. */
+        void onGroupChanged(long group);
+
+        /** Some groups may no longer stick to their consumers. */
+        void onOwnersDropped();
+
         /** {@link #knowsGroups} would be true now. */
         void onGroupsKnown();
     }
@@ -68,6 +74,16 @@ final class Holdings implements GroupReader.Learner {
     /** Whether a message of this group, or of none, could go to any consumer. */
     boolean isFree(long group) {
         return group == Groups.NONE || !groups.isAssigned(group);
+    }
+
+    /** See {@link Groups#takerOf}. */
+    @Nullable
+    Consumer takerOf(long group, boolean exclusive) {
+        return groups.takerOf(group, exclusive);
+    }
+
+    boolean isDelayed(long group) {
+        return groups.isDelayed(group);
     }
 
     boolean isReturning(long group) {

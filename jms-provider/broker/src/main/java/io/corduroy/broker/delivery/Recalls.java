@@ -109,12 +109,13 @@ final class Recalls {
     }
 
     private static boolean hasUrgentFor(Consumer consumer, Subscription subscription) {
+        SubscriptionDelivery delivery = consumer.delivery();
         for (int priority = consumer.recalls.lowestUnseenPriority + 1;
                 priority < SubscriptionDelivery.PRIORITIES;
                 priority++) {
             for (int lane = priority; lane < LaneRange.LANES; lane += SubscriptionDelivery.PRIORITIES) {
                 LaneProgress progress = subscription.lane(lane);
-                if (progress != null && progress.nextAvailable(consumer.scannedTo(lane)) >= 0) {
+                if (progress != null && delivery != null && delivery.hasCandidate(consumer, lane, progress)) {
                     return true;
                 }
             }

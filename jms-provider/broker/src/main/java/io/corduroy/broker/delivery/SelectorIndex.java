@@ -1,157 +1,136 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.protocol.LaneRange;
 import io.corduroy.selector.MessageView;
-import io.corduroy.selector.RequiredValue;
+import io.corduroy.selector.RequiredValues;
 import io.corduroy.selector.Selector;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets consumers with equality selectors skip the messages that earlier consumers have scanned. It indexes one identifier per
- * queue: the last one that two consecutive such consumers used. It is a cache of the leader; candidates are still evaluated.
+ * Lets a new selector with an equality or {@code IN} term skip the backlog that earlier ones have read, as in request and reply by
+ * correlation ID. It indexes one identifier per queue: the last one that two consecutive new selectors began with.
  */
 final class SelectorIndex {
     private static final int SEQUENCE_BITS = 40;
     private static final long SEQUENCE_MASK = (1L << SEQUENCE_BITS) - 1;
+    private static final int ENTRY_BYTES = 64;
+    private static final int MAX_VALUES = 16;
 
-    /** The bucket of messages that came back after the scan had passed them. They are candidates for every value. */
-    private static final long UNREAD = 0;
-
-    /** How many more entries all indexes of a partition may have. */
-    static final class Budget {
-        private static final int ENTRY_BYTES = 64;
-        private long limit;
-        /** Negative after the limit was lowered. */
-        private long free;
-
-        Budget(long memoryBytes) {
-            resize(memoryBytes);
-        }
-
-        void resize(long memoryBytes) {
-            long used = limit - free;
-            limit = memoryBytes / 32 / ENTRY_BYTES;
-            free = limit - used;
-        }
-    }
-
-    private final Budget budget;
-    private final List<LaneIndex> lanes = new ArrayList<>(0);
+    private final ListMemory memory;
+    private final @Nullable LaneIndex[] lanes = new LaneIndex[LaneRange.LANES];
     private String identifier = "";
     private String lastUsed = "";
 
-    SelectorIndex(Budget budget) {
-        this.budget = budget;
+    SelectorIndex(ListMemory memory) {
+        this.memory = memory;
     }
 
-    void onConsumerOpened(@Nullable Selector selector) {
-        RequiredValue required = selector == null ? null : selector.requiredValue();
-        if (required != null) {
-            if (required.identifier().equals(lastUsed) && !lastUsed.equals(identifier)) {
-                clear();
+    private static @Nullable RequiredValues termOf(@Nullable Selector selector) {
+        List<RequiredValues> terms = selector == null ? List.of() : selector.requiredValues();
+        return terms.isEmpty() || terms.get(0).count() > MAX_VALUES ? null : terms.get(0);
+    }
+
+    void onSelector(@Nullable Selector selector) {
+        RequiredValues term = termOf(selector);
+        if (term != null) {
+            if (term.identifier().equals(lastUsed) && !lastUsed.equals(identifier)) {
+                for (int lane = 0; lane < lanes.length; lane++) {
+                    drop(lane);
+                }
                 identifier = lastUsed;
             }
-            lastUsed = required.identifier();
+            lastUsed = term.identifier();
         }
     }
 
-    /** The first sequence, from an available one on, that may match. */
+    boolean has(int lane) {
+        return lanes[lane] != null;
+    }
+
+    /** The sequence below which it knows a selector's candidates. */
+    long end(@Nullable Selector selector, int lane) {
+        RequiredValues term = termOf(selector);
+        LaneIndex index = lanes[lane];
+        return index == null || term == null || !term.identifier().equals(identifier) ? 0 : index.end;
+    }
+
+    /** The first candidate from a sequence below the {@link #end} on, or else the end. */
     long nextCandidate(@Nullable Selector selector, int lane, long from) {
-        RequiredValue required = selector == null ? null : selector.requiredValue();
-        LaneIndex index = required == null ? null : find(lane);
-        if (required == null
-                || index == null
-                || from >= index.end
-                || !required.identifier().equals(identifier)) {
-            return from;
+        RequiredValues term = Objects.requireNonNull(termOf(selector));
+        LaneIndex index = Objects.requireNonNull(lanes[lane]);
+        long next = index.next(RequiredValues.ANY, from);
+        for (int i = 0; i < term.count(); i++) {
+            next = Math.min(next, index.next(term.hash(i), from));
         }
-        return Math.min(index.next(bucketOf(required.hash()), from), index.next(UNREAD, from));
+        return next;
     }
 
-    /** A consumer has read an available message and left it. */
-    void onPassed(int lane, LaneProgress progress, long sequence, MessageView message) {
-        if (identifier.isEmpty() || budget.free <= 0 || sequence > SEQUENCE_MASK) {
+    /** A cursor has read the first available message from its position on. */
+    void onRead(int lane, LaneProgress progress, long position, long sequence, MessageView message) {
+        if (identifier.isEmpty() || memory.isFull() || sequence > SEQUENCE_MASK) {
             return;
         }
-        LaneIndex index = find(lane);
-        if (index == null) {
-            index = new LaneIndex(lane, progress);
-            lanes.add(index);
+        if (position == 0 && lanes[lane] == null) {
+            lanes[lane] = new LaneIndex(progress);
         }
-        if (sequence < index.end ? index.remove(UNREAD | sequence) : progress.nextAvailable(index.end) == sequence) {
-            index.add(bucketOf(RequiredValue.hashOf(message.value(identifier))) | sequence);
-            index.end = Math.max(index.end, sequence + 1);
+        LaneIndex index = lanes[lane];
+        if (index != null && position <= index.end && index.end <= sequence) {
+            index.add(sequence, message);
+            index.end = sequence + 1;
         }
     }
 
-    void onReturned(int lane, long sequence) {
-        LaneIndex index = find(lane);
+    /** A message that had been taken was read again. */
+    void onReturned(int lane, long sequence, MessageView message) {
+        LaneIndex index = lanes[lane];
         if (index != null && sequence < index.end) {
-            if (budget.free > 0) {
-                index.add(UNREAD | sequence);
+            if (memory.isFull()) {
+                drop(lane);
             } else {
-                drop(index);
+                index.add(sequence, message);
             }
         }
     }
 
     /** Starts again when most entries are of consumed messages, so the rescan costs less than building them did. */
     void onSettled(int lane) {
-        LaneIndex index = find(lane);
+        LaneIndex index = lanes[lane];
         if (index != null && index.entries.size() > 2 * index.progress.pendingCount()) {
-            drop(index);
+            drop(lane);
         }
     }
 
-    void clear() {
-        List.copyOf(lanes).forEach(this::drop);
-    }
-
-    private @Nullable LaneIndex find(int lane) {
-        for (int i = 0; i < lanes.size(); i++) {
-            LaneIndex index = lanes.get(i);
-            if (index.lane == lane) {
-                if (index.rewound == index.progress.rewoundCount()) {
-                    return index;
-                }
-                drop(index);
-                break;
-            }
+    void drop(int lane) {
+        LaneIndex index = lanes[lane];
+        if (index != null) {
+            memory.use((long) -ENTRY_BYTES * index.entries.size());
+            lanes[lane] = null;
         }
-        return null;
     }
 
-    private void drop(LaneIndex index) {
-        budget.free += index.entries.size();
-        lanes.remove(index);
-    }
-
-    /** Never {@link #UNREAD}. */
     private static long bucketOf(int hash) {
-        return ((hash * 0x9E3779B97F4A7C15L) & ~SEQUENCE_MASK) | (1L << SEQUENCE_BITS);
+        return (hash * 0x9E3779B97F4A7C15L) & ~SEQUENCE_MASK;
     }
 
     private final class LaneIndex {
-        private final int lane;
         private final LaneProgress progress;
-        private final long rewound;
 
         /** A bucket in the high bits and a sequence in the low ones. */
         private final TreeSet<Long> entries = new TreeSet<>();
 
-        /** Every available message below this sequence has an entry. */
+        /** Every available message below this sequence has an entry, or has returned and is unread since. */
         private long end;
 
-        LaneIndex(int lane, LaneProgress progress) {
-            this.lane = lane;
+        LaneIndex(LaneProgress progress) {
             this.progress = progress;
-            this.rewound = progress.rewoundCount();
         }
 
-        long next(long bucket, long from) {
+        long next(int hash, long from) {
+            long bucket = bucketOf(hash);
             for (Long entry = entries.ceiling(bucket | from);
                     entry != null && (entry & ~SEQUENCE_MASK) == bucket;
                     entry = entries.higher(entry)) {
@@ -159,19 +138,15 @@ final class SelectorIndex {
                 if (progress.isPending(sequence) && !progress.isTaken(sequence)) {
                     return sequence;
                 }
-                remove(entry);
+                entries.remove(entry);
+                memory.use(-ENTRY_BYTES);
             }
             return end;
         }
 
-        void add(long entry) {
-            budget.free -= entries.add(entry) ? 1 : 0;
-        }
-
-        boolean remove(long entry) {
-            boolean removed = entries.remove(entry);
-            budget.free += removed ? 1 : 0;
-            return removed;
+        void add(long sequence, MessageView message) {
+            boolean added = entries.add(bucketOf(RequiredValues.hashOf(message.value(identifier))) | sequence);
+            memory.use(added ? ENTRY_BYTES : 0);
         }
     }
 }

@@ -33,11 +33,19 @@ public final class SubscriptionDelivery
 
     private boolean queued;
     private boolean reading;
+    private @Nullable Consumer exclusive;
+
+    /** Whether nothing was signalled since the last turn began, so that idle consumers still have nothing to take. */
+    private boolean continuing;
+
     /** How many calls of {@link #pause} are not yet undone. */
     private int pauses;
 
     private boolean awaitsClients;
     private int awaitedOutcomes;
+
+    /** The alarm for unused waiting lists. */
+    private long listsDueMs = Long.MAX_VALUE;
 
     SubscriptionDelivery(Dispatcher dispatcher, Subscription subscription) {
         this.dispatcher = dispatcher;
@@ -66,9 +74,14 @@ public final class SubscriptionDelivery
      */
     public void add(Consumer consumer, @Nullable Consumer before) {
         consumer.open(this);
-        steps.index.onConsumerOpened(consumer.selector());
-
         consumers.add(consumer, before);
+        if (consumer.selector() != null) {
+            steps.useLists(consumer);
+        }
+        if (before != null && steps.lists != null) {
+            steps.lists.groups.fileAll(); // its groups stick to the new one
+        }
+
         redeliveries.onOpened(consumer);
         signal();
     }
@@ -78,9 +91,25 @@ public final class SubscriptionDelivery
         consumer.markClosed(dispatcher.port.partition());
         subscription.onUsed(dispatcher.port.uses());
         holdings.onConsumerClosed();
+        if (steps.lists != null) {
+            steps.lists.onClosed(consumer);
+            dropUnusedLists(steps.lists);
+        }
         forgetIfIdle(consumer);
         timers.reviewReserved();
         signal();
+    }
+
+    private void dropUnusedLists(WaitingLists lists) {
+        long dueMs = lists.dropUnused();
+        if (listsDueMs == Long.MAX_VALUE) {
+            listsDueMs = dueMs;
+            dispatcher.signalAt(dueMs, this);
+        }
+    }
+
+    boolean hasCandidate(Consumer consumer, int lane, LaneProgress progress) {
+        return steps.hasCandidate(consumer, lane, progress);
     }
 
     /** A lost consumer's messages return. Some were never seen, so dispatch pauses until {@link #onAbandonedReturned}. */
@@ -409,7 +438,9 @@ public final class SubscriptionDelivery
 
     @Override
     public void onSettled(int lane, long sequence) {
-        steps.index.onSettled(lane);
+        if (steps.lists != null) {
+            steps.lists.index.onSettled(lane);
+        }
         settle(lane, sequence);
     }
 
@@ -439,8 +470,28 @@ public final class SubscriptionDelivery
         signal();
     }
 
+    @Override
+    public void onGroupChanged(long group) {
+        if (steps.lists != null && steps.lists.groups.onChanged(group)) {
+            signal();
+        }
+    }
+
+    @Override
+    public void onOwnersDropped() {
+        if (steps.lists != null) {
+            steps.lists.groups.fileAll();
+            signal();
+        }
+    }
+
+    /** Whether another consumer was the exclusive one in the last turn. */
+    public boolean isStandby(Consumer consumer) {
+        return exclusive != null && exclusive != consumer;
+    }
+
     /** An exclusive consumer blocks all others, and waits until their messages are settled. */
-    private boolean standsBy(Consumer consumer, @Nullable Consumer exclusive) {
+    private boolean standsBy(Consumer consumer) {
         return exclusive != null
                 && (consumer != exclusive || isWithholding() || consumers.mustWait(consumer, holdings));
     }
@@ -464,6 +515,7 @@ public final class SubscriptionDelivery
     /** Removes a closed consumer that holds no messages. */
     public void forgetIfIdle(Consumer consumer) {
         consumers.forgetIfIdle(consumer);
+        exclusive = consumer == exclusive && consumer.isClosed() ? null : exclusive;
     }
 
     /** The consumer that holds a delivery, or null. */
@@ -484,7 +536,9 @@ public final class SubscriptionDelivery
 
     @Override
     public void onReturned(int lane, long sequence) {
-        steps.index.onReturned(lane, sequence);
+        if (steps.lists != null) {
+            steps.lists.onReturned(lane, sequence);
+        }
         settle(lane, sequence);
         steps.reservedRuns = null;
         consumers.onReturned(lane, sequence);
@@ -506,12 +560,20 @@ public final class SubscriptionDelivery
         }
         consumers.all().clear();
         holdings.onDeleted();
-        steps.index.clear();
+        if (steps.lists != null) {
+            steps.lists.clear();
+            steps.lists = null;
+        }
         dispatcher.groupOwners.onDeleted(this);
     }
 
     /** Schedules a dispatch turn. */
     public void signal() {
+        continuing = false;
+        enqueue();
+    }
+
+    private void enqueue() {
         if (!queued && !reading && !consumers.all().isEmpty()) {
             queued = true;
             dispatcher.enqueue(this);
@@ -570,17 +632,24 @@ public final class SubscriptionDelivery
             consumers.all().forEach(each -> each.completeDrains(dispatcher.port.partition()));
             return;
         }
-        Consumer exclusive = consumers.electExclusive(holdings);
+        exclusive = consumers.electExclusive(holdings);
+        boolean takesTurns = false;
         for (Consumer each : consumers.all()) {
-            each.exhausted = awaitsOutcome()
-                    || standsBy(each, exclusive)
+            each.exhausted = (continuing && each.exhausted)
+                    || awaitsOutcome()
+                    || standsBy(each)
                     || each.waitsForPredecessor()
                     || redeliveries.isBlocked(each);
+            takesTurns |= each.selector() == null && !each.exhausted && each.canTake();
         }
+        if (steps.lists != null) {
+            steps.lists.groups.setExclusive(exclusive != null);
+        }
+        continuing = true;
         if (steps.watchers != null) {
             steps.watchers.beginTurn(nowMs());
         }
-        if (!dispatch(budget)) {
+        if (!dispatch(budget, takesTurns)) {
             return;
         }
         consumers.endRound();
@@ -591,14 +660,17 @@ public final class SubscriptionDelivery
         timers.recall(consumers.all().size() > 1 && exclusive == null);
     }
 
-    /** Serves the consumers that are not exhausted; returns false if that continues in a later turn. */
-    private boolean dispatch(int budget) {
-        steps.scan.begin();
+    /**
+     * Serves the consumers that are not exhausted; returns false if that continues in a later turn.
+     *
+     * @param takesTurns whether a search would delay a consumer without a selector
+     */
+    private boolean dispatch(int budget, boolean takesTurns) {
         int left = budget;
         int misses = 0;
         while (misses < consumers.all().size()) {
             if (left == 0) {
-                signal();
+                enqueue();
                 return false;
             }
             Consumer consumer = consumers.inTurn();
@@ -612,10 +684,6 @@ public final class SubscriptionDelivery
                 return false; // this consumer is first when dispatch resumes
             }
 
-            if (step == Step.YIELDED) {
-                consumers.passTurn();
-                continue; // the one that it waits for is in this round
-            }
             // An idle consumer costs no budget: with more of them than the budget, no round would ever finish.
             boolean idle = step == Step.NOTHING || step == Step.HELD_UP;
             int cost = (idle ? 0 : 1) + steps.takeExtraCost();
@@ -626,7 +694,7 @@ public final class SubscriptionDelivery
             } else {
                 misses = 0;
             }
-            if (step != Step.LOOKED || left == 0 || steps.scan.delaysOthers()) {
+            if (step != Step.FOUND && (step != Step.LOOKED || left == 0 || takesTurns)) {
                 consumers.passTurn();
             }
         }
@@ -643,6 +711,10 @@ public final class SubscriptionDelivery
 
     void onAlarm(long dueMs) {
         timers.onAlarm(dueMs);
+        if (dueMs == listsDueMs && steps.lists != null) {
+            listsDueMs = Long.MAX_VALUE;
+            dropUnusedLists(steps.lists);
+        }
     }
 
     /**

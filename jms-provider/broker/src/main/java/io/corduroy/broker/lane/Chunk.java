@@ -29,7 +29,9 @@ final class Chunk extends ChunkSummary {
     /** 0 for entries that were not moved. Set only on append, so it needs no copy-on-write. */
     private byte @Nullable [] moveReasons;
 
-    private @Nullable SlotBitmaps[] marks = {};
+    /** Change the acknowledgments only through this chunk, which counts its changes. */
+    ChunkMarks marks = new ChunkMarks();
+
     /** Only in a lane that retains, or counts bytes. */
     private @Nullable ArrivalColumns arrivals;
 
@@ -116,14 +118,7 @@ final class Chunk extends ChunkSummary {
             if (from.hasArrivals()) {
                 setArrival(to, from.lengthBytes(i), from.arrivalMs(i));
             }
-            for (int slot = 0; slot < from.marks.length; slot++) {
-                SlotBitmaps each = from.marks[slot];
-                if (each != null && each.isAcknowledged(i)) {
-                    marksForWrite(slot).acknowledge(to);
-                } else if (each != null && each.isTaken(i)) {
-                    marksForWrite(slot).take(to);
-                }
-            }
+            marks.copy(to, from.marks, i);
         }
     }
 
@@ -161,29 +156,26 @@ final class Chunk extends ChunkSummary {
 
     /** Whether an entry is taken. Pages do not store that. */
     boolean hasTaken() {
-        for (SlotBitmaps each : marks) {
-            if (each != null && each.hasTaken()) {
-                return true;
-            }
-        }
-        return false;
+        return marks.hasTaken();
     }
 
     /** Bit mask of the slots below 64 whose subscriptions have nothing pending here. */
     long finishedSlots() {
         long finished = 0;
-        for (int slot = 0; slot < Math.min(Long.SIZE, marks.length); slot++) {
-            finished |= nextPending(slot, 0) < count ? 0 : 1L << slot;
+        for (int slot = 0; slot < Math.min(Long.SIZE, marks.slots()); slot++) {
+            finished |= next(slot, 0, false) < count ? 0 : 1L << slot;
         }
         return finished;
     }
 
-    /** The first index at or after {@code from} that is pending for a slot; the count if there is none. */
-    int nextPending(int slot, int from) {
-        SlotBitmaps of = marks(slot);
+    /**
+     * The first index at or after {@code from} that is pending for a slot, and not taken if {@code untaken}; the count if there is
+     * none. Entries without references count as acknowledged, regardless of the marks.
+     */
+    int next(int slot, int from, boolean untaken) {
         int i = from;
         while (i < count) {
-            i = of == null ? i : of.nextPending(i, count);
+            i = marks.next(slot, i, count, untaken);
             if (i < count && references[i] > 0) {
                 return i;
             }
@@ -208,11 +200,7 @@ final class Chunk extends ChunkSummary {
         copy.references = references;
         copy.expirations = expirations;
         copy.moveReasons = moveReasons;
-        copy.marks = new SlotBitmaps[marks.length];
-        for (int slot = 0; slot < marks.length; slot++) {
-            SlotBitmaps each = marks[slot];
-            copy.marks[slot] = each == null ? null : each.frozen();
-        }
+        copy.marks = marks.frozen();
         copy.arrivals = arrivals == null ? null : arrivals.frozen();
         copy.lowestExpirationMs = lowestExpirationMs;
         addressesAreShared = true;
@@ -510,10 +498,16 @@ final class Chunk extends ChunkSummary {
         return false;
     }
 
-    /** Marks an entry as acknowledged for a slot. */
-    void acknowledge(int slot, int i) {
+    /** Sets whether a slot has acknowledged an entry, without changing its references. */
+    void setAcknowledged(int slot, int i, boolean value) {
         onChange();
-        marksForWrite(slot).acknowledge(i);
+        marks.setAcknowledged(slot, i, value);
+    }
+
+    /** See {@link ChunkMarks#exclude}. */
+    void exclude(int i, int slotCount) {
+        onChange();
+        marks.exclude(i, slotCount);
     }
 
     /** Makes a retained entry pending again for a slot. */
@@ -524,38 +518,9 @@ final class Chunk extends ChunkSummary {
             referencesAreShared = false;
         }
         references[i]++;
-        marksForWrite(slot).unacknowledge(i);
+        marks.setAcknowledged(slot, i, false);
         if (expirationMs(i) != 0) {
             lowestExpirationMs = Math.min(lowestExpirationMs, expirationMs(i));
-        }
-    }
-
-    /** Exclusive upper bound of the slots that have marks. */
-    int slots() {
-        return marks.length;
-    }
-
-    @Nullable
-    SlotBitmaps marks(int slot) {
-        return slot < marks.length ? marks[slot] : null;
-    }
-
-    /** For changing the taken bits only; acknowledgments go through {@link #acknowledge}. */
-    SlotBitmaps marksForWrite(int slot) {
-        if (slot >= marks.length) {
-            marks = Arrays.copyOf(marks, slot + 1);
-        }
-        SlotBitmaps found = marks[slot];
-        if (found == null) {
-            found = new SlotBitmaps();
-            marks[slot] = found;
-        }
-        return found;
-    }
-
-    void clearMarks(int slot) {
-        if (slot < marks.length) {
-            marks[slot] = null;
         }
     }
 
@@ -573,9 +538,6 @@ final class Chunk extends ChunkSummary {
         }
         bytes += offsets == null ? 0 : 16 + 4L * offsets.length;
         bytes += arrivals == null ? 0 : arrivals.footprintBytes();
-        for (SlotBitmaps each : marks) {
-            bytes += 4 + (each == null ? 0 : each.footprintBytes());
-        }
-        return bytes;
+        return bytes + marks.footprintBytes();
     }
 }

@@ -34,7 +34,7 @@ final class ChunkCodec {
     /** Upper bound of the bytes that {@link #put} writes. */
     static int maxBytes(Chunk chunk) {
         return 4 * Varints.MAX_BYTES
-                + RUN_BYTES * (COLUMNS * chunk.count + chunk.slots() * (1 + Chunk.CAPACITY / Long.SIZE));
+                + RUN_BYTES * (COLUMNS * chunk.count + chunk.marks.slots() * (1 + Chunk.CAPACITY / Long.SIZE));
     }
 
     /** Writes the durable contents of a chunk, without the taken bits. */
@@ -46,7 +46,7 @@ final class ChunkCodec {
         Varints.put(out, chunk.firstSequence);
         Varints.put(out, chunk.count);
         Varints.put(out, features);
-        Varints.put(out, chunk.slots());
+        Varints.put(out, chunk.marks.slots());
         BitSet changes = possibleChanges(chunk);
         int count = chunk.count;
         if (chunk.isSparse()) {
@@ -70,9 +70,8 @@ final class ChunkCodec {
             putColumn(
                     out, count, changes, i -> (chunk.arrivalMs(i) - (i == 0 ? 0 : chunk.arrivalMs(i - 1))) / MS_PER_S);
         }
-        for (int slot = 0; slot < chunk.slots(); slot++) {
-            SlotBitmaps marks = chunk.marks(slot);
-            long[] words = marks == null ? new long[0] : marks.acknowledgedWords();
+        for (int slot = 0; slot < chunk.marks.slots(); slot++) {
+            long[] words = chunk.marks.acknowledgedWords(slot);
             Varints.put(out, words.length);
             BitSet all = new BitSet();
             all.set(0, words.length + 1);
@@ -108,11 +107,14 @@ final class ChunkCodec {
             chunk.makeSparse();
         }
         readEntries(in, count, features, chunk);
+        for (int i = 0; i < count && slots > Long.SIZE; i++) {
+            if (2 * chunk.references(i) < slots) {
+                chunk.marks.exclude(i, slots); // takes less memory
+            }
+        }
         for (int slot = 0; slot < slots; slot++) {
             int words = Varints.getInt(in);
-            if (words > 0) {
-                chunk.marksForWrite(slot).restore(column(in, words));
-            }
+            chunk.marks.restore(slot, words == 0 ? new long[0] : column(in, words));
         }
         chunk.tightenBounds();
         return chunk;

@@ -108,6 +108,19 @@ public final class Lane {
         return first;
     }
 
+    /**
+     * Makes an entry that was just appended acknowledged for all subscriptions. {@link LaneProgress#onWanted} then names those that
+     * want it.
+     *
+     * @param slotCount exclusive upper bound of the subscriptions' slots
+     */
+    public void exclude(long sequence, int slotCount) {
+        Chunk chunk = chunkWith(sequence);
+        if (chunk != null) {
+            chunk.exclude(chunk.indexOf(sequence), slotCount);
+        }
+    }
+
     private long appendUnretained(long position, int recordIndex, int needers, long expirationMs) {
         long sequence = nextSequence++;
         if (needers == 0 && liveCount == 0) {
@@ -575,7 +588,7 @@ public final class Lane {
     void clearMarks(int slot) {
         chunks.forEach(each -> {
             if (each instanceof Chunk chunk) {
-                chunk.clearMarks(slot); // marks on pages precede the slot's next subscription
+                chunk.marks.clear(slot); // marks on pages precede the slot's next subscription
             }
         });
     }

@@ -186,9 +186,9 @@ public final class LaneImage {
         boolean any = false;
         for (LaneProgress progress : volatileNeeds) {
             int from = chunk.ceilingIndex(progress.startSequence());
-            for (int i = chunk.nextPending(progress.slot(), from);
+            for (int i = chunk.next(progress.slot(), from, false);
                     i < chunk.count;
-                    i = chunk.nextPending(progress.slot(), i + 1)) {
+                    i = chunk.next(progress.slot(), i + 1, false)) {
                 any = true;
                 chunk.release(i);
                 if (chunk.sequenceAt(i) >= retainedFrom && chunk.references(i) == 1) {

@@ -16,7 +16,7 @@ public final class LaneProgress {
 
     private long pendingCount;
     private long takenCount;
-    private long rewoundCount;
+    private long lowestRewound = Long.MAX_VALUE;
     /** Nothing below is available. */
     private long lowestAvailable;
 
@@ -46,17 +46,36 @@ public final class LaneProgress {
     /**
      * Accounts for an entry that was just appended.
      *
+     * @param excluded whether the lane has {@linkplain Lane#exclude excluded} it
+     */
+    public void onWanted(long sequence, boolean excluded) {
+        if (pendingCount == takenCount) {
+            lowestAvailable = sequence; // saves searching what other subscriptions have got meanwhile
+        }
+        pendingCount++;
+        addBytes(sequence, 1, 0);
+        if (excluded) {
+            setAcknowledged(sequence, false);
+        }
+    }
+
+    /**
+     * Accounts for an entry that was just appended, and is not excluded.
+     *
      * @param wanted false if the selector does not match; the entry then counts as acknowledged
      */
     public void onAppended(long sequence, boolean wanted) {
         if (wanted) {
-            pendingCount++;
-            addBytes(sequence, 1, 0);
-            return;
+            onWanted(sequence, false);
+        } else {
+            setAcknowledged(sequence, true);
         }
+    }
+
+    private void setAcknowledged(long sequence, boolean value) {
         Chunk chunk = lane.chunkWith(sequence);
         if (chunk != null) {
-            chunk.acknowledge(slot, chunk.indexOf(sequence));
+            chunk.setAcknowledged(slot, chunk.indexOf(sequence), value);
         }
     }
 
@@ -67,26 +86,23 @@ public final class LaneProgress {
             return false;
         }
         int i = chunk.indexOf(sequence);
-        SlotBitmaps marks = chunk.marks(slot);
-        return chunk.references(i) > 0 && (marks == null || !marks.isAcknowledged(i));
+        return chunk.references(i) > 0 && !chunk.marks.isAcknowledged(slot, i);
     }
 
     /** Whether an entry is pending and taken. */
     public boolean isTaken(long sequence) {
         Chunk chunk = lane.chunkWith(sequence);
-        SlotBitmaps marks = chunk == null ? null : chunk.marks(slot);
-        return marks != null && chunk != null && marks.isTaken(chunk.indexOf(sequence));
+        return chunk != null && chunk.marks.isTaken(slot, chunk.indexOf(sequence));
     }
 
     /** Takes a pending entry that is not taken. */
     public void take(long sequence) {
         Chunk chunk = pendingChunk(sequence);
         int i = chunk.indexOf(sequence);
-        SlotBitmaps marks = chunk.marksForWrite(slot);
-        if (marks.isTaken(i)) {
+        if (chunk.marks.isTaken(slot, i)) {
             throw new IllegalStateException("entry " + sequence + " is taken twice");
         }
-        marks.take(i);
+        chunk.marks.setTaken(slot, i, true);
         takenCount++;
         addBytes(sequence, 0, 1);
         if (sequence == lowestAvailable) {
@@ -104,7 +120,7 @@ public final class LaneProgress {
             return false;
         }
         Chunk chunk = pendingChunk(sequence);
-        chunk.marksForWrite(slot).clearTaken(chunk.indexOf(sequence));
+        chunk.marks.setTaken(slot, chunk.indexOf(sequence), false);
         takenCount--;
         addBytes(sequence, 0, -1);
         lowestAvailable = Math.min(lowestAvailable, sequence);
@@ -119,16 +135,16 @@ public final class LaneProgress {
     public long acknowledge(long sequence) {
         Chunk chunk = pendingChunk(sequence);
         int i = chunk.indexOf(sequence);
-        SlotBitmaps marks = chunk.marksForWrite(slot);
+        boolean taken = chunk.marks.isTaken(slot, i);
         LaneBytes bytes = lane.bytes();
         if (bytes != null) {
-            bytes.onAcknowledging(slot, sequence, marks.isTaken(i));
+            bytes.onAcknowledging(slot, sequence, taken);
         }
-        if (marks.isTaken(i)) {
-            marks.clearTaken(i);
+        if (taken) {
+            chunk.marks.setTaken(slot, i, false);
             takenCount--;
         }
-        chunk.acknowledge(slot, i);
+        chunk.setAcknowledged(slot, i, true);
         pendingCount--;
         return lane.release(sequence);
     }
@@ -160,6 +176,9 @@ public final class LaneProgress {
 
     /** The same without the bound; what it finds must not reach a consumer. */
     public long nextUntaken(long from) {
+        if (pendingCount == takenCount) {
+            return -1;
+        }
         long wanted = Math.max(from, lowestAvailable);
         long found = next(wanted, true);
         if (wanted == lowestAvailable) {
@@ -195,28 +214,12 @@ public final class LaneProgress {
                 continue;
             }
             Chunk chunk = lane.chunks.load(each);
-            int i = nextIn(chunk, chunk.ceilingIndex(sequence), untaken);
+            int i = chunk.next(slot, chunk.ceilingIndex(sequence), untaken);
             if (i < chunk.count) {
                 return chunk.sequenceAt(i);
             }
         }
         return -1;
-    }
-
-    /** Entries without references count as acknowledged, regardless of the bitmaps. */
-    private int nextIn(Chunk chunk, int from, boolean untaken) {
-        SlotBitmaps marks = chunk.marks(slot);
-        int i = from;
-        while (i < chunk.count) {
-            if (marks != null) {
-                i = untaken ? marks.nextAvailable(i, chunk.count) : marks.nextPending(i, chunk.count);
-            }
-            if (i < chunk.count && chunk.references(i) > 0) {
-                return i;
-            }
-            i++;
-        }
-        return chunk.count;
     }
 
     /** The subscription's depth in this lane. */
@@ -312,16 +315,18 @@ public final class LaneProgress {
         if (bytes != null) {
             bytes.onRewound(slot, sequence);
         }
-        rewoundCount++;
+        lowestRewound = Math.min(lowestRewound, sequence);
         pendingCount++;
         lowestAvailable = Math.min(lowestAvailable, sequence);
         redeliveredBelow = Math.max(redeliveredBelow, redelivered ? sequence + 1 : 0);
         return true;
     }
 
-    /** How many entries {@link #unacknowledge} has restored; volatile. */
-    public long rewoundCount() {
-        return rewoundCount;
+    /** The lowest entry that {@link #unacknowledge} has restored since the last call; {@link Long#MAX_VALUE} if there is none. */
+    public long takeLowestRewound() {
+        long lowest = lowestRewound;
+        lowestRewound = Long.MAX_VALUE;
+        return lowest;
     }
 
     public ReplayCursor replayCursor() {

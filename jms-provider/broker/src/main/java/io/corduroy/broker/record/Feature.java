@@ -58,6 +58,7 @@ public enum Feature {
     DELAYED_CHANGES(6, "deleting, moving or delivering delayed messages"),
     DELAYED_BYTES(7, "the size of delayed messages in a checkpoint"),
     FORWARDED_STREAM_ORDER(7, "keeping the order of a stream's messages in a queue on another log partition"),
+    SELECTOR_LOOKUP(7, "ruling out subscriptions by the values that their selectors require"),
     SELECTOR_CHANGES(7, "changing the selector of a binding"),
     SETTING_SOURCES(7, "unsetting a setting, or applying changed rules,");
 

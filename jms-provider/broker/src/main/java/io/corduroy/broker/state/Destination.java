@@ -17,8 +17,10 @@ import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.SubscriptionLimits;
 import io.corduroy.protocol.routing.VirtualQueue;
 import io.corduroy.protocol.stream.Streams;
+import io.corduroy.selector.SelectorTable;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,6 +57,14 @@ public final class Destination {
     private long discardingBytes;
     private int blockedProducerCount;
     private int bindingCount;
+    private int durableCount;
+
+    /** Exclusive upper bound of the subscriptions' slots. */
+    private int slotCount;
+
+    /** Null until a subscription has a selector. */
+    private @Nullable SelectorTable<Subscription> bySelector;
+
     private long usedMs;
     private boolean idleCandidate;
 
@@ -465,12 +475,7 @@ public final class Destination {
     }
 
     public boolean hasDurableSubscription() {
-        for (int i = 0; i < subscriptions.size(); i++) {
-            if (subscriptions.get(i).isDurable()) {
-                return true;
-            }
-        }
-        return false;
+        return durableCount > 0;
     }
 
     /** Whether any subscription, durable or not, needs a message in the durable log. */
@@ -522,6 +527,34 @@ public final class Destination {
         }
     }
 
+    /** Builds {@link #bySelector} anew. */
+    void indexSelectors() {
+        SelectorTable<Subscription> table =
+                new SelectorTable<>(Subscription::selector, Comparator.comparingInt(Subscription::id));
+        subscriptions.forEach(table::add);
+        bySelector = table;
+    }
+
+    @Nullable
+    SelectorTable<Subscription> bySelector() {
+        return bySelector;
+    }
+
+    /** How many subscriptions a send visits at least. */
+    public int fanOut() {
+        return bySelector == null
+                ? subscriptions.size()
+                : bySelector.unindexed().size();
+    }
+
+    void onSlotUsed(int slot) {
+        slotCount = Math.max(slotCount, slot + 1);
+    }
+
+    int slotCount() {
+        return slotCount;
+    }
+
     int freeSlot() {
         BitSet used = new BitSet();
         for (Subscription each : subscriptions) {
@@ -531,8 +564,12 @@ public final class Destination {
     }
 
     void remove(Subscription subscription) {
-        if (subscriptions.remove(subscription) && subscription.boundQueue() != null) {
-            bindingCount--;
+        if (subscriptions.remove(subscription)) {
+            bindingCount -= subscription.boundQueue() == null ? 0 : 1;
+            durableCount -= subscription.isDurable() ? 1 : 0;
+            if (bySelector != null) {
+                bySelector.remove(subscription);
+            }
         }
         if (subscription.isRelay()) {
             relay = null;
@@ -544,6 +581,13 @@ public final class Destination {
     /** Adds a subscription that starts at the end of each lane. */
     void add(Subscription subscription) {
         subscriptions.add(subscription);
+        durableCount += subscription.isDurable() ? 1 : 0;
+        onSlotUsed(subscription.slot());
+        if (bySelector != null) {
+            bySelector.add(subscription);
+        } else if (subscription.selector() != null) {
+            indexSelectors();
+        }
         bindingCount += subscription.boundQueue() == null ? 0 : 1;
         boolean fromHome = RelayDirection.FROM_HOME.matches(subscription);
         if (fromHome || RelayDirection.TO_HOME.matches(subscription)) {

@@ -11,6 +11,8 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.stream.Streams;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
+import io.corduroy.selector.SelectorTable;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,11 +38,16 @@ final class Lanes {
 
     boolean hasHadKafkaBatches;
 
-    private boolean[] wanted = new boolean[8];
-    private long firstTransientSequence;
+    /** The subscriptions of a topic that get the message which is being appended. */
+    private final List<Subscription> wanted = new ArrayList<>();
 
-    /** Whether {@link #view} shows the message that is being appended. */
-    private boolean inView;
+    /** Whether the cluster level lets a topic skip the subscriptions that its index rules out. */
+    boolean looksUp;
+
+    /** How often a subscription was considered for a message, or an entry was removed. */
+    long visits;
+
+    private long firstTransientSequence;
 
     final FanOutBudget fanOut = new FanOutBudget();
     /** Timestamp of the batch being applied. */
@@ -240,15 +247,13 @@ final class Lanes {
     void enqueue(Destination destination, DelayedMessage message) {
         DelayedMessage.Sender sender = message.sender();
         List<Subscription> subscriptions = destination.subscriptions();
-        int needers = 0;
-        makeRoom(subscriptions.size());
-        for (int i = 0; i < subscriptions.size(); i++) {
+        wanted.clear();
+        visits += subscriptions.size();
+        for (int i = 0; i < subscriptions.size() && !destination.isQueue(); i++) {
             Subscription each = subscriptions.get(i);
-            wanted[i] = destination.isQueue()
-                    || (message.concerns(each.id())
-                            && (sender == null || !each.isLocal(sender.instance(), sender.clientId())));
-            if (wanted[i]) {
-                needers++;
+            if (message.concerns(each.id())
+                    && (sender == null || !each.isLocal(sender.instance(), sender.clientId()))) {
+                wanted.add(each);
                 if (each.selector() != null) {
                     each.markUnfiltered(message.lane());
                 }
@@ -261,7 +266,7 @@ final class Lanes {
                 message.recordIndex(),
                 message.recordBytes(),
                 message.expirationMs(),
-                needers);
+                destination.isQueue() ? subscriptions.size() : wanted.size());
         indexTime(destination, null, message.recordBytes());
         for (Destination wildcard : wildcardsEntered(destination, message.lane())) {
             enqueue(wildcard, message);
@@ -320,26 +325,42 @@ final class Lanes {
 
     /** Makes new entries pending for the subscriptions that want them. */
     private void offer(Destination destination, int laneNumber, long firstSequence, int count) {
-        List<Subscription> subscriptions = destination.subscriptions();
-        for (int i = 0; i < subscriptions.size(); i++) {
-            Subscription each = subscriptions.get(i);
-            boolean wants = destination.isQueue() || wanted[i];
-            LaneProgress progress = progress(each, laneNumber);
-            for (int entry = 0; entry < count; entry++) {
-                progress.onAppended(firstSequence + entry, wants);
-            }
-            if (wants) {
-                each.signal(laneNumber);
-            }
+        List<Subscription> getting = destination.isQueue() ? destination.subscriptions() : wanted;
+        boolean excluded = getting.size() < destination.subscriptions().size();
+        for (int entry = 0; entry < count && excluded; entry++) {
+            lane(destination, laneNumber).exclude(firstSequence + entry, destination.slotCount());
         }
+        for (int i = 0; i < getting.size(); i++) {
+            LaneProgress progress = progress(getting.get(i), laneNumber);
+            for (int entry = 0; entry < count; entry++) {
+                progress.onWanted(firstSequence + entry, excluded);
+            }
+            getting.get(i).signal(laneNumber);
+        }
+        visits += (long) (count - 1) * getting.size();
+        wanted.clear();
     }
 
+    /** Fills {@link #wanted}, and returns its size. */
     private int countWanting(
             Destination topic, int lane, @Nullable Client sender, @Nullable MessageRecord message, long logId) {
-        List<Subscription> subscriptions = topic.subscriptions();
-        makeRoom(subscriptions.size());
-        inView = false;
-        int needers = 0;
+        wanted.clear();
+        if (message != null) {
+            view.of(message, logId);
+        }
+        SelectorTable<Subscription> table = topic.bySelector();
+        if (table == null || message == null || !looksUp) {
+            consider(topic.subscriptions(), lane, sender, message);
+        } else {
+            consider(table.unindexed(), lane, sender, message);
+            consider(table.lookUp(view.reading(table.identifiers())), lane, sender, message);
+        }
+        return wanted.size();
+    }
+
+    private void consider(
+            List<Subscription> subscriptions, int lane, @Nullable Client sender, @Nullable MessageRecord message) {
+        visits += subscriptions.size();
         for (int i = 0; i < subscriptions.size(); i++) {
             Subscription each = subscriptions.get(i);
             boolean missed = message != null && message.repeated() && !each.isDurable();
@@ -348,28 +369,18 @@ final class Lanes {
                     && each.isRelay()
                     && sender != null
                     && sender.instance().isInternal();
-            wanted[i] = !missed && !echo && !each.isLocal(sender) && matches(each, lane, message, logId);
-            needers += wanted[i] ? 1 : 0;
-        }
-        return needers;
-    }
-
-    private void makeRoom(int subscriptions) {
-        if (wanted.length < subscriptions) {
-            wanted = new boolean[2 * subscriptions];
+            if (!missed && !echo && !each.isLocal(sender) && matches(each, lane, message != null)) {
+                wanted.add(each);
+            }
         }
     }
 
-    private boolean matches(Subscription subscription, int lane, @Nullable MessageRecord message, long logId) {
+    private boolean matches(Subscription subscription, int lane, boolean inView) {
         Selector selector = subscription.selector();
         if (selector == null) {
             return true;
         }
-        if (message != null) {
-            if (!inView) {
-                view.of(message, logId);
-                inView = true;
-            }
+        if (inView) {
             long cost = selector.cost(view.headerBytes());
             if (fanOut.admits(cost, subscription.isDurable(lane))) {
                 return FanOutBudget.matches(selector, view, cost);
@@ -393,6 +404,7 @@ final class Lanes {
     }
 
     void acknowledge(Subscription subscription, LaneProgress progress, int lane, long sequence) {
+        visits++;
         subscription.forgetReleases(lane, sequence);
         subscription.setRedeliveryDueMs(lane, sequence, 0);
         int recordIndex = progress.lane().recordIndexOf(sequence);

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * <p>This class only routes each record to the part that applies it.
  */
 public final class PartitionState {
+    /** How many {@link #visits} take a few milliseconds. */
+    public static final int VISITS_PER_TURN = 32_768;
+
     final LaneMemory laneMemory;
     final Lanes lanes;
     final Schedules schedules;
@@ -306,6 +309,11 @@ public final class PartitionState {
         }
     }
 
+    /** A count of the work of applying: how often a subscription was considered for a message, or settled one. */
+    public long visits() {
+        return lanes.visits;
+    }
+
     void raiseLevel(int newLevel) {
         if (newLevel > ClusterLevel.NEWEST) {
             throw new MalformedRecordException(
@@ -313,6 +321,7 @@ public final class PartitionState {
         }
         level = Math.max(level, newLevel);
         lanes.view.atLevel(level);
+        lanes.looksUp = Feature.SELECTOR_LOOKUP.isAt(level);
         if (Feature.RESENDS_BY_USER.isAt(level)) {
             duplicates.resends.keepByUser();
         }

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Evaluates selectors for one scan. A costly evaluation takes several steps, and starts over if the scan moves to another message. */
 public final class SelectorProgress {
+    /** What the cheap selectors of other consumers may cost together on one message. */
+    public static final long SHARED_COST = SelectorBudget.PER_STEP;
+
     private static final long UNINTERRUPTED_COST = SelectorBudget.PER_STEP / 8;
     private static final int SEARCH_COST_PER_BYTE = 16;
     private static final int SEARCH_BYTES = (int) SelectorBudget.PER_STEP / SEARCH_COST_PER_BYTE;

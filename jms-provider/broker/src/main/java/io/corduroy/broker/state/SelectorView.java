@@ -13,12 +13,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Presents a message record to selectors. An instance is reused for many messages. */
 public final class SelectorView implements MessageView {
     /** Stands for the header fields that are not in the encoded message. */
     private static final int RECORD_FIELDS_BYTES = 32;
+
+    private static final int FEW_IDENTIFIERS = 8;
 
     private final EncodedMessage encoded = new EncodedMessage();
     private final MessageView encodedProperties = encoded::property;
@@ -70,6 +73,15 @@ public final class SelectorView implements MessageView {
     /** The values that a selector names, decoded in one pass, so that each look-up takes constant time. */
     public MessageView decodedFor(Selector selector) {
         return decoded(selector, encoded.properties(selector.identifiers()));
+    }
+
+    /** This view, or a quicker one if many identifiers are going to be read. */
+    public MessageView reading(Set<String> identifiers) {
+        if (identifiers.size() <= FEW_IDENTIFIERS) {
+            return this;
+        }
+        MessageView properties = encoded.properties(identifiers)::get;
+        return identifier -> value(identifier, properties);
     }
 
     /** Searches about {@code maxBytes} more for a selector's properties; returns whether the search has ended. */

@@ -236,7 +236,8 @@ final class StateWriter extends ItemWriter {
             if (lane == null || lane.nextSequence() == 0) {
                 continue;
             }
-            if (pages && lane.isToBePaged()) {
+            // The other form costs entries times subscriptions.
+            if (pages && (lane.isToBePaged() || (destination.slotCount() > Long.SIZE && lane.liveCount() > 0))) {
                 pagedLanes.add(paged(destination, number, lane));
             } else {
                 lanes.add(frozen(destination, number, lane.frozen()));

@@ -132,6 +132,7 @@ public final class Subscription {
     /** Call it before adding any lane. */
     void restoreSlot(int newSlot) {
         slot = newSlot;
+        destination.onSlotUsed(newSlot);
     }
 
     /** The selector of a topic subscription, or empty. Queue selectors belong to consumers. */
@@ -147,6 +148,7 @@ public final class Subscription {
     void setSelector(String text, @Nullable Selector parsed) {
         selectorText = text;
         selector = parsed;
+        destination.indexSelectors();
     }
 
     public boolean isDurable() {

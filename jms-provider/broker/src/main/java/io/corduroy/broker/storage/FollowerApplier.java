@@ -38,7 +38,10 @@ public final class FollowerApplier {
      */
     public void run() {
         long commit = Math.min(replication.commitPosition(), log.writtenPosition());
-        for (int i = 0; i < BATCHES_PER_TURN && log.appliedPosition() < commit && !reading; i++) {
+        long lastVisit = state.visits() + PartitionState.VISITS_PER_TURN;
+        for (int i = 0;
+                i < BATCHES_PER_TURN && state.visits() < lastVisit && log.appliedPosition() < commit && !reading;
+                i++) {
             if (maintenance.mustWaitForPaging()) {
                 return; // the end of the checkpoint starts another turn
             }

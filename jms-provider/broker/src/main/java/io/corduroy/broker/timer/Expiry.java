@@ -14,7 +14,9 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds expired messages by the leader's clock (Jakarta Messaging 3.1, 3.4.9), during dispatch and in a background
- * sweep. The sweep visits some destinations per turn and skips index chunks without expired messages. In-flight
+ * sweep. The sweep takes a bounded step per turn, keeps its place, and skips index chunks without expired messages. In-flight
  * messages are left to their consumers.
  */
 public final class Expiry {
@@ -30,6 +32,7 @@ public final class Expiry {
     private static final int MAX_WARNINGS = 1_000;
     private static final int INTERVAL_MS = 1_000;
     private static final int DESTINATIONS_PER_STEP = 128;
+    private static final int VISITS_PER_STEP = 4_096;
 
     private final PartitionState state;
     private final Journal journal;
@@ -45,6 +48,19 @@ public final class Expiry {
     private long nextSweepMs;
     private long[] destinations = {};
     private int swept;
+
+    /** The destinations that need further steps, in the order of their turns. */
+    private final Map<Destination, Place> unfinished = new LinkedHashMap<>();
+
+    /** How many more subscriptions and entries this step may visit. */
+    private int visitsLeft;
+
+    /** Where the sweep of a destination continues. If subscriptions change meanwhile, the next sweep finds what this one skips. */
+    private static final class Place {
+        int subscription;
+        int lane;
+        long sequence;
+    }
 
     public Expiry(
             PartitionState state,
@@ -72,58 +88,76 @@ public final class Expiry {
      * @param visited called for each destination, about once a second
      */
     boolean sweep(int atMost, Consumer<Destination> visited) {
-        if (swept == destinations.length) {
-            if (journal.nowMs() < nextSweepMs) {
-                return false;
-            }
+        if (swept == destinations.length && journal.nowMs() >= nextSweepMs) {
             nextSweepMs = journal.nowMs() + INTERVAL_MS;
             destinations = state.destinations().sortedKeys();
             swept = 0;
         }
+        visitsLeft = VISITS_PER_STEP;
         int end = Math.min(destinations.length, swept + DESTINATIONS_PER_STEP);
-        while (swept < end && foundCount < atMost) {
-            Destination destination = state.destination(destinations[swept]);
-            if (destination == null || destination.name().isOutbox()) {
-                swept++;
-            } else if (sweep(destination, atMost)) {
-                visited.accept(destination);
-                swept++;
+        while (swept < end && mayContinue(atMost)) {
+            Destination destination = state.destination(destinations[swept++]);
+            if (destination != null && !destination.name().isOutbox() && !unfinished.containsKey(destination)) {
+                step(destination, new Place(), atMost, visited);
             }
         }
-        return swept < destinations.length;
+        while (!unfinished.isEmpty() && mayContinue(atMost)) {
+            Destination destination = unfinished.keySet().iterator().next();
+            step(destination, Objects.requireNonNull(unfinished.remove(destination)), atMost, visited);
+        }
+        return swept < destinations.length || !unfinished.isEmpty();
     }
 
-    /** Sweeps one destination; returns false if it is not finished. */
-    private boolean sweep(Destination destination, int atMost) {
-        for (Subscription subscription : destination.subscriptions()) {
-            for (int number = 0; number < LaneRange.LANES; number++) {
-                LaneProgress progress = subscription.lane(number);
-                if (progress != null && !sweep(subscription, number, progress, atMost)) {
-                    return false;
+    private boolean mayContinue(int atMost) {
+        return foundCount < atMost && visitsLeft > 0;
+    }
+
+    private void step(Destination destination, Place place, int atMost, Consumer<Destination> visited) {
+        if (destination.isDeleted()) {
+            return;
+        }
+        List<Subscription> subscriptions = destination.subscriptions();
+        for (; place.lane < LaneRange.LANES; place.lane++, place.subscription = 0) {
+            Lane lane = destination.laneIfPresent(place.lane);
+            if (lane == null
+                    || (place.subscription == 0
+                            && place.sequence == 0
+                            && lane.nextExpired(0, journal.wallClockMs()) < 0)) {
+                continue;
+            }
+            for (; place.subscription < subscriptions.size(); place.subscription++, place.sequence = 0) {
+                if (!step(subscriptions.get(place.subscription), place, atMost)) {
+                    unfinished.put(destination, place);
+                    return;
                 }
             }
         }
-        return true;
+        visited.accept(destination);
     }
 
-    private boolean sweep(Subscription subscription, int number, LaneProgress progress, int atMost) {
-        Lane lane = progress.lane();
+    /** Intersects a subscription's available entries in one lane with the expired ones; returns false if it is not finished. */
+    private boolean step(Subscription subscription, Place place, int atMost) {
+        LaneProgress progress = Objects.requireNonNull(subscription.lane(place.lane));
         // Clients of the previous epoch may hold the withheld messages.
-        boolean withheld = dispatcher.isWithholding(subscription) && subscription.isDurable(number);
-        long from = withheld ? progress.redeliveredBelow() : 0;
-        // What the selector rejects must not go to the expiry queue.
-        long end = selectors.sweptBelow(subscription, number);
-        for (long s = lane.nextExpired(from, journal.wallClockMs());
-                s >= 0 && s < end;
-                s = lane.nextExpired(s + 1, journal.wallClockMs())) {
-            if (progress.isPending(s) && !progress.isTaken(s)) {
-                if (foundCount >= atMost) {
-                    return false;
-                }
-                onExpired(subscription, number, s);
-            }
+        if (dispatcher.isWithholding(subscription) && subscription.isDurable(place.lane)) {
+            place.sequence = Math.max(place.sequence, progress.redeliveredBelow());
         }
-        return true;
+        // What the selector rejects must not go to the expiry queue.
+        long end = selectors.sweptBelow(subscription, place.lane);
+        while (mayContinue(atMost)) {
+            visitsLeft--;
+            dispatcher.countVisit();
+            long available = progress.nextUntaken(place.sequence);
+            long expired = available < 0 ? -1 : progress.lane().nextExpired(available, journal.wallClockMs());
+            if (expired < 0 || expired >= end) {
+                return true;
+            }
+            if (expired == available) {
+                onExpired(subscription, place.lane, expired);
+            }
+            place.sequence = expired == available ? expired + 1 : expired;
+        }
+        return false;
     }
 
     /** Whether expired messages await removal. */

@@ -93,7 +93,7 @@ class SparseLaneTest {
             chunk.add(sequence, 10 * sequence, 1, 2, 0);
             chunk.setArrival(50, 7_000);
         }
-        chunk.acknowledge(0, 1);
+        chunk.setAcknowledged(0, 1, true);
         ByteBuffer contents = ByteBuffer.allocate(ChunkCodec.maxBytes(chunk));
         ByteBuffer summary = ByteBuffer.allocate(Page.MAX_BYTES);
         KeptEntry place = new KeptEntry(1, 2, 3, 4);

@@ -1,0 +1,116 @@
+package io.corduroy.broker.delivery;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far the selections have read one lane. Most share the front cursor. A new one has its own until it meets another, so that
+ * they read each message once from there on.
+ */
+final class ReadCursors {
+    private final Cursor front = new Cursor(0);
+
+    /** By position; all are behind the front. */
+    private final TreeMap<Long, Cursor> lagging = new TreeMap<>();
+
+    private boolean helps;
+
+    /** Its selections have read everything below its position. */
+    static final class Cursor {
+        private long position;
+        private int selections;
+        private boolean shared;
+        private @Nullable Cursor mergedInto;
+
+        private Cursor(long position) {
+            this.position = position;
+        }
+
+        /** Itself, or the one that it has merged into. */
+        Cursor current() {
+            Cursor last = this;
+            while (last.mergedInto != null) {
+                last = last.mergedInto;
+            }
+            return last;
+        }
+
+        long position() {
+            return position;
+        }
+
+        /** Whether others can merge with it. Otherwise it may skip what only its one selection rejects. */
+        boolean isShared() {
+            return shared;
+        }
+    }
+
+    ReadCursors() {
+        front.shared = true;
+    }
+
+    /** No selection has read from here on. */
+    long end() {
+        return front.position;
+    }
+
+    /** A cursor for one selection, which is not shared yet. */
+    Cursor open(long position) {
+        Cursor cursor = new Cursor(position);
+        cursor.selections = 1;
+        return cursor;
+    }
+
+    /** A selection leaves a current cursor. */
+    void leave(Cursor cursor) {
+        if (--cursor.selections == 0) {
+            lagging.remove(cursor.position, cursor);
+        }
+    }
+
+    /** Makes a cursor shared; returns the current one. */
+    Cursor share(Cursor cursor) {
+        cursor.shared = true;
+        return move(cursor, cursor.position);
+    }
+
+    /** Moves a current cursor over nothing that waits unread. It merges with those that it reaches; returns the current one. */
+    Cursor move(Cursor cursor, long position) {
+        long from = cursor.position;
+        cursor.position = position;
+        if (!cursor.shared || cursor == front) {
+            return cursor;
+        }
+        lagging.remove(from, cursor);
+        for (Map.Entry<Long, Cursor> met = lagging.ceilingEntry(from);
+                met != null && met.getKey() <= position;
+                met = lagging.ceilingEntry(from)) {
+            lagging.remove(met.getKey());
+            merge(cursor, met.getValue());
+            cursor = met.getValue();
+            cursor.position = position;
+        }
+        if (position < front.position) {
+            lagging.put(position, cursor);
+            return cursor;
+        }
+        merge(cursor, front);
+        front.position = position;
+        return front;
+    }
+
+    private static void merge(Cursor cursor, Cursor into) {
+        into.selections += cursor.selections;
+        cursor.mergedInto = into;
+    }
+
+    /**
+     * The cursor to move for a consumer. One that lags gives every second step to the last one, so that many new selectors soon
+     * read together, and none waits for another.
+     */
+    Cursor toMove(Cursor own) {
+        helps = !helps;
+        return helps && own.shared && own != front ? lagging.firstEntry().getValue() : own;
+    }
+}

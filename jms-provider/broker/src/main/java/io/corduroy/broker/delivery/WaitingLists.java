@@ -1,0 +1,395 @@
+package io.corduroy.broker.delivery;
+
+import io.corduroy.broker.delivery.ReadCursors.Cursor;
+import io.corduroy.broker.delivery.Selection.GroupList;
+import io.corduroy.broker.delivery.Selection.InLane;
+import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.SelectorProgress;
+import io.corduroy.broker.state.SelectorView;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.selector.Selector;
+import io.corduroy.selector.SelectorTable;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers whom a subscription's messages are for, so that each is read once however many consumers pass it. Every available
+ * message that a selection may accept is unread for it, or in one of its lists. The lists are a cache on the leader, and only propose
+ * messages: {@link DispatchStep} checks each. See {@code dispatch.md} in this module.
+ */
+final class WaitingLists {
+    /** How long a selection outlives its last consumer, for containers that reopen theirs, and how many may. */
+    private static final long UNUSED_MS = 10_000;
+
+    private static final int MAX_UNUSED = 256;
+    private static final int SELECTION_BYTES = 800;
+
+    /** What to do next for a consumer. */
+    enum Next {
+        /** {@link #sequence} is unread; pass it to {@link #onRead}. */
+        READ,
+        /** {@link #sequence} is the first that the consumer may be able to take. */
+        TAKE,
+        /** Entries were outdated; ask again. */
+        RETRY,
+        NOTHING
+    }
+
+    final SelectorIndex index;
+    final GroupLists groups;
+
+    private final Dispatcher dispatcher;
+    private final Holdings holdings;
+    private final Consumers consumers;
+    private final ListMemory memory;
+
+    private final Map<@Nullable Selector, Selection> selections = new LinkedHashMap<>();
+    private final SelectorTable<Selection> table =
+            new SelectorTable<>(each -> each.selector, Comparator.comparingLong(each -> each.number));
+
+    /** The longest unused first. */
+    private final Set<Selection> unused = new LinkedHashSet<>();
+
+    private final @Nullable Reading[] lanes = new Reading[LaneRange.LANES];
+    private long created;
+
+    /** The result of {@link #find}. */
+    long sequence;
+
+    private @Nullable GroupList foundList;
+    /** The cursor that is at {@link #sequence}; null if that has returned. */
+    private @Nullable Cursor foundCursor;
+
+    private int evaluations;
+
+    private final class Reading {
+        final ReadCursors cursors = new ReadCursors();
+        /** Available again behind the front cursor, and unread since. */
+        final WaitingList returned = new WaitingList(memory);
+    }
+
+    WaitingLists(Dispatcher dispatcher, Holdings holdings, Consumers consumers) {
+        this.dispatcher = dispatcher;
+        this.holdings = holdings;
+        this.consumers = consumers;
+        this.memory = dispatcher.listMemory;
+        this.index = new SelectorIndex(dispatcher.indexMemory);
+        this.groups = new GroupLists(holdings, memory);
+    }
+
+    // Consumers
+
+    /** Whether consumers without a selector use lists. They begin to when one has to pass a message of another's group. */
+    boolean servesAll() {
+        return selections.containsKey(null);
+    }
+
+    void attach(Consumer consumer) {
+        Selection selection = selections.get(consumer.selector());
+        if (selection == null) {
+            selection = new Selection(consumer.selector(), created++);
+            selections.put(selection.selector, selection);
+            table.add(selection);
+            memory.use(bytesOf(selection));
+            index.onSelector(selection.selector);
+        }
+        unused.remove(selection);
+        selection.consumers++;
+        consumer.selection = selection;
+    }
+
+    private static long bytesOf(Selection selection) {
+        return SELECTION_BYTES + (selection.selector == null ? 0 : Footprint.selectorBytes(selection.selector.text()));
+    }
+
+    void onClosed(Consumer consumer) {
+        for (Selection each : holdings.areGroupsUsed() ? selections.values() : List.<Selection>of()) {
+            for (int lane = 0; lane < LaneRange.LANES && each.groupLists > 0; lane++) {
+                InLane place = each.lanes[lane];
+                if (place != null) {
+                    groups.onClosed(place, consumer);
+                }
+            }
+        }
+        Selection selection = consumer.selection;
+        consumer.selection = null;
+        if (selection != null && --selection.consumers == 0) {
+            selection.unusedSinceMs = dispatcher.port.nowMs();
+            unused.add(selection);
+        }
+    }
+
+    /** Drops the unused selections that are due. Returns when the next one is. */
+    long dropUnused() {
+        while (!unused.isEmpty()) {
+            Selection oldest = unused.iterator().next();
+            long dueMs = oldest.unusedSinceMs + UNUSED_MS;
+            if (dueMs > dispatcher.port.nowMs() && unused.size() <= MAX_UNUSED && !memory.isFull()) {
+                return dueMs;
+            }
+            drop(oldest);
+        }
+        return Long.MAX_VALUE;
+    }
+
+    private void drop(Selection selection) {
+        unused.remove(selection);
+        selections.remove(selection.selector);
+        table.remove(selection);
+        memory.use(-bytesOf(selection));
+        if (selection.groupLists > 0) {
+            groups.deleteIf(place -> place.selection == selection);
+        }
+        for (int lane = 0; lane < LaneRange.LANES; lane++) {
+            InLane place = selection.lanes[lane];
+            Reading reading = lanes[lane];
+            if (place != null && reading != null) {
+                place.ungrouped.clear();
+                reading.cursors.leave(place.cursor());
+                forgetIfUnused(lane);
+            }
+        }
+    }
+
+    private void forgetIfUnused(int lane) {
+        if (selections.isEmpty() && !index.has(lane)) {
+            forget(lane);
+        }
+    }
+
+    /** Makes all messages of a lane unread. */
+    private void forget(int lane) {
+        Reading reading = lanes[lane];
+        if (reading == null) {
+            return;
+        }
+        reading.returned.clear();
+        lanes[lane] = null;
+        index.drop(lane);
+        groups.deleteIf(place -> place.selection.lanes[lane] == place);
+        for (Selection each : selections.values()) {
+            InLane place = each.lanes[lane];
+            if (place != null) {
+                place.ungrouped.clear();
+                each.lanes[lane] = null;
+            }
+        }
+    }
+
+    /** Releases all memory. */
+    void clear() {
+        for (int lane = 0; lane < LaneRange.LANES; lane++) {
+            forget(lane);
+        }
+        List.copyOf(selections.values()).forEach(this::drop);
+    }
+
+    // Finding
+
+    private Reading reading(int lane) {
+        Reading reading = lanes[lane];
+        if (reading == null) {
+            reading = new Reading();
+            lanes[lane] = reading;
+        }
+        return reading;
+    }
+
+    private InLane place(Selection selection, int lane) {
+        InLane place = selection.lanes[lane];
+        if (place == null) {
+            place = new InLane(selection, reading(lane).cursors.open(0), memory);
+            selection.lanes[lane] = place;
+        }
+        return place;
+    }
+
+    private InLane place(Consumer consumer, int lane) {
+        return place(Objects.requireNonNull(consumer.selection), lane);
+    }
+
+    /**
+     * Finds the lowest message of a lane that is unread for a consumer or waits in one of its lists.
+     *
+     * @param mayHelp whether it may be told to read for other consumers
+     */
+    Next find(Consumer consumer, int lane, LaneProgress progress, boolean mayHelp) {
+        long rewound = progress.takeLowestRewound();
+        if (rewound < reading(lane).cursors.end()) {
+            forget(lane);
+            consumers.onReturned(lane, rewound);
+        }
+        Reading reading = reading(lane);
+        InLane place = place(consumer, lane);
+        Cursor cursor = skipAhead(place, lane);
+        place.ungrouped.expect(cursor.position());
+        reading.returned.expect(reading.cursors.end());
+
+        long returned = reading.returned.next(0);
+        long listed = place.ungrouped.next(consumer.scannedTo(lane));
+        foundList = groups.first(place, consumer, Math.min(listed, returned), group -> mayTry(consumer, group));
+        listed = foundList == null ? listed : foundList.head();
+        sequence = Math.min(listed, returned);
+        if (sequence >= cursor.position()) {
+            // Whatever is listed from here on comes by the cursor too.
+            return findUnread(reading.cursors, cursor, progress, mayHelp && !memory.isFull());
+        }
+        foundCursor = null;
+        long available = progress.nextUntaken(sequence);
+        if (available == sequence) {
+            return returned == sequence ? Next.READ : Next.TAKE;
+        }
+        long after = available < 0 ? progress.lane().nextSequence() : available;
+        if (returned == sequence) {
+            reading.returned.remove(sequence, after);
+        } else {
+            remove(consumer, lane, after);
+        }
+        return Next.RETRY;
+    }
+
+    private Next findUnread(ReadCursors cursors, Cursor own, LaneProgress progress, boolean mayHelp) {
+        sequence = progress.nextAvailable(own.position());
+        if (sequence < 0) {
+            return Next.NOTHING;
+        }
+        Cursor moving = mayHelp ? cursors.toMove(own) : own;
+        sequence = moving == own ? sequence : progress.nextAvailable(moving.position());
+        foundCursor = moving;
+        return Next.READ;
+    }
+
+    /** A new selection skips what the index rules out, and then reads along with the others. */
+    private Cursor skipAhead(InLane place, int lane) {
+        Cursor cursor = place.cursor();
+        if (cursor.isShared()) {
+            return cursor;
+        }
+        ReadCursors cursors = reading(lane).cursors;
+        long end = index.end(place.selection.selector, lane);
+        if (cursor.position() < end) {
+            cursors.move(cursor, index.nextCandidate(place.selection.selector, lane, cursor.position()));
+        }
+        return cursor.position() < end ? cursor : cursors.share(cursor);
+    }
+
+    /** An only consumer waits for a group that is being rolled back, so that it sees all groups in send order. */
+    private boolean mayTry(Consumer consumer, long group) {
+        return holdings.mayTake(consumer, group) || (holdings.isReturning(group) && consumers.isOnlyOpen(consumer));
+    }
+
+    /** Whether the message to take is of the list that proposed it. A list that is short of memory proposes all. */
+    boolean isListedFor(long group) {
+        return group == (foundList == null ? Groups.NONE : foundList.group);
+    }
+
+    /** The message to take was delivered, or is not for the list that proposed it. */
+    void pass(Consumer consumer, int lane) {
+        remove(consumer, lane, sequence + 1);
+    }
+
+    private void remove(Consumer consumer, int lane, long after) {
+        InLane place = place(consumer, lane);
+        GroupList list = foundList;
+        if (list != null) {
+            list.messages.remove(sequence, after);
+            list.messages.expect(place.cursor().position());
+            groups.onShortened(list);
+        } else if (!place.ungrouped.remove(sequence, after)) {
+            consumer.scanned(lane, after - 1);
+        }
+    }
+
+    // Reading
+
+    /**
+     * Adds the message to read to the lists of the selections that had yet to read it.
+     *
+     * @return whether it is for this consumer
+     */
+    boolean onRead(Consumer consumer, int lane, LaneProgress progress, long group, SelectorView view) {
+        Cursor moved = foundCursor;
+        if (moved == null) {
+            reading(lane).returned.remove(sequence, sequence + 1);
+            index.onReturned(lane, sequence, view);
+        } else {
+            index.onRead(lane, progress, moved.position(), sequence, view);
+            moved = reading(lane).cursors.move(moved, sequence + 1);
+        }
+        if (memory.isFull()) {
+            dropUnused();
+        }
+        dispatcher.selectorBudget.charge(view.headerBytes());
+        boolean isFor = offer(table.unindexed(), consumer, lane, moved, group, view);
+        isFor |= offer(table.lookUp(view.reading(table.identifiers())), consumer, lane, moved, group, view);
+        return isFor && (group == Groups.NONE || holdings.mayTake(consumer, group));
+    }
+
+    private boolean offer(
+            List<Selection> candidates,
+            Consumer reader,
+            int lane,
+            @Nullable Cursor moved,
+            long group,
+            SelectorView view) {
+        boolean isFor = false;
+        long workLeft = SelectorProgress.SHARED_COST;
+        for (int i = 0; i < candidates.size(); i++) {
+            Selection each = candidates.get(i);
+            InLane place = each.lanes[lane];
+            if (place == null || (moved == null ? place.cursor().position() <= sequence : place.cursor() != moved)) {
+                continue;
+            }
+            dispatcher.countVisit();
+            Selector selector = each.selector;
+            // A costly selector is left to its own consumers' turns.
+            if (selector != null && workLeft > 0 && SelectorProgress.isCheap(selector, view)) {
+                long cost = selector.cost(view.headerBytes());
+                workLeft -= cost;
+                dispatcher.selectorBudget.charge(cost);
+                evaluations++;
+                if (!selector.matches(view)) {
+                    continue;
+                }
+            }
+            add(place, lane, group, each == reader.selection);
+            isFor |= each == reader.selection;
+        }
+        return isFor;
+    }
+
+    private void add(InLane place, int lane, long group, boolean isReader) {
+        if (group == Groups.NONE) {
+            place.ungrouped.add(sequence);
+        } else if (isReader || !memory.isFull() || groups.find(place, group) != null) {
+            groups.add(place, group, sequence);
+        } else { // it stays behind until one of its own consumers reads on
+            ReadCursors cursors = reading(lane).cursors;
+            cursors.leave(place.cursor());
+            place.setCursor(cursors.share(cursors.open(sequence)));
+        }
+    }
+
+    /** How many selectors {@link #onRead} has evaluated since the last call. */
+    int takeEvaluations() {
+        int count = evaluations;
+        evaluations = 0;
+        return count;
+    }
+
+    /** A message is available again. */
+    void onReturned(int lane, long returned) {
+        forgetIfUnused(lane);
+        Reading reading = lanes[lane];
+        if (reading != null && returned < reading.cursors.end()) {
+            reading.returned.add(returned);
+        }
+    }
+}

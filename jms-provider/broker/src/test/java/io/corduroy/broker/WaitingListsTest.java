@@ -1,0 +1,168 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame.Deliver;
+import io.corduroy.protocol.message.MessageFields;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Random selectors, groups, releases and closes, also while the memory for waiting lists is full. */
+@Tag("slow")
+class WaitingListsTest {
+    private static final int KINDS = 6;
+
+    private final TestPartition partition = new TestPartition();
+    private final TestClient client = TestClient.attached(partition);
+    private final int queue = client.open(TestClient.ORDERS);
+
+    /** The kind of each message that is neither delivered nor acknowledged. A message's group is also its kind's. */
+    private final TreeMap<Integer, Integer> available = new TreeMap<>();
+
+    private final Map<Integer, String> groups = new HashMap<>();
+    private final Map<Integer, Integer> kinds = new HashMap<>();
+    private final TreeMap<Integer, Worker> workers = new TreeMap<>();
+
+    private static final class Worker {
+        final IntPredicate accepts;
+        final List<Deliver> held = new ArrayList<>();
+
+        Worker(IntPredicate accepts) {
+            this.accepts = accepts;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, false", "3, false", "4, true", "5, true", "6, true", "7, true", "8, true"})
+    void everyMessageArrivesOnceAndItsGroupInOrder(int seed, boolean full) {
+        partition.checking = false;
+        Random random = new Random(seed);
+        long producer = client.producer(1);
+        if (full) {
+            partition.engine.parts.dispatcher.resize(32 * 8_000);
+        }
+        for (int step = 0; step < 1_500; step++) {
+            int action = random.nextInt(20);
+            if (action == 0) {
+                for (int i = random.nextInt(60); i > 0; i--) {
+                    send(producer, random);
+                }
+            } else if (workers.size() < 3 || (action == 1 && workers.size() < 8)) {
+                open(step, random.nextInt(KINDS), random.nextInt(4));
+            } else {
+                act(List.copyOf(workers.keySet()).get(random.nextInt(workers.size())), action, random);
+            }
+            partition.settle();
+            receive();
+        }
+        List.copyOf(workers.keySet()).forEach(this::close);
+        open(2_000, 0, 0);
+        client.credit(2_000, 100_000);
+        for (int round = 0; round < 1_000 && !available.isEmpty(); round++) {
+            receive();
+            acknowledge(2_000, worker(2_000).held.size());
+        }
+        assertThat(available).isEmpty();
+        close(2_000);
+        partition.advance(60_000);
+        assertThat(partition.engine.parts.dispatcher.cacheBytes()).isZero();
+    }
+
+    private Worker worker(int id) {
+        return Objects.requireNonNull(workers.get(id));
+    }
+
+    private void send(long producer, Random random) {
+        int number = kinds.size();
+        int kind = random.nextInt(KINDS);
+        MessageFields fields = new MessageFields().property("kind", "k" + kind).text(Integer.toString(number));
+        if (kind < KINDS / 2) {
+            groups.put(number, kind + "/" + random.nextInt(kind == 0 ? 2 : 40));
+        }
+        kinds.put(number, kind);
+        available.put(number, kind);
+        client.tell(client.draft(producer, queue, "")
+                .message(fields)
+                .groupId(groups.getOrDefault(number, ""))
+                .frame());
+    }
+
+    private void open(int id, int kind, int style) {
+        int other = (kind + 1) % KINDS;
+        String selector = List.of("", "kind = 'k%d'", "kind LIKE '_%d'", "kind IN ('k%d', 'k%d')")
+                .get(style)
+                .formatted(kind, other);
+        workers.put(id, new Worker(each -> style == 0 || each == kind || (style == 3 && each == other)));
+        client.done(client.consumer(id, id + 1, queue, selector, 0));
+    }
+
+    private void act(int id, int action, Random random) {
+        Worker worker = worker(id);
+        if (action == 2) {
+            close(id);
+        } else if (action < 5 && !worker.held.isEmpty()) {
+            List<Deliver> returned = giveBack(worker);
+            client.done(
+                    new ClientFrame.Release(1, client.nextRequest(), id + 1, id, false, TestClient.rangesOf(returned)));
+        } else if (action < 13) {
+            acknowledge(id, random.nextInt(worker.held.size() + 1));
+        } else {
+            client.credit(id, 1 + random.nextInt(8));
+        }
+    }
+
+    private List<Deliver> giveBack(Worker worker) {
+        List<Deliver> returned = List.copyOf(worker.held);
+        returned.forEach(each -> available.put(numberOf(each), Objects.requireNonNull(kinds.get(numberOf(each)))));
+        worker.held.clear();
+        return returned;
+    }
+
+    private void close(int id) {
+        giveBack(worker(id));
+        workers.remove(id);
+        client.closeConsumer(id, List.of());
+        receive();
+    }
+
+    private void acknowledge(int id, int count) {
+        List<Deliver> first = worker(id).held.subList(0, count);
+        if (!first.isEmpty()) {
+            client.done(
+                    new ClientFrame.Acknowledge(1, client.nextRequest(), id + 1, id, 0, TestClient.rangesOf(first)));
+        }
+        first.clear();
+    }
+
+    private void receive() {
+        for (Deliver each : client.takeDeliveries()) {
+            int number = numberOf(each);
+            Worker worker = worker(each.consumerId());
+            assertThat(worker.accepts.test(Objects.requireNonNull(available.remove(number), "delivered twice")))
+                    .isTrue();
+            String group = groups.get(number);
+            if (group != null) {
+                assertThat(available.headMap(number).keySet()).noneMatch(earlier -> group.equals(groups.get(earlier)));
+                assertThat(workers.values().stream()
+                                .filter(other -> other != worker)
+                                .flatMap(other -> other.held.stream()))
+                        .noneMatch(held -> group.equals(groups.get(numberOf(held))));
+            }
+            worker.held.add(each);
+        }
+    }
+
+    private static int numberOf(Deliver delivery) {
+        return Integer.parseInt(TestClient.textOf(delivery));
+    }
+}
