@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
@@ -17,18 +16,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Storage} on a real file system. */
 public final class FileStorage implements Storage {
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
     private static final Set<String> SPARSE_FILE_SYSTEMS = Set.of("ext4", "xfs");
-
-    /** With the pause, one minute. */
-    private static final int DESCRIPTOR_ATTEMPTS = 1_200;
-
-    private static final long DESCRIPTOR_PAUSE_NS = 50_000_000;
 
     private final Path directory;
     private final boolean writable;
@@ -150,24 +143,8 @@ public final class FileStorage implements Storage {
         return opened(
                 path,
                 writable
-                        ? openExisting(path, StandardOpenOption.READ, StandardOpenOption.WRITE)
-                        : openExisting(path, StandardOpenOption.READ));
-    }
-
-    /** Waits for a file descriptor, because a failure here would stop the partition although its disk is healthy. */
-    private static FileChannel openExisting(Path path, StandardOpenOption... options) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return FileChannel.open(path, options);
-            } catch (FileSystemException e) {
-                if (attempt == DESCRIPTOR_ATTEMPTS
-                        || !String.valueOf(e.getReason()).startsWith("Too many open files")
-                        || Thread.currentThread().isInterrupted()) {
-                    throw e;
-                }
-                LockSupport.parkNanos(DESCRIPTOR_PAUSE_NS);
-            }
-        }
+                        ? FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)
+                        : FileChannel.open(path, StandardOpenOption.READ));
     }
 
     private LogFile opened(Path path, FileChannel channel) {
@@ -243,7 +220,7 @@ public final class FileStorage implements Storage {
         if (!canFsyncDirectories()) {
             return;
         }
-        try (FileChannel channel = openExisting(directory, StandardOpenOption.READ)) {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

@@ -4,10 +4,17 @@ import io.corduroy.log.storage.LogFile;
 import io.corduroy.log.storage.Storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /** Tells a {@link DiskWatch} of every call to a directory and its files, and of every failed write. */
 final class WatchedStorage implements Storage {
+    /** With the pause, one minute. */
+    private static final int DESCRIPTOR_ATTEMPTS = 1_200;
+
+    private static final long DESCRIPTOR_PAUSE_NS = 50_000_000;
+
     private final Storage storage;
     private final DiskWatch watch;
     private final LoopCalls loopCalls;
@@ -24,13 +31,27 @@ final class WatchedStorage implements Storage {
 
     private <T> T timed(LoopCalls.Work<T> work) throws IOException {
         return loopCalls.run(() -> {
-            DiskWatch.Call call = watch.begin();
-            try {
-                return work.run();
-            } finally {
-                call.end();
+            for (int attempt = 1; ; attempt++) {
+                DiskWatch.Call call = watch.begin();
+                try {
+                    return work.run();
+                } catch (FileSystemException e) {
+                    if (attempt == DESCRIPTOR_ATTEMPTS
+                            || !lacksDescriptor(e)
+                            || Thread.currentThread().isInterrupted()) {
+                        throw e;
+                    }
+                } finally {
+                    call.end();
+                }
+                LockSupport.parkNanos(DESCRIPTOR_PAUSE_NS);
             }
         });
+    }
+
+    /** Such a call has changed nothing, and its disk is healthy. It is repeated, because its failure could stop the partition. */
+    private static boolean lacksDescriptor(FileSystemException failure) {
+        return String.valueOf(failure.getReason()).startsWith("Too many open files");
     }
 
     private void change(Change change) throws IOException {
