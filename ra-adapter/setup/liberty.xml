@@ -16,6 +16,9 @@
 
     <variable name="corduroy.url" defaultValue="corduroy://localhost:9750"/>
 
+    <!-- Without an MDB, recovery would otherwise wait for the first request after a crash. -->
+    <transaction recoverOnStartup="true"/>
+
     <resourceAdapter id="corduroy" location="${server.config.dir}/corduroy-ra.rar">
         <properties.corduroy Url="${corduroy.url}"/>
     </resourceAdapter>

@@ -8,6 +8,8 @@
         <feature>localConnector-1.0</feature>
     </featureManager>
     <httpEndpoint id="defaultHttpEndpoint" host="127.0.0.1" httpPort="${http.port}" httpsPort="-1"/>
+    <!-- PowerCutTest holds six threads. On two busy cores, Liberty stays at four. -->
+    <executor coreThreads="12"/>
 
     <include location="liberty${archive.suffix}.xml"/>
     <variable name="corduroy.url" value="${broker.url}"/>
