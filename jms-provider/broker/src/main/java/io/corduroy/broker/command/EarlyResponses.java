@@ -6,7 +6,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.Arrays;
 
-/** Tracks what closes and reports must still wait for when a client gets early responses (decisions/0090). */
+/** Tracks which records must be applied before a close or a read-only command may respond (decisions/0090). */
 final class EarlyResponses {
 
     private EarlyResponses() {}

@@ -120,7 +120,7 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
         return true;
     }
 
-    /** Others are read one batch at a time, because the reads ahead would overlap. */
+    /** Large chunks are read one batch at a time, because the reads ahead would overlap. */
     private boolean hasSmallChunks(LargeMessage message) {
         return message.bodyBytes() / message.pieces() < dispatcher.port.readAheadBytes() / 16;
     }

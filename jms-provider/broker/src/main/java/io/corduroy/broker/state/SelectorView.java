@@ -2,7 +2,7 @@ package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationText;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
@@ -122,7 +122,7 @@ public final class SelectorView implements MessageView {
                             .orElseGet(() -> record.identity(logId).toString());
                 case "JMSCorrelationID" -> correlationId();
                 case "JMSReplyTo" ->
-                    encoded.replyTo().map(SelectorView::address).orElse(null);
+                    encoded.replyTo().map(DestinationText::format).orElse(null);
                 case "JMSType" -> encoded.type().orElse(null);
                 case "JMSXGroupID" -> encoded.groupId().orElse(null);
                 case "JMSXGroupSeq" -> groupSequence();
@@ -133,12 +133,6 @@ public final class SelectorView implements MessageView {
         } catch (MalformedMessageException e) {
             return null; // a malformed message has no values; its consumer gets the error
         }
-    }
-
-    /** A destination as the selectors of Classic and Artemis see it. */
-    private static String address(DestinationName destination) {
-        DestinationName.Kind kind = destination.kind();
-        return (kind.isTemporary() ? "temp-" : "") + (kind.isQueue() ? "queue://" : "topic://") + destination.name();
     }
 
     /** The text that {@code getJMSCorrelationID} returns. */

@@ -228,7 +228,7 @@ public final class ConnectionCore implements EngineOutbox {
         return pacing;
     }
 
-    /** A session has waited for the broker after messages of these consumers. That has held up those that have further messages. */
+    /** A session has waited for the broker after messages of these consumers. If that has delayed one with buffered messages, tells {@link SendPacing}. */
     public void onConsumersWaited(Set<Integer> consumerIds, long sinceNs) {
         for (int consumerId : consumerIds) {
             if (bufferedBytes(consumerId) > 0) {

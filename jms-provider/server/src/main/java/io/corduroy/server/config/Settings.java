@@ -32,7 +32,7 @@ public final class Settings {
             "node.data",
             ValueType.path(),
             Optional.empty(),
-            "Data directory. Empty: messages are kept in memory and lost when the node stops.");
+            "Data directory. Empty: messages are kept in memory and lost when the node stops; a server then needs --in-memory.");
 
     public static final Setting<Optional<Path>> NODE_BACKUPS = Setting.of(
             "node.backups",
