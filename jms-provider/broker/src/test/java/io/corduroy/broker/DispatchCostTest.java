@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the entries and subscriptions that are visited for a message (invariant 20). */
 @Tag("slow")
@@ -95,6 +96,32 @@ class DispatchCostTest {
         assertThat(visitsPerMessage(pattern, 20_000, 10)).isLessThanOrEqualTo(2 * visitsPerMessage(pattern, 2_000, 10));
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"GROUPS_WITH_ROLLBACKS", "SLOW_GROUP", "SELECTORS_WITH_ROLLBACKS"})
+    void aDeliveryCostsTheSameWithTenTimesTheConsumers(Pattern pattern) {
+        assertThat(visitsPerMessage(pattern, 4_000, 100)).isLessThanOrEqualTo(2 * visitsPerMessage(pattern, 4_000, 10));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void idleConsumersCostAnArrivingMessageNothing(boolean selects) {
+        assertThat(visitsPerArrival(200, selects)).isLessThanOrEqualTo(2 * visitsPerArrival(20, selects));
+    }
+
+    private static long visitsPerArrival(int consumers, boolean selects) {
+        Rig rig = new Rig();
+        int queue = rig.client.open(TestClient.ORDERS);
+        for (int id = 0; id < consumers; id++) {
+            rig.client.done(rig.client.consumer(id, 1, queue, selects ? "key = " + id : "", 1_000));
+        }
+        long before = rig.visits();
+
+        rig.send(queue, 200, 1, i -> new MessageFields().property("key", i % consumers));
+
+        assertThat(rig.client.takeDeliveries()).hasSize(200);
+        return rig.visits() - before;
+    }
+
     /** Leaves out the first reading of the backlog, which a consumer without work makes at once. */
     private static double visitsPerMessage(Pattern pattern, int backlog, int consumers) {
         Rig rig = new Rig();
@@ -110,7 +137,11 @@ class DispatchCostTest {
                 i -> new MessageFields().property("key", "k" + i % keys).text("" + i),
                 i -> selects ? "" : "k" + i % keys);
         IntFunction<ClientFrame.OpenConsumer> open = id -> client.consumer(
-                id, 1 + id % consumers, queue, selects ? "key LIKE 'k" + id % consumers + "'" : "", PREFETCH);
+                id,
+                1 + id % consumers,
+                queue,
+                selects ? "key " + (reopens ? "LIKE" : "=") + " 'k" + id % consumers + "'" : "",
+                PREFETCH);
         for (int id = 0; id < consumers; id++) {
             client.done(open.apply(id));
         }

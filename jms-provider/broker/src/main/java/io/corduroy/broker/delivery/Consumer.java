@@ -71,7 +71,11 @@ public final class Consumer implements Holder {
     List<Consumer> predecessors = List.of();
 
     boolean warnedOfLimit;
+    /** Whether it found nothing in its last turn, or had to stand by. */
     boolean exhausted;
+
+    /** Its index among the consumers of its subscription; see {@link RoundRobin}. */
+    int place;
 
     /** Where a consumer's deliveries go. */
     public interface ConsumerLink {
@@ -381,7 +385,7 @@ public final class Consumer implements Holder {
     /** Schedules dispatch. */
     public void signal() {
         if (delivery != null) {
-            delivery.signal();
+            delivery.signal(this);
         }
         if (browser != null) {
             browser.signal();

@@ -10,16 +10,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The consumers of one subscription in opening order, with a round-robin cursor. Closed consumers stay while they hold
+ * The consumers of one subscription in opening order. Closed consumers stay while they hold
  * messages.
  */
 public final class Consumers {
     private static final long[] NOT_SCANNED = {};
 
     private final List<Consumer> all = new ArrayList<>(1);
-    private int turn;
-    /** The cursor after the last message that was not bound to its consumer by a group. */
-    private int freeTurn;
+    final RoundRobin turns = new RoundRobin(all);
 
     /** Per lane, no consumer's scan is beyond this sequence; empty before the first scan. */
     private long[] furthestScan = NOT_SCANNED;
@@ -47,6 +45,7 @@ public final class Consumers {
         consumer.predecessors = predecessorsOf(consumer, before);
         int place = before == null ? -1 : all.indexOf(before);
         all.add(place < 0 ? all.size() : place, consumer);
+        turns.wakeAll();
     }
 
     /** A consumer without a connected competitor is usually a restarted application, which expects to continue in order. */
@@ -148,40 +147,20 @@ public final class Consumers {
     void addIfForgotten(Consumer consumer) {
         if (!all.contains(consumer)) {
             all.add(consumer);
+            turns.wakeAll();
         }
     }
 
     void forgetIfIdle(Consumer consumer) {
         if (consumer.isClosed() && consumer.heldCount() == 0) {
             all.remove(consumer);
+            turns.wakeAll();
             consumer.order.clearReservations();
             reservations = all.isEmpty() ? null : reservations;
         }
     }
 
-    // Round robin
-
-    Consumer inTurn() {
-        if (turn >= all.size()) {
-            turn = 0; // consumers were removed
-        }
-        return all.get(turn);
-    }
-
-    /** Wraps around, so that an idle round leaves the cursor unchanged even if consumers are added later. */
-    void passTurn() {
-        turn = turn + 1 < all.size() ? turn + 1 : 0;
-    }
-
-    /** The consumer in turn takes a message that a competitor could have had. */
-    void onFreeMessageTaken() {
-        freeTurn = turn + 1 < all.size() ? turn + 1 : 0;
-    }
-
-    /** Ends a round. If a busy group moved the cursor, the neighbor of its consumer would get everything else. */
-    void endRound() {
-        turn = freeTurn;
-    }
+    // Exclusive consumers
 
     /** The active exclusive consumer: the first that has asked to be, or on an exclusive destination the first of all. */
     @Nullable
@@ -218,6 +197,7 @@ public final class Consumers {
             Consumer each = all.get(i);
             if (!each.isClosed() && each.asksToBeExclusive() == first.asksToBeExclusive() && holdings.isFreeFor(each)) {
                 all.add(0, all.remove(i));
+                turns.wakeAll();
                 return each;
             }
         }
@@ -238,10 +218,10 @@ public final class Consumers {
                 || hasOpenBut(each -> !holder.isFollowedBy(each));
     }
 
-    /** Completes the drain requests of consumers without messages or credit. */
-    void completeDrains(int partition) {
-        for (Consumer each : all) {
-            if (each.awaitsResponse() && (each.exhausted || each.credit() <= 0)) {
+    /** Ends a round, and completes the drain requests of consumers without messages or credit. */
+    void endRound(int partition) {
+        for (Consumer each : turns.end()) {
+            if (each.exhausted || each.credit() <= 0) {
                 each.completeDrains(partition);
             }
         }

@@ -26,6 +26,8 @@ final class DispatchStep {
     /** Looking for a reservation at this many consumers costs about one selector evaluation. */
     private static final int RESERVATIONS_PER_SELECTOR = 8;
 
+    private static final int ALL_LANES = (1 << LaneRange.LANES) - 1;
+
     static final int PRIORITIES = 10;
 
     /** What a step needs from the subscription's delivery. */
@@ -39,6 +41,9 @@ final class DispatchStep {
         boolean isWithholding();
 
         boolean mayHaveGroups();
+
+        /** Asks for a dispatch turn. */
+        void schedule();
 
         void onReadStarted();
 
@@ -114,7 +119,9 @@ final class DispatchStep {
 
     /** From now on, a consumer finds its messages in waiting lists. */
     void useLists(Consumer consumer) {
-        lists = lists == null ? new WaitingLists(dispatcher, holdings, delivery.consumers()) : lists;
+        lists = lists == null
+                ? new WaitingLists(dispatcher, holdings, delivery.consumers(), delivery::schedule)
+                : lists;
         lists.attach(consumer);
     }
 
@@ -124,6 +131,22 @@ final class DispatchStep {
             useLists(consumer);
         }
         return consumer.selection == null ? null : lists;
+    }
+
+    /** Whether the waiting lists lack an available message. */
+    boolean hasUnread() {
+        for (int lanes = availableLanes & ALL_LANES; lanes != 0; lanes &= lanes - 1) {
+            int lane = Integer.numberOfTrailingZeros(lanes);
+            LaneProgress progress = subscription.lane(lane);
+            if (progress != null && (lists == null || lists.hasUnread(lane, progress))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean hasAvailable() {
+        return (availableLanes & ALL_LANES) != 0;
     }
 
     /** Whether a lane has a message that a consumer may be able to take. */
@@ -446,7 +469,7 @@ final class DispatchStep {
     private void deliver(Consumer consumer, LaneProgress progress, int lane, long sequence, long group, Origin origin) {
 
         if (holdings.isFree(group)) {
-            delivery.consumers().onFreeMessageTaken();
+            delivery.consumers().turns.onFreeMessageTaken();
         }
         if (watchers != null) {
             watchers.onDelivered(consumer);

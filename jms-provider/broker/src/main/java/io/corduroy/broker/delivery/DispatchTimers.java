@@ -13,6 +13,11 @@ import org.slf4j.LoggerFactory;
 final class DispatchTimers {
     private static final Logger LOG = LoggerFactory.getLogger(DispatchTimers.class);
 
+    /** Considering recalls passes over all consumers, so with many it is not done after every round. */
+    private static final int FEW_CONSUMERS = 16;
+
+    private static final long RECALL_INTERVAL_MS = 20;
+
     private final Dispatcher dispatcher;
     private final SubscriptionDelivery delivery;
     private final Subscription subscription;
@@ -22,6 +27,9 @@ final class DispatchTimers {
 
     /** When the next alarm is due. */
     private long alarmMs = Recalls.NEVER;
+
+    private long nextRecallMs = Long.MIN_VALUE;
+
     /** Whether a consumer skipped a message that is reserved for another. */
     private boolean skippedReserved;
     /** Whether a consumer waits for a message to be settled. */
@@ -113,13 +121,18 @@ final class DispatchTimers {
     void onRoom() {
         if (waitsForSettlement) {
             waitsForSettlement = false;
-            delivery.signal();
+            delivery.schedule();
         }
     }
 
     void recall(boolean competing) {
         long nowMs = dispatcher.port.nowMs();
         int partition = dispatcher.port.partition();
+        if (nowMs < nextRecallMs) {
+            alarmAt(nextRecallMs);
+            return;
+        }
+        nextRecallMs = consumers.all().size() > FEW_CONSUMERS ? nowMs + RECALL_INTERVAL_MS : Long.MIN_VALUE;
         alarmAt(Recalls.considerPriority(consumers.all(), subscription, partition, nowMs));
         if (competing) {
             alarmAt(Recalls.considerStalled(consumers.all(), partition, nowMs));
@@ -142,7 +155,7 @@ final class DispatchTimers {
     void onAlarm(long dueMs) {
         if (dueMs == alarmMs) {
             alarmMs = Recalls.NEVER;
-            delivery.signal();
+            delivery.schedule();
         }
     }
 

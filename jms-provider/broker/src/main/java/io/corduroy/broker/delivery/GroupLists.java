@@ -23,13 +23,22 @@ final class GroupLists {
     private final Holdings holdings;
     private final ListMemory memory;
 
+    private final Listener listener;
+
+    /** Hears who may be able to take a group. */
+    interface Listener {
+        /** @param taker null for any consumer of the selection */
+        void onFiled(Selection selection, @Nullable Consumer taker);
+    }
+
     /** The first of each group's lists. */
     private NumberMap<GroupList> byGroup = new NumberMap<>();
 
     /** Whether an exclusive consumer overrides the consumers that the groups stick to. */
     private boolean exclusive;
 
-    GroupLists(Holdings holdings, ListMemory memory) {
+    GroupLists(Holdings holdings, ListMemory memory, Listener listener) {
+        this.listener = listener;
         this.holdings = holdings;
         this.memory = memory;
     }
@@ -92,21 +101,21 @@ final class GroupLists {
         }
     }
 
-    private boolean file(GroupList list) {
+    private void file(GroupList list) {
         if (holdings.isDelayed(list.group)) {
             list.unfile();
-            return false;
+        } else {
+            Consumer taker = holdings.takerOf(list.group, exclusive);
+            list.file(taker);
+            listener.onFiled(list.place.selection, taker);
         }
-        return list.file(holdings.takerOf(list.group, exclusive));
     }
 
-    /** A group's holders or its consumer have changed. Returns whether a consumer may find more now. */
-    boolean onChanged(long group) {
-        boolean isNews = false;
+    /** A group's holders or its consumer have changed.  */
+    void onChanged(long group) {
         for (GroupList list = byGroup.get(group); list != null; list = list.sibling) {
-            isNews |= file(list);
+            file(list);
         }
-        return isNews;
     }
 
     void onClosed(InLane place, Consumer consumer) {

@@ -161,15 +161,11 @@ final class Groups {
         listener.onGroupChanged(group);
     }
 
-    /**
-     * Removes a group's message from a holder's count.
-     *
-     * @return whether blocked consumers may now proceed
-     */
-    boolean remove(long group, Holder holder) {
+    /** Removes a group's message from a holder's count. */
+    void remove(long group, Holder holder) {
         HolderCounts custody = isGroup(group) ? custodies.get(group) : null;
         if (custody == null) {
-            return false;
+            return;
         }
         boolean freed = custody.remove(holder);
         if (custody.isEmpty()) {
@@ -179,7 +175,9 @@ final class Groups {
             }
         }
         listener.onGroupChanged(group);
-        return freed;
+        if (freed) {
+            listener.onGroupFreed();
+        }
     }
 
     /** The consumers that hold something of a group. */

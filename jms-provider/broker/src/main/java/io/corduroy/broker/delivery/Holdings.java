@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class Holdings implements GroupReader.Learner {
     private final InFlightTable inFlight = new InFlightTable();
     private final Groups groups;
-    /** The dispatched messages that close their group with a negative JMSXGroupSeq. */
-    private final LaneRangeSet closing = new LaneRangeSet();
+    /** The dispatched messages that close their group with a negative JMSXGroupSeq; null before the first. */
+    private @Nullable LaneRangeSet closing;
 
     private final DeliveryBudget budget;
     private final GroupReader reader;
@@ -35,6 +35,9 @@ final class Holdings implements GroupReader.Learner {
 
         /** The holders of a group, or the consumer that it sticks to, may have changed. */
         void onGroupChanged(long group);
+
+        /** A group that a consumer could not take has lost a holder. */
+        void onGroupFreed();
 
         /** Some groups may no longer stick to their consumers. */
         void onOwnersDropped();
@@ -155,7 +158,7 @@ final class Holdings implements GroupReader.Learner {
     void onSeen(Consumer consumer, int lane, long sequence) {
         if (groups.areUsed()) {
             long group = inFlight.group(Subscription.key(lane, sequence));
-            if (closing.contains(lane, sequence)) {
+            if (closing != null && closing.contains(lane, sequence)) {
                 groups.close(group);
             } else {
                 groups.prefer(group, consumer);
@@ -187,9 +190,14 @@ final class Holdings implements GroupReader.Learner {
     /** Records a dispatched message. */
     void onDispatched(Consumer consumer, int lane, long sequence, long group, boolean closesGroup) {
         if (closesGroup) {
-            closing.add(lane, sequence);
+            addClosing(lane, sequence);
         }
         assign(Subscription.key(lane, sequence), consumer, group);
+    }
+
+    private void addClosing(int lane, long sequence) {
+        closing = closing == null ? new LaneRangeSet() : closing;
+        closing.add(lane, sequence);
     }
 
     /** Assigns a taken message to a holder, which may hold it already. */
@@ -220,17 +228,14 @@ final class Holdings implements GroupReader.Learner {
     }
 
     private void leave(long key, Holder from, long group) {
-        boolean freed = groups.remove(group, from);
+        groups.remove(group, from);
         if (from instanceof Consumer consumer) {
             long sequence = Subscription.sequenceOf(key);
             consumer.order.held.remove(Subscription.laneOf(key), sequence, sequence);
             withConsumers--;
         }
         delayed -= from == Holder.Nobody.RESTING ? 1 : 0;
-        if (all != null && from != Holder.Nobody.RESTING) {
-            freed |= all.remove(from);
-        }
-        if (freed) {
+        if (all != null && from != Holder.Nobody.RESTING && all.remove(from)) {
             listener.onFreed();
         }
     }
@@ -242,7 +247,9 @@ final class Holdings implements GroupReader.Learner {
         if (from != null) {
             long group = inFlight.group(key);
             inFlight.remove(key);
-            closing.remove(lane, sequence, sequence);
+            if (closing != null) {
+                closing.remove(lane, sequence, sequence);
+            }
             leave(key, from, group);
             charge();
         }
@@ -265,7 +272,7 @@ final class Holdings implements GroupReader.Learner {
         groups.add(group, holder);
         charge();
         if (closesGroup) {
-            closing.add(Subscription.laneOf(key), Subscription.sequenceOf(key));
+            addClosing(Subscription.laneOf(key), Subscription.sequenceOf(key));
         }
         if (holder instanceof Consumer consumer) {
             groups.prefer(group, consumer);

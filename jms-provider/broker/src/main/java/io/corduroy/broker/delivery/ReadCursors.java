@@ -100,6 +100,14 @@ final class ReadCursors {
         return front;
     }
 
+    /** For a current cursor that has nothing left to read. */
+    void moveToFront(Cursor cursor) {
+        if (cursor != front) {
+            lagging.remove(cursor.position, cursor);
+            merge(cursor, front);
+        }
+    }
+
     private static void merge(Cursor cursor, Cursor into) {
         into.selections += cursor.selections;
         cursor.mergedInto = into;

@@ -2,8 +2,10 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.selector.Selector;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +19,7 @@ final class Selection {
     final long number;
     final @Nullable InLane[] lanes = new InLane[LaneRange.LANES];
 
-    int consumers;
+    final List<Consumer> consumers = new ArrayList<>(1);
     long unusedSinceMs;
     int groupLists;
 
@@ -84,11 +86,9 @@ final class Selection {
          * Files it by its present head.
          *
          * @param newTaker null if it is unbound
-         * @return whether a consumer may find it that could not before
          */
-        boolean file(@Nullable Consumer newTaker) {
-            boolean isNews = !filed || (taker != null && taker != newTaker);
-            if (isNews || taker != newTaker || head != messages.next(0)) {
+        void file(@Nullable Consumer newTaker) {
+            if (!filed || taker != newTaker || head != messages.next(0)) {
                 unfile();
                 head = messages.next(0);
                 taker = newTaker;
@@ -96,7 +96,6 @@ final class Selection {
                 (taker == null ? place.unbound : place.bound.computeIfAbsent(taker, any -> new TreeSet<>(BY_HEAD)))
                         .add(this);
             }
-            return isNews;
         }
 
         void unfile() {

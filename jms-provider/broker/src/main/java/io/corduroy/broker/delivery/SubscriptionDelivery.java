@@ -35,8 +35,8 @@ public final class SubscriptionDelivery
     private boolean reading;
     private @Nullable Consumer exclusive;
 
-    /** Whether nothing was signalled since the last turn began, so that idle consumers still have nothing to take. */
-    private boolean continuing;
+    /** Whether a turn is serving the consumers. It finds what changes meanwhile. */
+    private boolean serving;
 
     /** How many calls of {@link #pause} are not yet undone. */
     private int pauses;
@@ -472,9 +472,14 @@ public final class SubscriptionDelivery
 
     @Override
     public void onGroupChanged(long group) {
-        if (steps.lists != null && steps.lists.groups.onChanged(group)) {
-            signal();
+        if (steps.lists != null) {
+            steps.lists.groups.onChanged(group);
         }
+    }
+
+    @Override
+    public void onGroupFreed() {
+        enqueue();
     }
 
     @Override
@@ -531,7 +536,8 @@ public final class SubscriptionDelivery
     @Override
     public void onAvailable(int lane) {
         steps.availableLanes |= 1 << lane;
-        signal();
+        consumers.turns.onNews();
+        enqueue();
     }
 
     @Override
@@ -559,6 +565,7 @@ public final class SubscriptionDelivery
             }
         }
         consumers.all().clear();
+        consumers.turns.wakeAll();
         holdings.onDeleted();
         if (steps.lists != null) {
             steps.lists.clear();
@@ -567,10 +574,23 @@ public final class SubscriptionDelivery
         dispatcher.groupOwners.onDeleted(this);
     }
 
-    /** Schedules a dispatch turn. */
+    /** Schedules a dispatch turn that looks at every consumer. */
     public void signal() {
-        continuing = false;
+        consumers.turns.wakeAll();
         enqueue();
+    }
+
+    /** Schedules a turn after an event that concerns one consumer. */
+    void signal(Consumer consumer) {
+        consumers.turns.wake(consumer);
+        enqueue();
+    }
+
+    @Override
+    public void schedule() {
+        if (!serving) {
+            enqueue();
+        }
     }
 
     private void enqueue() {
@@ -614,7 +634,7 @@ public final class SubscriptionDelivery
     @Override
     public void onReadEnded() {
         reading = false;
-        signal();
+        enqueue();
     }
 
     @Override
@@ -632,73 +652,95 @@ public final class SubscriptionDelivery
             consumers.all().forEach(each -> each.completeDrains(dispatcher.port.partition()));
             return;
         }
-        exclusive = consumers.electExclusive(holdings);
-        boolean takesTurns = false;
-        for (Consumer each : consumers.all()) {
-            each.exhausted = (continuing && each.exhausted)
-                    || awaitsOutcome()
-                    || standsBy(each)
-                    || each.waitsForPredecessor()
-                    || redeliveries.isBlocked(each);
-            takesTurns |= each.selector() == null && !each.exhausted && each.canTake();
+        if (exclusive != null || steps.watchers != null || awaitsClients) {
+            consumers.turns.wakeAll(); // what one of them does concerns the others
         }
-        if (steps.lists != null) {
-            steps.lists.groups.setExclusive(exclusive != null);
+        if (consumers.turns.needsReview()) {
+            exclusive = consumers.electExclusive(holdings);
         }
-        continuing = true;
+        consumers.turns.begin();
         if (steps.watchers != null) {
             steps.watchers.beginTurn(nowMs());
         }
-        if (!dispatch(budget, takesTurns)) {
-            return;
+        serving = true;
+        try {
+            if (!serve(budget)) {
+                return;
+            }
+        } finally {
+            serving = false;
         }
-        consumers.endRound();
+        consumers.endRound(dispatcher.port.partition());
         if (steps.watchers != null) {
             timers.awaitWatchers(steps.watchers);
         }
-        consumers.completeDrains(dispatcher.port.partition());
         timers.recall(consumers.all().size() > 1 && exclusive == null);
     }
 
-    /**
-     * Serves the consumers that are not exhausted; returns false if that continues in a later turn.
-     *
-     * @param takesTurns whether a search would delay a consumer without a selector
-     */
-    private boolean dispatch(int budget, boolean takesTurns) {
+    /** Serves the consumers in turn until none can take anything; returns false if that continues in a later turn. */
+    private boolean serve(int budget) {
+        RoundRobin turns = consumers.turns;
+        if (steps.lists != null) {
+            steps.lists.groups.setExclusive(exclusive != null);
+            steps.lists.wakeConsumers();
+        }
+        boolean takesTurns = turns.hasPlainConsumer();
         int left = budget;
-        int misses = 0;
-        while (misses < consumers.all().size()) {
+        for (Consumer consumer = nextInTurn(); consumer != null; consumer = nextInTurn()) {
             if (left == 0) {
                 enqueue();
                 return false;
             }
-            Consumer consumer = consumers.inTurn();
-            if (!consumer.canTake() || consumer.exhausted) {
-                misses++;
-                consumers.passTurn();
+            consumer.exhausted = mustWait(consumer);
+            if (consumer.exhausted || !consumer.canTake()) {
+                if (consumer.exhausted
+                        || (consumer.credit() > 0 && !consumer.link().isWritable())) {
+                    turns.onHeldUp();
+                } else {
+                    turns.onBusy();
+                }
                 continue;
             }
             Step step = steps.take(consumer);
             if (step == Step.BLOCKED) {
                 return false; // this consumer is first when dispatch resumes
             }
-
             // An idle consumer costs no budget: with more of them than the budget, no round would ever finish.
-            boolean idle = step == Step.NOTHING || step == Step.HELD_UP;
-            int cost = (idle ? 0 : 1) + steps.takeExtraCost();
-            left = !idle && dispatcher.selectorBudget.isSpent() ? 0 : Math.max(0, left - cost);
-            if (idle) {
-                consumer.exhausted = true;
-                misses++;
-            } else {
-                misses = 0;
-            }
-            if (step != Step.FOUND && (step != Step.LOOKED || left == 0 || takesTurns)) {
-                consumers.passTurn();
+            consumer.exhausted = step == Step.NOTHING || step == Step.HELD_UP;
+            int cost = (consumer.exhausted ? 0 : 1) + steps.takeExtraCost();
+            left = !consumer.exhausted && dispatcher.selectorBudget.isSpent() ? 0 : Math.max(0, left - cost);
+            if (step == Step.NOTHING && !awaitsClients) {
+                onIdle(consumer);
+            } else if (consumer.exhausted) {
+                turns.onHeldUp();
+            } else if (step != Step.FOUND && (step != Step.LOOKED || left == 0 || takesTurns)) {
+                turns.pass();
             }
         }
         return true;
+    }
+
+    private @Nullable Consumer nextInTurn() {
+        Consumer next = consumers.turns.next(steps);
+        if (next == null && steps.lists != null) {
+            steps.lists.wakeConsumers();
+            return consumers.turns.next(steps);
+        }
+        return next;
+    }
+
+    private boolean mustWait(Consumer consumer) {
+        return awaitsOutcome()
+                || standsBy(consumer)
+                || consumer.waitsForPredecessor()
+                || redeliveries.isBlocked(consumer);
+    }
+
+    private void onIdle(Consumer consumer) {
+        if (steps.lists != null && consumer.selection != null) {
+            steps.lists.onIdle(consumer);
+        }
+        consumers.turns.onIdle();
     }
 
     long wallClockMs() {

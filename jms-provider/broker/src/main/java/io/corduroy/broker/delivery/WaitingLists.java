@@ -49,6 +49,7 @@ final class WaitingLists {
     private final Holdings holdings;
     private final Consumers consumers;
     private final ListMemory memory;
+    private final Runnable schedule;
 
     private final Map<@Nullable Selector, Selection> selections = new LinkedHashMap<>();
     private final SelectorTable<Selection> table =
@@ -56,6 +57,9 @@ final class WaitingLists {
 
     /** The longest unused first. */
     private final Set<Selection> unused = new LinkedHashSet<>();
+
+    /** The selections whose idle consumers may have work. */
+    private final Set<Selection> changed = new LinkedHashSet<>();
 
     private final @Nullable Reading[] lanes = new Reading[LaneRange.LANES];
     private long created;
@@ -75,13 +79,15 @@ final class WaitingLists {
         final WaitingList returned = new WaitingList(memory);
     }
 
-    WaitingLists(Dispatcher dispatcher, Holdings holdings, Consumers consumers) {
+    /** @param schedule asks for a dispatch turn */
+    WaitingLists(Dispatcher dispatcher, Holdings holdings, Consumers consumers, Runnable schedule) {
+        this.schedule = schedule;
         this.dispatcher = dispatcher;
         this.holdings = holdings;
         this.consumers = consumers;
         this.memory = dispatcher.listMemory;
         this.index = new SelectorIndex(dispatcher.indexMemory);
-        this.groups = new GroupLists(holdings, memory);
+        this.groups = new GroupLists(holdings, memory, this::onFiled);
     }
 
     // Consumers
@@ -101,7 +107,7 @@ final class WaitingLists {
             index.onSelector(selection.selector);
         }
         unused.remove(selection);
-        selection.consumers++;
+        selection.consumers.add(consumer);
         consumer.selection = selection;
     }
 
@@ -120,7 +126,7 @@ final class WaitingLists {
         }
         Selection selection = consumer.selection;
         consumer.selection = null;
-        if (selection != null && --selection.consumers == 0) {
+        if (selection != null && selection.consumers.remove(consumer) && selection.consumers.isEmpty()) {
             selection.unusedSinceMs = dispatcher.port.nowMs();
             unused.add(selection);
         }
@@ -143,6 +149,7 @@ final class WaitingLists {
         unused.remove(selection);
         selections.remove(selection.selector);
         table.remove(selection);
+        changed.remove(selection);
         memory.use(-bytesOf(selection));
         if (selection.groupLists > 0) {
             groups.deleteIf(place -> place.selection == selection);
@@ -191,6 +198,58 @@ final class WaitingLists {
         List.copyOf(selections.values()).forEach(this::drop);
     }
 
+    // Idle consumers
+
+    /** A consumer has found nothing. From now on its selection shares the front cursors, so that any consumer reads for it. */
+    void onIdle(Consumer consumer) {
+        for (int lane = 0; lane < LaneRange.LANES; lane++) {
+            Reading reading = lanes[lane];
+            if (reading != null) {
+                reading.cursors.moveToFront(place(consumer, lane).cursor());
+            }
+        }
+    }
+
+    /** Whether a lane has a message that is unread for the idle consumers. */
+    boolean hasUnread(int lane, LaneProgress progress) {
+        Reading reading = reading(lane, progress);
+        return reading.returned.next(0) < reading.cursors.end() || progress.nextAvailable(reading.cursors.end()) >= 0;
+    }
+
+    private void onFiled(Selection selection, @Nullable Consumer taker) {
+        if (taker == null) {
+            changed.add(selection);
+        } else if (taker.selection == selection) {
+            consumers.turns.wakeIfIdle(taker);
+        }
+        schedule.run();
+    }
+
+    /** Wakes the consumers of the selections that have got messages, unless those are taken already. */
+    void wakeConsumers() {
+        if (!changed.isEmpty()) {
+            for (Selection each : changed) {
+                if (mayHaveWork(each)) {
+                    each.consumers.forEach(consumers.turns::wakeIfIdle);
+                }
+            }
+            changed.clear();
+        }
+    }
+
+    private boolean mayHaveWork(Selection selection) {
+        for (int lane = 0; lane < LaneRange.LANES; lane++) {
+            InLane place = selection.lanes[lane];
+            if (place != null
+                    && (place.ungrouped.next(0) != WaitingList.NONE
+                            || !place.unbound.isEmpty()
+                            || place.cursor().position() < reading(lane).cursors.end())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     // Finding
 
     private Reading reading(int lane) {
@@ -198,14 +257,28 @@ final class WaitingLists {
         if (reading == null) {
             reading = new Reading();
             lanes[lane] = reading;
+            for (Selection each : selections.values()) { // their idle consumers rely on the others' reading
+                each.lanes[lane] = new InLane(each, reading.cursors.share(reading.cursors.open(0)), memory);
+            }
         }
         return reading;
     }
 
+    /** Starts anew after a rewind. */
+    private Reading reading(int lane, LaneProgress progress) {
+        long rewound = progress.takeLowestRewound();
+        if (rewound < reading(lane).cursors.end()) {
+            forget(lane);
+            consumers.onReturned(lane, rewound);
+        }
+        return reading(lane);
+    }
+
     private InLane place(Selection selection, int lane) {
+        Reading reading = reading(lane);
         InLane place = selection.lanes[lane];
         if (place == null) {
-            place = new InLane(selection, reading(lane).cursors.open(0), memory);
+            place = new InLane(selection, reading.cursors.open(0), memory);
             selection.lanes[lane] = place;
         }
         return place;
@@ -221,12 +294,7 @@ final class WaitingLists {
      * @param mayHelp whether it may be told to read for other consumers
      */
     Next find(Consumer consumer, int lane, LaneProgress progress, boolean mayHelp) {
-        long rewound = progress.takeLowestRewound();
-        if (rewound < reading(lane).cursors.end()) {
-            forget(lane);
-            consumers.onReturned(lane, rewound);
-        }
-        Reading reading = reading(lane);
+        Reading reading = reading(lane, progress);
         InLane place = place(consumer, lane);
         Cursor cursor = skipAhead(place, lane);
         place.ungrouped.expect(cursor.position());
@@ -368,12 +436,14 @@ final class WaitingLists {
     private void add(InLane place, int lane, long group, boolean isReader) {
         if (group == Groups.NONE) {
             place.ungrouped.add(sequence);
+            changed.add(place.selection);
         } else if (isReader || !memory.isFull() || groups.find(place, group) != null) {
             groups.add(place, group, sequence);
         } else { // it stays behind until one of its own consumers reads on
             ReadCursors cursors = reading(lane).cursors;
             cursors.leave(place.cursor());
             place.setCursor(cursors.share(cursors.open(sequence)));
+            changed.add(place.selection);
         }
     }
 

@@ -1,0 +1,81 @@
+package io.corduroy.broker.delivery;
+
+import java.util.Arrays;
+
+/** A few sets of small numbers in one array, since a partition has one such object for each of many subscriptions. */
+final class PlaceSets<S extends Enum<S>> {
+    private static final long[] NONE = {};
+
+    private final int sets;
+
+    /** The words of all sets for 64 places, then those for the next 64. */
+    private long[] words = NONE;
+
+    PlaceSets(int sets) {
+        this.sets = sets;
+    }
+
+    /** Empties all sets, and makes room for so many places. */
+    void reset(int places) {
+        int length = (places + Long.SIZE - 1) / Long.SIZE * sets;
+        if (length == words.length) {
+            Arrays.fill(words, 0);
+        } else {
+            words = new long[length];
+        }
+    }
+
+    private int indexOf(S set, int place) {
+        return place / Long.SIZE * sets + set.ordinal();
+    }
+
+    boolean contains(S set, int place) {
+        return indexOf(set, place) < words.length && (words[indexOf(set, place)] & 1L << place) != 0;
+    }
+
+    void put(S set, int place, boolean member) {
+        int index = indexOf(set, place);
+        words[index] = member ? words[index] | 1L << place : words[index] & ~(1L << place);
+    }
+
+    /** The lowest member of either set from a place on; -1 if there is none. */
+    int next(S set, S other, int from) {
+        long mask = -1L << from;
+        for (int word = from / Long.SIZE; word * sets < words.length; word++, mask = -1L) {
+            long members = (words[word * sets + set.ordinal()] | words[word * sets + other.ordinal()]) & mask;
+            if (members != 0) {
+                return word * Long.SIZE + Long.numberOfTrailingZeros(members);
+            }
+        }
+        return -1;
+    }
+
+    boolean isEmpty(S set) {
+        return !intersects(set, set);
+    }
+
+    boolean intersects(S set, S other) {
+        for (int at = 0; at < words.length; at += sets) {
+            if ((words[at + set.ordinal()] & words[at + other.ordinal()]) != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    void addAll(S set, S other) {
+        for (int at = 0; at < words.length; at += sets) {
+            words[at + set.ordinal()] |= words[at + other.ordinal()];
+        }
+    }
+
+    void clear(S set) {
+        removeAll(set, set);
+    }
+
+    void removeAll(S set, S other) {
+        for (int at = 0; at < words.length; at += sets) {
+            words[at + set.ordinal()] &= ~words[at + other.ordinal()];
+        }
+    }
+}
