@@ -25,7 +25,13 @@ class PeerPropertiesTest extends DeployedBeans {
             strings = {"maxSession=1", "maxSession=0", "endpointPoolMaxSize=1", "maxPoolDepth= 1", "maxConcurrency=1"})
     void limitsTheSessions(String property) throws Exception {
         CorduroyActivationSpec spec = spec("destination=jobs", QUEUE, property);
-        spec.setMaxSessions(new CorduroyActivationSpec().getMaxSessions()); // as Open Liberty does
+        assertThat(spec.getMaxSessions()).isEqualTo(10);
+        System.setProperty("wlp.install.dir", "wlp");
+        try {
+            spec.setMaxSessions(new CorduroyActivationSpec().getMaxSessions()); // as Open Liberty does
+        } finally {
+            System.clearProperty("wlp.install.dir");
+        }
 
         adapter.endpointActivation(new TestServer.Bean(true, message -> {}), spec);
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BeanSettings {
 
-    private static final int DEFAULT_SESSIONS = 10;
+    static final int DEFAULT_SESSIONS = 10;
 
     private static final Set<String> DURABLE = Set.of("durable", "durableshared");
     private static final Set<String> NON_DURABLE = Set.of("", "nondurable", "nondurableshared");
@@ -137,7 +137,7 @@ final class BeanSettings {
     }
 
     private int readMaxSessions() {
-        Integer own = spec.getMaxSessions();
+        Integer own = spec.ownMaxSessions();
         if (own != null) {
             return own;
         }

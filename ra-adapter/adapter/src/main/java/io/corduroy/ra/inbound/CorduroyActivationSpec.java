@@ -324,10 +324,18 @@ public final class CorduroyActivationSpec extends PeerProperties implements Acti
     }
 
     /**
-     * The maximum number of concurrent deliveries, 1 or more; null uses another adapter's property, or 10. Open Liberty would set
-     * a default that this returned as if the application had.
+     * The maximum number of concurrent deliveries, 1 or more; 10 unless it is set. Inside Open Liberty it is null then, because that
+     * server would set the default as if the application had, and so overrule another adapter's property.
      */
     public @Nullable Integer getMaxSessions() {
+        return maxSessions != null || System.getProperty("wlp.install.dir") != null
+                ? maxSessions
+                : Integer.valueOf(BeanSettings.DEFAULT_SESSIONS);
+    }
+
+    /** Null unless it is set. */
+    @Nullable
+    Integer ownMaxSessions() {
         return maxSessions;
     }
 
