@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param identifier a header field or property
  * @param hash what {@link #hashOf} returns for its value in every matching message
+ * @deprecated use {@link RequiredValues}
  */
+@Deprecated
 public record RequiredValue(String identifier, int hash) {
     /** Integers below this magnitude survive every numeric promotion unchanged. */
     private static final long EXACT = 1 << 24;

@@ -157,6 +157,16 @@ public final class Selector {
         return usesForeignNames;
     }
 
+    /**
+     * Returns the first equality with a string or a small integer that all matches satisfy, or null.
+     *
+     * @deprecated use {@link #requiredValues}
+     */
+    @Deprecated
+    public @Nullable RequiredValue requiredValue() {
+        return RequiredValue.of(condition);
+    }
+
     /** Returns up to four equality or {@code IN} terms that all matches satisfy. */
     public List<RequiredValues> requiredValues() {
         return requiredValues;

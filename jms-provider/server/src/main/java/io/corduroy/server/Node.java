@@ -113,8 +113,13 @@ public final class Node implements AutoCloseable {
     private boolean listening;
     private boolean closed;
 
-    private Node(Closeables resources, NodeLoops loops, NodePartitions host, NodeMode mode, Authenticator configured)
-            throws IOException {
+    private Node(
+            Closeables resources,
+            NodeLoops loops,
+            NodePartitions host,
+            NodeMode mode,
+            Authenticator configured,
+            boolean joining) {
         this.resources = resources;
         this.host = host;
         this.mode = mode;
@@ -130,7 +135,9 @@ public final class Node implements AutoCloseable {
         guard.objection().ifPresent(why -> {
             throw new ConfigException(why);
         });
-        guard.readMark(host.storage, host.disks.background()::submit);
+        if (joining) {
+            guard.awaitLeader(host.storage, host.disks.background()::submit);
+        }
         this.authenticator = guard.authenticator(this::storedLogins, this::lacksReplica);
         this.watchdog =
                 resources.own("the watchdog", LoopWatchdog.start(loops.all(), config.get(Settings.NODE_STALL_TIMEOUT)));
@@ -278,7 +285,8 @@ public final class Node implements AutoCloseable {
                     ? new StandalonePartitions(host, afterLastWrite)
                     : new ClusterMember(host, release, resources, afterLastWrite);
             host.clusterId = () -> standalone ? 0 : mode.topology().clusterId();
-            return new Node(resources, loops, host, mode, authenticator).open(definitions);
+            return new Node(resources, loops, host, mode, authenticator, DirectoryMark.JOINING.isIn(storage))
+                    .open(definitions);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
             throw e;

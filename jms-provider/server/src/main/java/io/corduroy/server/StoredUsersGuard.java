@@ -49,16 +49,15 @@ final class StoredUsersGuard {
         this.policy = policy;
     }
 
-    void readMark(Storage directory, Executor disk) throws IOException {
-        if (DirectoryMark.JOINING.isIn(directory)) {
-            joining = () -> disk.execute(() -> {
-                try {
-                    DirectoryMark.JOINING.clear(directory);
-                } catch (IOException e) {
-                    LOG.warn("cannot record that the node has joined; after a restart, logins wait for a leader", e);
-                }
-            });
-        }
+    /** For a directory with the mark {@link DirectoryMark#JOINING}, whose replicas say nothing about the users. */
+    void awaitLeader(Storage directory, Executor disk) {
+        joining = () -> disk.execute(() -> {
+            try {
+                DirectoryMark.JOINING.clear(directory);
+            } catch (IOException e) {
+                LOG.warn("cannot record that the node has joined; after a restart, logins wait for a leader", e);
+            }
+        });
     }
 
     /** Why the node must not serve clients; empty if it may. */

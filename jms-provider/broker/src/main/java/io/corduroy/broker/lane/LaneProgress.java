@@ -16,6 +16,7 @@ public final class LaneProgress {
 
     private long pendingCount;
     private long takenCount;
+    private long rewoundCount;
     private long lowestRewound = Long.MAX_VALUE;
     /** Nothing below is available. */
     private long lowestAvailable;
@@ -316,10 +317,16 @@ public final class LaneProgress {
             bytes.onRewound(slot, sequence);
         }
         lowestRewound = Math.min(lowestRewound, sequence);
+        rewoundCount++;
         pendingCount++;
         lowestAvailable = Math.min(lowestAvailable, sequence);
         redeliveredBelow = Math.max(redeliveredBelow, redelivered ? sequence + 1 : 0);
         return true;
+    }
+
+    /** How many entries {@link #unacknowledge} has restored; volatile. */
+    public long rewoundCount() {
+        return rewoundCount;
     }
 
     /** The lowest entry that {@link #unacknowledge} has restored since the last call; {@link Long#MAX_VALUE} if there is none. */
