@@ -43,7 +43,7 @@ class WaitingListsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, false", "2, false", "3, false", "4, true", "5, true", "6, true", "7, true", "8, true"})
+    @CsvSource({"1, false", "2, false", "32, false", "4, true", "13, true", "21, true", "30, true", "42, true"})
     void everyMessageArrivesOnceAndItsGroupInOrder(int seed, boolean full) {
         partition.checking = false;
         Random random = new Random(seed);
@@ -64,6 +64,7 @@ class WaitingListsTest {
             }
             partition.settle();
             receive();
+            partition.engine.assertInvariants();
         }
         List.copyOf(workers.keySet()).forEach(this::close);
         open(2_000, 0, 0);

@@ -129,6 +129,7 @@ public final class Consumers {
         if (furthestScan.length > 0 && sequence < furthestScan[lane]) {
             furthestScan[lane] = sequence;
             all.forEach(each -> each.onReturned(lane, sequence));
+            turns.wakeAll();
         }
     }
 

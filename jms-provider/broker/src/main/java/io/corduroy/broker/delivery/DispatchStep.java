@@ -28,6 +28,8 @@ final class DispatchStep {
 
     private static final int ALL_LANES = (1 << LaneRange.LANES) - 1;
 
+    private static final int MAX_RETRIES = 64;
+
     static final int PRIORITIES = 10;
 
     /** What a step needs from the subscription's delivery. */
@@ -155,13 +157,14 @@ final class DispatchStep {
             return false;
         }
         WaitingLists waiting = listsOf(consumer);
-        return waiting == null
-                ? progress.nextAvailable(consumer.scannedTo(lane)) >= 0
-                : switch (waiting.find(consumer, lane, progress, false)) {
-                    case READ, TAKE -> true;
-                    case RETRY -> progress.nextAvailable(0) >= 0;
-                    case NOTHING -> false;
-                };
+        if (waiting == null) {
+            return progress.nextAvailable(consumer.scannedTo(lane)) >= 0;
+        }
+        WaitingLists.Next next = WaitingLists.Next.RETRY;
+        for (int tries = 0; next == WaitingLists.Next.RETRY && tries < MAX_RETRIES; tries++) {
+            next = waiting.find(consumer, lane, progress, false);
+        }
+        return next != WaitingLists.Next.NOTHING;
     }
 
     /** What the last step has cost beyond one, in steps. */

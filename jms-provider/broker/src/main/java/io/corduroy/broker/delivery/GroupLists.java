@@ -61,11 +61,8 @@ final class GroupLists {
             place.selection.groupLists++;
             memory.use(LIST_BYTES);
         }
-        long head = list.messages.next(0);
         list.messages.add(sequence);
-        if (sequence < head) {
-            file(list);
-        }
+        file(list);
     }
 
     /** The list with the lowest head below a sequence that a consumer may take; null if there is none. */

@@ -66,6 +66,14 @@ final class RoundRobin {
         hasNews = true;
     }
 
+    /** Whether a consumer is not going to get a turn before its next event. */
+    boolean sleeps(Consumer consumer) {
+        return !needsReview
+                && !hasNews
+                && sets.next(State.READY, State.OFFERED, 0) < 0
+                && !sets.contains(State.HELD_UP, consumer.place);
+    }
+
     // A turn
 
     boolean needsReview() {

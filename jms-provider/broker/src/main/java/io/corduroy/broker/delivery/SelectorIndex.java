@@ -99,7 +99,7 @@ final class SelectorIndex {
     /** Starts again when most entries are of consumed messages, so the rescan costs less than building them did. */
     void onSettled(int lane) {
         LaneIndex index = lanes[lane];
-        if (index != null && index.entries.size() > 2 * index.progress.pendingCount()) {
+        if (index != null && index.entries.size() >= 2 * index.progress.pendingCount()) {
             drop(lane);
         }
     }

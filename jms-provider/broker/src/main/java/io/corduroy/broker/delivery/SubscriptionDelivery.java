@@ -439,7 +439,7 @@ public final class SubscriptionDelivery
     @Override
     public void onSettled(int lane, long sequence) {
         if (steps.lists != null) {
-            steps.lists.index.onSettled(lane);
+            steps.lists.onSettled(lane);
         }
         settle(lane, sequence);
     }
@@ -743,6 +743,16 @@ public final class SubscriptionDelivery
         consumers.turns.onIdle();
     }
 
+    private void assertNoCandidate(Consumer consumer) {
+        for (int lane = 0; lane < LaneRange.LANES; lane++) {
+            LaneProgress progress = subscription.lane(lane);
+            if (progress != null && progress.nextAvailable(0) >= 0 && hasCandidate(consumer, lane, progress)) {
+                throw new IllegalStateException(
+                        "consumer " + consumer.id() + " sleeps beside a message in lane " + lane);
+            }
+        }
+    }
+
     long wallClockMs() {
         return dispatcher.port.wallClockMs();
     }
@@ -760,12 +770,20 @@ public final class SubscriptionDelivery
     }
 
     /**
-     * Checks that every held message is pending and taken.
+     * Checks that every held message is pending and taken, and that no consumer sleeps beside a message for it.
      *
      * @throws IllegalStateException if not
      */
     public void assertInvariants() {
         for (Consumer each : consumers.all()) {
+            if (!queued
+                    && !reading
+                    && pauses == 0
+                    && !subscription.destination().settings().paused()
+                    && consumers.turns.sleeps(each)
+                    && each.canTake()) {
+                assertNoCandidate(each);
+            }
             for (LaneRange range : each.heldRanges()) {
                 LaneProgress progress = subscription.lane(range.lane());
                 for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {

@@ -105,9 +105,11 @@ final class WaitingList {
         return true;
     }
 
-    /** Everything from this sequence on is going to be added, so it need not be searched. */
-    void expect(long sequence) {
-        searchFrom = searchFrom >= sequence ? NONE : searchFrom;
+    /** Everything from this sequence on is going to be added, so it need not be searched. Returns whether it would have been. */
+    boolean expect(long sequence) {
+        boolean ends = searchFrom != NONE && searchFrom >= sequence;
+        searchFrom = ends ? NONE : searchFrom;
+        return ends;
     }
 
     /** Empties the list, and releases its memory. */

@@ -42,13 +42,13 @@ final class WaitingLists {
         NOTHING
     }
 
-    final SelectorIndex index;
     final GroupLists groups;
 
     private final Dispatcher dispatcher;
     private final Holdings holdings;
     private final Consumers consumers;
     private final ListMemory memory;
+    private final SelectorIndex index;
     private final Runnable schedule;
 
     private final Map<@Nullable Selector, Selection> selections = new LinkedHashMap<>();
@@ -160,8 +160,8 @@ final class WaitingLists {
             if (place != null && reading != null) {
                 place.ungrouped.clear();
                 reading.cursors.leave(place.cursor());
-                forgetIfUnused(lane);
             }
+            forgetIfUnused(lane);
         }
     }
 
@@ -303,6 +303,10 @@ final class WaitingLists {
         long returned = reading.returned.next(0);
         long listed = place.ungrouped.next(consumer.scannedTo(lane));
         foundList = groups.first(place, consumer, Math.min(listed, returned), group -> mayTry(consumer, group));
+        if (foundList != null && foundList.messages.expect(cursor.position())) { // its selection has stayed behind
+            groups.onShortened(foundList);
+            return Next.RETRY;
+        }
         listed = foundList == null ? listed : foundList.head();
         sequence = Math.min(listed, returned);
         if (sequence >= cursor.position()) {
@@ -452,6 +456,11 @@ final class WaitingLists {
         int count = evaluations;
         evaluations = 0;
         return count;
+    }
+
+    void onSettled(int lane) {
+        index.onSettled(lane);
+        forgetIfUnused(lane);
     }
 
     /** A message is available again. */
