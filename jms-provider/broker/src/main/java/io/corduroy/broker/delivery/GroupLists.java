@@ -27,7 +27,7 @@ final class GroupLists {
 
     /** Hears who may be able to take a group. */
     interface Listener {
-        /** @param taker null for any consumer of the selection */
+        /** A list was filed; without a taker, any consumer of the selection may take it. */
         void onFiled(Selection selection, @Nullable Consumer taker);
     }
 
