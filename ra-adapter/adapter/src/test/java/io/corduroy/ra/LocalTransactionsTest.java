@@ -12,6 +12,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.TransactionRolledBackRuntimeException;
@@ -19,6 +20,8 @@ import jakarta.resource.spi.ConnectionManager;
 import jakarta.resource.spi.ManagedConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,6 +151,34 @@ class LocalTransactionsTest extends DeployedBeans {
         }
 
         assertThat(drain()).containsExactly("one", "two");
+    }
+
+    /** Spring's listener container closes its shared connection under its workers, and so does a server that reclaims one. */
+    @Test
+    void aCommitThatRacesWithACloseFailsOrKeepsItsMessage() throws Exception {
+        ConnectionFactory factory = factory(server.new Pool(), "true");
+        List<String> committed = new ArrayList<>();
+
+        for (int round = 0; round < 300; round++) {
+            Connection connection = factory.createConnection();
+            Session session = connection.createSession(Session.SESSION_TRANSACTED);
+            MessageProducer producer = session.createProducer(jobs);
+            FutureTask<Void> worker = new FutureTask<>(() -> {
+                while (true) {
+                    String text = "job " + committed.size();
+                    producer.send(session.createTextMessage(text));
+                    session.commit();
+                    committed.add(text);
+                }
+            });
+            new Thread(worker).start();
+            LockSupport.parkNanos(round * 5_000L);
+            connection.close();
+            assertThatThrownBy(worker::get).hasCauseInstanceOf(JMSException.class);
+        }
+
+        committed.removeAll(drain());
+        assertThat(committed).as("committed but missing").isEmpty();
     }
 
     @Test

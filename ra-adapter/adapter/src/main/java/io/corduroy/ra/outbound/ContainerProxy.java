@@ -129,7 +129,7 @@ final class ContainerProxy implements InvocationHandler {
             }
             Object result = method.invoke(target, arguments);
             if (local != null && rule.isWork && (result != null || method.getReturnType() == void.class)) {
-                local.onWork();
+                local.onWork(session);
             }
             if (made != null) {
                 made.onCalled(method, arguments);

@@ -45,9 +45,16 @@ final class LocalSession implements AutoCloseable {
         return context;
     }
 
-    /** The application has sent or received a message. */
-    synchronized void onWork() {
-        hasWork = mode == Session.SESSION_TRANSACTED;
+    /**
+     * The application has sent or received a message.
+     *
+     * @param used the client's session or context, which another thread may have closed during the call
+     */
+    synchronized void onWork(Object used) {
+        if (mode == Session.SESSION_TRANSACTED) {
+            hasWork = true;
+            lostWork |= !used.equals(session) && !used.equals(context);
+        }
     }
 
     /** Call before the application's commit or rollback. */
@@ -60,7 +67,8 @@ final class LocalSession implements AutoCloseable {
                 session.rollback();
             }
             throw new TransactionRolledBackException(
-                    "the server took the pooled connection back during the local transaction; commit in the request that does the work",
+                    "the session was closed, or the server took its pooled connection back, during the local transaction;"
+                            + " commit in the request that does the work",
                     "TRANSACTION_ROLLED_BACK");
         }
     }
