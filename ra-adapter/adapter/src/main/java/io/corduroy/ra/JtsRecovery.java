@@ -127,6 +127,31 @@ public final class JtsRecovery {
         }
     }
 
+    /** Handles a failed one-phase commit, which prepares internally if it spans sessions or partitions. Returns what to throw. */
+    static XAException onOnePhaseFailed(Supplier<XAConnectionFactory> factory, Xid xid, XAException failure) {
+        if (isFinalAttempt(failure)) {
+            inBackground(factory, broker -> unlessGone(broker, each -> rollBackUnlessCommitted(each, xid)));
+        } else if (failure.errorCode == XAException.XA_RBCOMMFAIL && JtsLog.isCompletingCaller()) {
+            // JTS takes that code for a passing failure, sleeps for a minute and commits again.
+            XAException rolledBack = new XAException(failure.getMessage());
+            rolledBack.errorCode = XAException.XA_RBROLLBACK;
+            rolledBack.initCause(failure);
+            return rolledBack;
+        }
+        return failure;
+    }
+
+    private static void rollBackUnlessCommitted(XAResource broker, Xid xid) throws XAException {
+        try {
+            broker.rollback(xid);
+        } catch (XAException e) {
+            if (e.errorCode != XAException.XA_HEURCOM) {
+                throw e;
+            }
+            LOG.warn("a one-phase commit that was reported with an unknown outcome has succeeded: {}", xid);
+        }
+    }
+
     private static boolean isFinalAttempt(XAException failure) {
         return failure.errorCode == XAException.XAER_RMFAIL && JtsLog.isCompletingCaller();
     }

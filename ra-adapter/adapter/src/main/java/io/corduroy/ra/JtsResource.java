@@ -43,7 +43,7 @@ public final class JtsResource extends ForwardingResource {
             super.commit(xid, onePhase);
         } catch (XAException e) {
             if (onePhase) {
-                throw e;
+                throw JtsRecovery.onOnePhaseFailed(broker, xid, e);
             }
             JtsRecovery.onCommitFailed(broker, xid, e);
         }

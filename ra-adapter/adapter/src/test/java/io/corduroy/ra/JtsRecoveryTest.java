@@ -159,6 +159,48 @@ class JtsRecoveryTest extends DeployedBeans {
         connection.destroy();
     }
 
+    /** The work of two sessions is prepared first, and then the connection that carries the decision is lost. */
+    @Test
+    void aOnePhaseCommitThatMissedTheBrokerLeavesNothingPrepared() throws Exception {
+        ManagedConnection connection = pool.createManagedConnection(null, null);
+        XAResource deciding = connection.getXAResource();
+        deciding.start(EARLIER, XAResource.TMNOFLAGS);
+        deciding.end(EARLIER, XAResource.TMSUCCESS);
+        deciding.rollback(EARLIER);
+        broker.close();
+        broker = startBroker();
+
+        try (XAJMSContext first = direct.createXAContext();
+                XAJMSContext second = direct.createXAContext()) {
+            work(EARLIER, XAResource.TMNOFLAGS, first.getXAResource(), first);
+            work(EARLIER, XAResource.TMJOIN, second.getXAResource(), second);
+
+            assertThatThrownBy(() -> commitInOnePhase(deciding))
+                    .hasFieldOrPropertyWithValue("errorCode", XAException.XAER_RMFAIL);
+            awaitLog("XA recovery is complete");
+            assertThat(prepared()).isEmpty();
+        }
+        connection.destroy();
+    }
+
+    /** After XA_RBCOMMFAIL, JTS would sleep for a minute and commit again. */
+    @Test
+    void aOnePhaseCommitOfLostWorkIsAPlainRollback() throws Exception {
+        ManagedConnection connection = workInPool();
+        broker.close();
+
+        assertThatThrownBy(() -> commitInOnePhase(connection.getXAResource()))
+                .hasFieldOrPropertyWithValue("errorCode", XAException.XA_RBROLLBACK);
+        connection.destroy();
+    }
+
+    private static void commitInOnePhase(XAResource resource) throws Exception {
+        OTSResourceImpl.complete(() -> {
+            resource.commit(EARLIER, true);
+            return EARLIER;
+        });
+    }
+
     @Test
     void otherServersGetTheFailureBecauseTheyRetry() throws Exception {
         ManagedConnection connection = prepareInPool();
@@ -188,25 +230,31 @@ class JtsRecoveryTest extends DeployedBeans {
 
     private void prepare(Xid xid) throws XAException {
         try (XAJMSContext context = direct.createXAContext()) {
-            prepare(xid, context.getXAResource(), context);
+            work(xid, XAResource.TMNOFLAGS, context.getXAResource(), context);
+            context.getXAResource().prepare(xid);
         }
     }
 
     private ManagedConnection prepareInPool() throws Exception {
+        ManagedConnection connection = workInPool();
+        connection.getXAResource().prepare(EARLIER);
+        return connection;
+    }
+
+    private ManagedConnection workInPool() throws Exception {
         ManagedConnection connection = pool.createManagedConnection(null, null);
         ConnectionFactory factory = (ConnectionFactory)
                 pool.createConnectionFactory((ignored, request) -> connection.getConnection(null, request));
         try (JMSContext context = factory.createContext()) {
-            prepare(EARLIER, connection.getXAResource(), context);
+            work(EARLIER, XAResource.TMNOFLAGS, connection.getXAResource(), context);
         }
         return connection;
     }
 
-    private static void prepare(Xid xid, XAResource resource, JMSContext context) throws XAException {
-        resource.start(xid, XAResource.TMNOFLAGS);
+    private static void work(Xid xid, int flags, XAResource resource, JMSContext context) throws XAException {
+        resource.start(xid, flags);
         context.createProducer().send(context.createQueue("orders"), "order");
         resource.end(xid, XAResource.TMSUCCESS);
-        resource.prepare(xid);
     }
 
     private List<String> prepared() throws XAException {
