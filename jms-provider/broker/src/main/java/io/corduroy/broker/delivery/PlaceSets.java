@@ -2,8 +2,8 @@ package io.corduroy.broker.delivery;
 
 import java.util.Arrays;
 
-/** A few sets of small numbers in one array, since a partition has one such object for each of many subscriptions. */
-final class PlaceSets<S extends Enum<S>> {
+/** A few numbered sets of small numbers in one array, since a partition has one such object for each of many subscriptions. */
+final class PlaceSets {
     private static final long[] NONE = {};
 
     private final int sets;
@@ -25,24 +25,24 @@ final class PlaceSets<S extends Enum<S>> {
         }
     }
 
-    private int indexOf(S set, int place) {
-        return place / Long.SIZE * sets + set.ordinal();
+    private int indexOf(int set, int place) {
+        return place / Long.SIZE * sets + set;
     }
 
-    boolean contains(S set, int place) {
+    boolean contains(int set, int place) {
         return indexOf(set, place) < words.length && (words[indexOf(set, place)] & 1L << place) != 0;
     }
 
-    void put(S set, int place, boolean member) {
+    void put(int set, int place, boolean member) {
         int index = indexOf(set, place);
         words[index] = member ? words[index] | 1L << place : words[index] & ~(1L << place);
     }
 
     /** The lowest member of either set from a place on; -1 if there is none. */
-    int next(S set, S other, int from) {
+    int next(int set, int other, int from) {
         long mask = -1L << from;
         for (int word = from / Long.SIZE; word * sets < words.length; word++, mask = -1L) {
-            long members = (words[word * sets + set.ordinal()] | words[word * sets + other.ordinal()]) & mask;
+            long members = (words[word * sets + set] | words[word * sets + other]) & mask;
             if (members != 0) {
                 return word * Long.SIZE + Long.numberOfTrailingZeros(members);
             }
@@ -50,32 +50,32 @@ final class PlaceSets<S extends Enum<S>> {
         return -1;
     }
 
-    boolean isEmpty(S set) {
+    boolean isEmpty(int set) {
         return !intersects(set, set);
     }
 
-    boolean intersects(S set, S other) {
+    boolean intersects(int set, int other) {
         for (int at = 0; at < words.length; at += sets) {
-            if ((words[at + set.ordinal()] & words[at + other.ordinal()]) != 0) {
+            if ((words[at + set] & words[at + other]) != 0) {
                 return true;
             }
         }
         return false;
     }
 
-    void addAll(S set, S other) {
+    void addAll(int set, int other) {
         for (int at = 0; at < words.length; at += sets) {
-            words[at + set.ordinal()] |= words[at + other.ordinal()];
+            words[at + set] |= words[at + other];
         }
     }
 
-    void clear(S set) {
+    void clear(int set) {
         removeAll(set, set);
     }
 
-    void removeAll(S set, S other) {
+    void removeAll(int set, int other) {
         for (int at = 0; at < words.length; at += sets) {
-            words[at + set.ordinal()] &= ~words[at + other.ordinal()];
+            words[at + set] &= ~words[at + other];
         }
     }
 }

@@ -9,24 +9,28 @@ import org.jspecify.annotations.Nullable;
  * them, and cost nothing meanwhile. Sets hold the consumers' places in that order.
  */
 final class RoundRobin {
+    private static final int READY = 0;
+
+    /** Has credit, and found nothing. */
+    private static final int IDLE = 1;
+
+    /** Is idle, and gets a turn for as long as a new message is left. */
+    private static final int OFFERED = 2;
+
+    /** Waits for something that may end without an event of its own, so each turn tries it again. */
+    private static final int HELD_UP = 3;
+
+    private static final int WITHOUT_SELECTOR = 4;
+
+    /** Used {@link WaitingLists} when it became idle. */
+    private static final int LISTED = 5;
+
+    /** May have to respond to a drain request. */
+    private static final int DRAINING = 6;
+
     private final List<Consumer> all;
 
-    private final PlaceSets<State> sets = new PlaceSets<>(State.values().length);
-
-    private enum State {
-        READY,
-        /** Has credit, and found nothing. */
-        IDLE,
-        /** Is idle, and gets a turn for as long as a new message is left. */
-        OFFERED,
-        /** Waits for something that may end without an event of its own, so each turn tries it again. */
-        HELD_UP,
-        WITHOUT_SELECTOR,
-        /** Used {@link WaitingLists} when it became idle. */
-        LISTED,
-        /** May have to respond to a drain request. */
-        DRAINING
-    }
+    private final PlaceSets sets = new PlaceSets(DRAINING + 1);
 
     /** Whether the places are outdated, or an event may concern any consumer. */
     private boolean needsReview = true;
@@ -50,13 +54,13 @@ final class RoundRobin {
     void wake(Consumer consumer) {
         if (!needsReview && consumer.place < all.size() && all.get(consumer.place) == consumer) {
             makeReady(consumer.place);
-            sets.put(State.DRAINING, consumer.place, consumer.awaitsResponse());
+            sets.put(DRAINING, consumer.place, consumer.awaitsResponse());
         }
     }
 
     /** Wakes a consumer only if it has credit. */
     void wakeIfIdle(Consumer consumer) {
-        if (sets.contains(State.IDLE, consumer.place)) {
+        if (sets.contains(IDLE, consumer.place)) {
             wake(consumer);
         }
     }
@@ -68,10 +72,7 @@ final class RoundRobin {
 
     /** Whether a consumer is not going to get a turn before its next event. */
     boolean sleeps(Consumer consumer) {
-        return !needsReview
-                && !hasNews
-                && sets.next(State.READY, State.OFFERED, 0) < 0
-                && !sets.contains(State.HELD_UP, consumer.place);
+        return !needsReview && !hasNews && sets.next(READY, OFFERED, 0) < 0 && !sets.contains(HELD_UP, consumer.place);
     }
 
     // A turn
@@ -86,36 +87,35 @@ final class RoundRobin {
             sets.reset(all.size());
             for (int place = 0; place < all.size(); place++) {
                 all.get(place).place = place;
-                sets.put(State.WITHOUT_SELECTOR, place, all.get(place).selector() == null);
+                sets.put(WITHOUT_SELECTOR, place, all.get(place).selector() == null);
                 wake(all.get(place));
             }
         }
-        sets.addAll(State.READY, State.HELD_UP);
-        sets.clear(State.HELD_UP);
+        sets.addAll(READY, HELD_UP);
+        sets.clear(HELD_UP);
         if (hasNews) {
             hasNews = false;
-            sets.addAll(State.OFFERED, State.IDLE);
+            sets.addAll(OFFERED, IDLE);
         }
     }
 
     /** Whether a search would delay a consumer without a selector. */
     boolean hasPlainConsumer() {
-        return sets.intersects(State.READY, State.WITHOUT_SELECTOR)
-                || sets.intersects(State.OFFERED, State.WITHOUT_SELECTOR);
+        return sets.intersects(READY, WITHOUT_SELECTOR) || sets.intersects(OFFERED, WITHOUT_SELECTOR);
     }
 
     /** The consumer in turn; null at the end of the round. */
     @Nullable
     Consumer next(DispatchStep messages) {
-        if (!sets.isEmpty(State.OFFERED) && !sets.contains(State.READY, turn)) {
+        if (!sets.isEmpty(OFFERED) && !sets.contains(READY, turn)) {
             if (!messages.hasAvailable()) {
-                sets.clear(State.OFFERED);
-            } else if (sets.intersects(State.OFFERED, State.LISTED) && !messages.hasUnread()) {
-                sets.removeAll(State.OFFERED, State.LISTED);
+                sets.clear(OFFERED);
+            } else if (sets.intersects(OFFERED, LISTED) && !messages.hasUnread()) {
+                sets.removeAll(OFFERED, LISTED);
             }
         }
-        int place = sets.next(State.READY, State.OFFERED, turn);
-        place = place < 0 ? sets.next(State.READY, State.OFFERED, 0) : place;
+        int place = sets.next(READY, OFFERED, turn);
+        place = place < 0 ? sets.next(READY, OFFERED, 0) : place;
         if (place < 0) {
             return null;
         }
@@ -125,9 +125,9 @@ final class RoundRobin {
     }
 
     private void makeReady(int place) {
-        sets.put(State.READY, place, true);
-        sets.put(State.IDLE, place, false);
-        sets.put(State.OFFERED, place, false);
+        sets.put(READY, place, true);
+        sets.put(IDLE, place, false);
+        sets.put(OFFERED, place, false);
     }
 
     /** The consumer in turn may have more to do in this round. */
@@ -137,18 +137,18 @@ final class RoundRobin {
 
     /** The consumer in turn cannot take a message before its next event. */
     void onBusy() {
-        sets.put(State.READY, turn, false);
+        sets.put(READY, turn, false);
         pass();
     }
 
     void onIdle() {
-        sets.put(State.IDLE, turn, true);
-        sets.put(State.LISTED, turn, all.get(turn).selection != null);
+        sets.put(IDLE, turn, true);
+        sets.put(LISTED, turn, all.get(turn).selection != null);
         onBusy();
     }
 
     void onHeldUp() {
-        sets.put(State.HELD_UP, turn, true);
+        sets.put(HELD_UP, turn, true);
         onBusy();
     }
 
@@ -164,17 +164,17 @@ final class RoundRobin {
      */
     List<Consumer> end() {
         turn = freeTurn;
-        if (sets.isEmpty(State.DRAINING)) {
+        if (sets.isEmpty(DRAINING)) {
             return List.of();
         }
         List<Consumer> waiting = new ArrayList<>();
-        for (int place = sets.next(State.DRAINING, State.DRAINING, 0);
+        for (int place = sets.next(DRAINING, DRAINING, 0);
                 place >= 0;
-                place = sets.next(State.DRAINING, State.DRAINING, place + 1)) {
+                place = sets.next(DRAINING, DRAINING, place + 1)) {
             if (all.get(place).awaitsResponse()) {
                 waiting.add(all.get(place));
             } else {
-                sets.put(State.DRAINING, place, false);
+                sets.put(DRAINING, place, false);
             }
         }
         return waiting;
