@@ -1,5 +1,6 @@
 package io.corduroy.ra.outbound;
 
+import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
@@ -21,6 +22,8 @@ final class LocalSession implements AutoCloseable {
     private boolean hasWork;
     /** Whether a part of the application's current transaction was rolled back with an earlier session. */
     private boolean lostWork;
+    /** The lease's number of moves at the last close. Until it grows, the close is under way or final. */
+    private int closedAtMove = -1;
 
     LocalSession(SessionLease lease, int mode) {
         this.lease = lease;
@@ -30,6 +33,10 @@ final class LocalSession implements AutoCloseable {
     /** The client's session, opened if necessary. */
     synchronized Session sessionIn(ManagedSession pooled) throws JMSException {
         if (session == null) {
+            if (lease.moves() == closedAtMove) {
+                // Nothing would close a new session, and its commit would miss what the old one's producers still send.
+                throw new IllegalStateException("the session is closed");
+            }
             session = pooled.openLocal(mode);
             lease.objects.onMade(this);
             lease.objects.pin(this);
@@ -82,6 +89,7 @@ final class LocalSession implements AutoCloseable {
             session = null;
             context = null;
             lostWork |= hasWork;
+            closedAtMove = lease.moves();
         }
         if (former != null) {
             former.close();
