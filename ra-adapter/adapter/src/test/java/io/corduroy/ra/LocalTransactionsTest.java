@@ -153,6 +153,64 @@ class LocalTransactionsTest extends DeployedBeans {
         assertThat(drain()).containsExactly("one", "two");
     }
 
+    @Test
+    void anAcknowledgmentFailsIfTheServerHasTakenItsMessagesAway() throws Exception {
+        ConnectionFactory factory = factory(lazy, "true");
+        factory.createContext().close();
+        ManagedConnection only = server.idle.iterator().next();
+        send("jobs", "comes again");
+
+        try (JMSContext context = factory.createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
+            JMSConsumer consumer = context.createConsumer(jobs);
+            consumer.receive(WAIT_MS);
+            lazy.takeBack(only);
+            assertThatThrownBy(context::acknowledge).hasMessageContaining("delivered again");
+
+            assertThat(text(consumer.receive(WAIT_MS))).isEqualTo("comes again");
+            context.acknowledge();
+            context.createProducer().send(jobs, "needs no acknowledgment");
+            lazy.takeBack(only);
+            context.acknowledge();
+        }
+
+        assertThat(drain()).containsExactly("needs no acknowledgment");
+    }
+
+    /** Spring's listener container does that by default, and closes the connection under its workers if it is refused. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void workersShareAConnection(boolean lazily) throws Exception {
+        List<Session> sessions = new ArrayList<>();
+        try (Connection connection =
+                factory(lazily ? lazy : server.new Pool(), "true").createConnection()) {
+            for (int i = 0; i < 3; i++) {
+                send("work-" + i, "job " + i);
+                sessions.add(connection.createSession(i == 1 ? Session.SESSION_TRANSACTED : Session.AUTO_ACKNOWLEDGE));
+            }
+            connection.start();
+            for (int i = 0; i < 3; i++) {
+                Session session = sessions.get(i);
+                Message job =
+                        session.createConsumer(session.createQueue("work-" + i)).receive(WAIT_MS);
+                session.createProducer(jobs).send(job);
+            }
+            sessions.get(1).commit();
+        }
+
+        assertThat(drain()).containsExactly("job 0", "job 2", "job 1");
+        assertThat(server.idle).hasSize(3);
+        sessions.forEach(each -> assertThatThrownBy(each::createMessage).isInstanceOf(JMSException.class));
+    }
+
+    @Test
+    void withoutTheOptionASecondSessionIsRefusedAndTheOptionIsNamed() throws Exception {
+        try (Connection connection = factory(lazy, "").createConnection()) {
+            connection.createSession();
+
+            assertThatThrownBy(connection::createSession).hasMessageContaining("allowLocalTransactions");
+        }
+    }
+
     /** Spring's listener container closes its shared connection under its workers, and so does a server that reclaims one. */
     @Test
     void aCommitThatRacesWithACloseFailsOrKeepsItsMessage() throws Exception {

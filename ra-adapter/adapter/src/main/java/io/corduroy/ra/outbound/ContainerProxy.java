@@ -123,13 +123,17 @@ final class ContainerProxy implements InvocationHandler {
             if (target instanceof JMSContext && startsOrWaits(method, arguments)) {
                 return null;
             }
-            if (local != null
-                    && (method.getName().equals("commit") || method.getName().equals("rollback"))) {
-                local.onEnding(method.getName().equals("commit"));
+            if (local != null) {
+                switch (method.getName()) {
+                    case "commit", "rollback" -> local.onEnding(method.getName().equals("commit"));
+                    case "acknowledge", "recover" ->
+                        local.onSettling(method.getName().equals("acknowledge"));
+                    default -> {}
+                }
             }
             Object result = method.invoke(target, arguments);
             if (local != null && rule.isWork && (result != null || method.getReturnType() == void.class)) {
-                local.onWork(session);
+                local.onWork(session, method.getName().startsWith("receive"));
             }
             if (made != null) {
                 made.onCalled(method, arguments);

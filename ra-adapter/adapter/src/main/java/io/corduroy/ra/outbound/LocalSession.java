@@ -20,7 +20,7 @@ final class LocalSession implements AutoCloseable {
     private @Nullable Session session;
     private @Nullable JMSContext context;
     private boolean hasWork;
-    /** Whether a part of the application's current transaction was rolled back with an earlier session. */
+    /** Whether a part of the application's uncommitted or unacknowledged work was undone with an earlier session. */
     private boolean lostWork;
     /** The lease's number of moves at the last close. Until it grows, the close is under way or final. */
     private int closedAtMove = -1;
@@ -57,8 +57,8 @@ final class LocalSession implements AutoCloseable {
      *
      * @param used the client's session or context, which another thread may have closed during the call
      */
-    synchronized void onWork(Object used) {
-        if (mode == Session.SESSION_TRANSACTED) {
+    synchronized void onWork(Object used, boolean received) {
+        if (received || mode == Session.SESSION_TRANSACTED) {
             hasWork = true;
             lostWork |= !used.equals(session) && !used.equals(context);
         }
@@ -77,6 +77,20 @@ final class LocalSession implements AutoCloseable {
                     "the session was closed, or the server took its pooled connection back, during the local transaction;"
                             + " commit in the request that does the work",
                     "TRANSACTION_ROLLED_BACK");
+        }
+    }
+
+    /** Call before the application's acknowledgment or recovery. */
+    synchronized void onSettling(boolean acknowledge) throws IllegalStateException {
+        if (mode != Session.CLIENT_ACKNOWLEDGE) {
+            return;
+        }
+        boolean incomplete = lostWork;
+        hasWork = false;
+        lostWork = false;
+        if (acknowledge && incomplete) {
+            throw new IllegalStateException("the server took the pooled connection back, so unacknowledged messages"
+                    + " are delivered again; acknowledge in the request that receives them");
         }
     }
 

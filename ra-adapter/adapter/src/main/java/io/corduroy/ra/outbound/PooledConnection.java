@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The connection that an application in a web or EJB container sees. It holds no resources until it creates a session,
  * which the server then enlists in the caller's transaction. It allows one session at a time (Jakarta Messaging 3.1,
- * 12.2).
+ * 12.2), unless the factory allows local transactions.
  */
 final class PooledConnection
         implements Connection, QueueConnection, TopicConnection, XAQueueConnection, XATopicConnection {
@@ -40,7 +40,9 @@ final class PooledConnection
     /** The server's handle of that session. */
     private @Nullable Object handle;
 
+    /** Earlier sessions that are still open or own temporary destinations. */
     private final List<SessionLease> before = new ArrayList<>();
+
     private boolean started;
     private boolean closed;
 
@@ -64,18 +66,21 @@ final class PooledConnection
     private synchronized Object open(Domain domain, int mode) throws JMSException {
         requireOpen();
         SessionLease present = session;
-        if (present != null && present.isOpen()) {
-            throw new IllegalStateException(
-                    "an application in a web or EJB container can have one session per connection"
-                            + " at a time (Jakarta Messaging 3.1, 12.2): close the open session or create another connection");
+        if (present != null
+                && present.isOpen()
+                && !pool.configuration().localTransactions().orElse(false)) {
+            throw new IllegalStateException("an application in a web or EJB container can have one session per"
+                    + " connection at a time (Jakarta Messaging 3.1, 12.2): close the open session, create another"
+                    + " connection, or set allowLocalTransactions on the connection factory");
         }
         Object given = next();
         Object made = SessionLease.open(given, pool, domain, started, mode);
         SessionLease use = SessionLease.of(given);
-        if (present != null && !present.equals(use) && present.objects.hasTemporary()) {
-            present.close();
+        if (present != null && !present.equals(use)) {
             before.add(present);
         }
+        before.stream().filter(SessionLease::isKept).forEach(SessionLease::close);
+        before.removeIf(each -> !each.isOpen() && !each.objects.hasTemporary());
         session = use;
         handle = given;
         return made;
@@ -154,6 +159,11 @@ final class PooledConnection
         started = true;
         if (session != null && session.isOpen()) {
             session.setStarted(true);
+        }
+        for (SessionLease each : before) {
+            if (each.isOpen()) {
+                each.setStarted(true);
+            }
         }
     }
 
