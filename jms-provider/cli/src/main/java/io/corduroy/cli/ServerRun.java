@@ -97,6 +97,7 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
         Thread closing = new Thread(
                 () -> {
                     node.close();
+                    AuditRepeats.beforeExit();
                     Runtime.getRuntime().halt(status.get());
                 },
                 "corduroy-shutdown");
