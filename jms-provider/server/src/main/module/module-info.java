@@ -35,6 +35,7 @@ module io.corduroy.server {
     exports io.corduroy.server.mirror;
     exports io.corduroy.server.partition;
     exports io.corduroy.server.text;
+    exports io.corduroy.server.trace;
 
     uses io.corduroy.protocol.message.KafkaBatchDecoder;
     uses io.corduroy.server.HttpService;

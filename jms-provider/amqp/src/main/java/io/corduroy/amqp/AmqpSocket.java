@@ -76,6 +76,7 @@ final class AmqpSocket extends StreamSocket {
         try {
             Frames.Frame frame = frames.read(in);
             if (frame != null) {
+                AmqpTrace.onReceived(link, frame);
                 execute(frame);
             }
         } catch (AmqpException e) {

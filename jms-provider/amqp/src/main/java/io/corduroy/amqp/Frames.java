@@ -87,6 +87,7 @@ final class Frames {
 
     /** The caller sends the payload next. */
     void write(int channel, Object performative, int payloadBytes) {
+        AmqpTrace.onSending(link, channel, performative, payloadBytes);
         boolean sasl = performative instanceof SaslPerformative;
         ByteBuffer frame = Values.encode(
                 sasl ? CodecFactory.getSaslEncoder() : CodecFactory.getEncoder(), performative, HEADER_BYTES);

@@ -77,6 +77,7 @@ final class AdminCommands {
             corduroy topic delete-idle 'test.*' 30d --dry-run
             corduroy subscription delete-idle '*' 7d --with-messages --dry-run
             corduroy node set-log-level debug --logger io.corduroy.server --for 5m
+            corduroy node set-log-level trace --logger io.corduroy.frames.amqp --for 1m
             corduroy node set-log-level reset --logger io.corduroy.server
             corduroy subscription create news archive --client-id ops
             """;

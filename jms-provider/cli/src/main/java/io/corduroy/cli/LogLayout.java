@@ -5,6 +5,7 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
 import io.corduroy.client.url.UrlText;
 import io.corduroy.server.text.Printable;
+import io.corduroy.server.trace.TraceLoggers;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -26,7 +27,7 @@ final class LogLayout extends LayoutBase<ILoggingEvent> {
                 "%s %-5s %-18s %s%n",
                 time.format(event.getInstant()),
                 event.getLevel(),
-                logger.substring(logger.lastIndexOf('.') + 1),
+                logger.startsWith(TraceLoggers.PARENT) ? "frames" : logger.substring(logger.lastIndexOf('.') + 1),
                 Printable.line(masked(event, String.valueOf(event.getFormattedMessage()))));
         return event.getThrowableProxy() == null
                 ? line

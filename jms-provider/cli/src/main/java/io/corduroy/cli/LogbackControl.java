@@ -3,6 +3,7 @@ package io.corduroy.cli;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import io.corduroy.server.admin.LogControl;
+import io.corduroy.server.trace.TraceLoggers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -64,6 +65,7 @@ public final class LogbackControl implements LogControl {
 
     @Override
     public Level set(String name, String level, Duration duration) {
+        TraceLoggers.create(name);
         Logger logger = context().exists(name);
         if (logger == null) {
             throw new IllegalArgumentException("no logger is named \"" + name
@@ -81,6 +83,7 @@ public final class LogbackControl implements LogControl {
                 Future<?> end = TIMER.schedule(() -> expire(logger, until), duration.toMillis(), TimeUnit.MILLISECONDS);
                 CHANGES.put(name, new Change(logger.getLevel(), until, end));
                 logger.setLevel(ch.qos.logback.classic.Level.valueOf(level));
+                TraceLoggers.onLevelChanged(name, true);
             }
             return levelOf(logger);
         }
@@ -100,6 +103,7 @@ public final class LogbackControl implements LogControl {
         if (change != null) {
             change.end().cancel(false);
             logger.setLevel(change.configured());
+            TraceLoggers.onLevelChanged(logger.getName(), false);
         }
     }
 }

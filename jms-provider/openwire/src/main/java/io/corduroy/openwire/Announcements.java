@@ -220,7 +220,7 @@ final class Announcements implements Temporaries.Follower {
 
     private void tell(Destination temporary, boolean exists) {
         if (watcher != null) {
-            link.send(new Command.TemporaryAdvisory(watcher, temporary, exists, ++sequence));
+            OpenWireTrace.send(link, new Command.TemporaryAdvisory(watcher, temporary, exists, ++sequence));
         }
     }
 }

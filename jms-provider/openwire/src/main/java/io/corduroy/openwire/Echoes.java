@@ -28,7 +28,7 @@ final class Echoes {
             return;
         }
         awaiting.add(action);
-        link.send(new Command.KeepAliveInfo(true));
+        OpenWireTrace.send(link, new Command.KeepAliveInfo(true));
         if (timeout == null) {
             timeout = link.loop().schedule(TIMEOUT_MS, this::giveUp);
         }

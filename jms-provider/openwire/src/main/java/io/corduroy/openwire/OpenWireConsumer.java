@@ -158,7 +158,7 @@ final class OpenWireConsumer implements Receiver.Listener {
     }
 
     private void write(Command dispatch, Unsettled handle) {
-        replies.link().send(dispatch);
+        replies.send(dispatch);
         handle.onSent(!dispatches.settles);
     }
 
@@ -230,13 +230,13 @@ final class OpenWireConsumer implements Receiver.Listener {
 
     @Override
     public void onBrowsed() {
-        replies.link().send(new Command.MessageDispatch(id, destination, null));
+        replies.send(new Command.MessageDispatch(id, destination, null));
     }
 
     @Override
     public void onClosed(Failure failure) {
         cancelPull();
-        replies.link().send(new Command.ConsumerControl(0, false, id, destination, true, 0));
+        replies.send(new Command.ConsumerControl(0, false, id, destination, true, 0));
         replies.raise(JmsExceptions.of(failure));
     }
 }

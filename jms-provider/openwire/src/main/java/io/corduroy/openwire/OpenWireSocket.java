@@ -56,7 +56,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
 
     @Override
     public void onOpen(Link<Command> opened) {
-        link.send(offer);
+        OpenWireTrace.send(link, offer);
         awaitLogin();
     }
 
@@ -66,6 +66,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
 
     @Override
     public void onFrame(Link<Command> from, Command command) {
+        OpenWireTrace.onReceived(link, command);
         if (replies == null) {
             negotiate(command);
         } else if (command instanceof Command.KeepAliveInfo heartbeat) {
@@ -104,7 +105,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
             if (agreed.writeIdleMs() > 0) {
                 link.lowerWriteIdle(agreed.writeIdleMs());
             }
-            link.send(new Command.BrokerInfo("ID:corduroy-" + UUID.randomUUID(), "", "corduroy"));
+            OpenWireTrace.send(link, new Command.BrokerInfo("ID:corduroy-" + UUID.randomUUID(), "", "corduroy"));
         } catch (MalformedFrameException e) {
             refuse(CloseReason.Kind.PROTOCOL_ERROR, new JMSException(e.getMessage()));
         }
@@ -190,7 +191,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
         if (replies == null) {
             link.close(text);
         } else {
-            link.closeAfter(replies.errorOf(reason), text);
+            OpenWireTrace.closeAfter(link, replies.errorOf(reason), text);
         }
     }
 
@@ -207,7 +208,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     @Override
     public void onGap(List<DestinationName> destinations, String cause) {
         if (replies != null && !faultTolerant) {
-            link.send(replies.errorOf(JmsExceptions.ofGap(destinations, cause)));
+            OpenWireTrace.send(link, replies.errorOf(JmsExceptions.ofGap(destinations, cause)));
         }
     }
 
@@ -221,7 +222,7 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     @Override
     public void onIdle(Link<Command> idle) {
         if (replies != null) {
-            link.send(new Command.KeepAliveInfo(false));
+            OpenWireTrace.send(link, new Command.KeepAliveInfo(false));
         }
     }
 

@@ -128,7 +128,7 @@ final class Producers {
                         .contains(send.producerId().value())) {
             int windowBytes =
                     (int) Math.min(Integer.MAX_VALUE, (long) send.frameBytes() + WireMessage.WINDOW_OVERHEAD_BYTES);
-            replies.link().send(new Command.ProducerAck(send.producerId(), windowBytes));
+            replies.send(new Command.ProducerAck(send.producerId(), windowBytes));
         }
         Failure failure = Failure.refused(
                 ErrorCode.MESSAGE_TOO_LARGE,
@@ -161,7 +161,7 @@ final class Producers {
 
     private void returnWindow(Sent sent) {
         if (sent.windowBytes() > 0) {
-            replies.link().send(new Command.ProducerAck(sent.producer(), sent.windowBytes()));
+            replies.send(new Command.ProducerAck(sent.producer(), sent.windowBytes()));
         }
     }
 

@@ -39,16 +39,20 @@ record Replies(Link<Command> link, Negotiation negotiation, long maxFrameBytes, 
         }
     }
 
+    void send(Command command) {
+        OpenWireTrace.send(link, command);
+    }
+
     void succeed(Command command) {
         if (command.responseRequired()) {
-            link.send(new Command.Response(command.commandId()));
+            send(new Command.Response(command.commandId()));
         }
     }
 
     /** If no caller waits, the connection's ExceptionListener gets the error. */
     void fail(Command command, Exception error) {
         if (command.responseRequired()) {
-            link.send(new Command.ExceptionResponse(command.commandId(), negotiation.failure(error)));
+            send(new Command.ExceptionResponse(command.commandId(), negotiation.failure(error)));
         } else {
             raise(error);
         }
@@ -67,7 +71,7 @@ record Replies(Link<Command> link, Negotiation negotiation, long maxFrameBytes, 
                     link.peer(),
                     Printable.line(String.valueOf(error.getMessage())));
         }
-        link.send(errorOf(error));
+        send(errorOf(error));
     }
 
     Command errorOf(Exception error) {

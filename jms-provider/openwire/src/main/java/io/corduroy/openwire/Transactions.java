@@ -111,9 +111,8 @@ final class Transactions {
             }
             unlessFailed(
                             info,
-                            vote -> replies.link()
-                                    .send(new Command.IntegerResponse(
-                                            info.commandId(), hidden ? XAResource.XA_OK : vote)))
+                            vote -> replies.send(
+                                    new Command.IntegerResponse(info.commandId(), hidden ? XAResource.XA_OK : vote)))
                     .accept(outcome);
         });
     }
@@ -193,10 +192,9 @@ final class Transactions {
                 id -> found.add(new Id.XaTransactionId(id.formatId(), id.globalTransaction(), id.qualifier())),
                 unlessFailed(
                         info,
-                        code -> replies.link()
-                                .send(new Command.DataArrayResponse(
-                                        info.commandId(),
-                                        found.subList(0, Math.min(found.size(), Command.DataArrayResponse.MAX_IDS))))));
+                        code -> replies.send(new Command.DataArrayResponse(
+                                info.commandId(),
+                                found.subList(0, Math.min(found.size(), Command.DataArrayResponse.MAX_IDS))))));
     }
 
     private Consumer<XAOutcome> unlessFailed(Command command, IntConsumer success) {

@@ -56,6 +56,9 @@ final class StompSocket extends StreamSocket {
         StompFrame frame = null;
         try {
             frame = parser.read(in).orElse(null);
+            if (frame != null) {
+                StompTrace.FRAMES.onReceived(link, frame);
+            }
             if (frame != null && commands != null) {
                 foreign.check(frame, link.peer());
                 commands.execute(frame);
@@ -144,6 +147,7 @@ final class StompSocket extends StreamSocket {
     }
 
     void write(StompFrame frame) {
+        StompTrace.FRAMES.onSending(link, frame);
         List<ByteBuffer> parts = frame.encode(version);
         if (link
                 instanceof WebSocketLink webSocket) { // older clients parse each message alone, and expect the NUL last

@@ -249,6 +249,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             awaitsMemory = true;
             return false;
         }
+        KafkaTrace.onReceived(link, request);
         holdIfProduce(request, request.footprintBytes());
         CompletableFuture<? extends ApiMessage> response;
         try {
@@ -441,9 +442,11 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         KafkaFrame frame = KafkaFrame.response(
                 request.header().correlationId(), body, request.body().version());
         if (handshake.hasFailed()) {
+            KafkaTrace.onSending(link, request, body);
             link.closeAfter(frame, "authentication failed");
             end("authentication failed");
         } else if (exchange.isProduce() || !session.hasEnded()) { // admin clients retry only after a disconnection
+            KafkaTrace.onSending(link, request, body);
             link.send(frame);
             state.drainDeferred(link::whenWritten);
             if (request.header().apiKey() == ApiKeys.FETCH) {

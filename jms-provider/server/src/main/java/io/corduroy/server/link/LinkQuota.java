@@ -30,7 +30,7 @@ record LinkQuota(UserQuota quota, ServerLink owner, int version) {
         }
         long pauseMs = charge(count);
         if (pauseMs > 0 && announces) {
-            owner.link().send(new ServerFrame.Throttled(pauseMs));
+            owner.send(new ServerFrame.Throttled(pauseMs));
         }
     }
 

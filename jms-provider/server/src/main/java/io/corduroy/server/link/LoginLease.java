@@ -110,7 +110,7 @@ final class LoginLease {
     private void respond(boolean renewed) {
         renewing = false;
         unwritten++;
-        owner.link().send(new ServerFrame.Reauthenticated(renewed));
+        owner.send(new ServerFrame.Reauthenticated(renewed));
         owner.link().whenWritten(() -> unwritten--);
     }
 

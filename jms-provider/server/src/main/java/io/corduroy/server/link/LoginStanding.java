@@ -62,7 +62,7 @@ final class LoginStanding {
         issued = new Issued(held.users().proofKeyId(), clockMs.getAsLong());
         held.grant()
                 .flatMap(grant -> held.users().proofOf(held.user(), held.connection(), grant))
-                .ifPresent(proof -> owner.link().send(new ServerFrame.LoginProof(proof)));
+                .ifPresent(proof -> owner.send(new ServerFrame.LoginProof(proof)));
     }
 
     void review() {

@@ -130,7 +130,7 @@ final class MirrorCalls {
             Link<Frame> link = owner.link();
             Cancellable timeout =
                     link.loop().schedule(WRITE_TIMEOUT_MS, () -> link.close("the mirror has stopped reading"));
-            link.send(frame);
+            owner.send(frame);
             link.whenWritten(() -> owner.onLoop(() -> {
                 timeout.cancel();
                 whenWritten.run();

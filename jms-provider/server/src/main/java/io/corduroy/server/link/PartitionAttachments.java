@@ -70,7 +70,7 @@ final class PartitionAttachments {
         }
         if (command instanceof ClientFrame.Attach attach && context.isNotYetActive(number)) {
             left.set(number); // the client may have a newer image than this node
-            link.send(new ServerFrame.Failed(
+            owner.send(new ServerFrame.Failed(
                     number,
                     attach.requestId(),
                     ErrorCode.NOT_LEADER,
@@ -172,7 +172,7 @@ final class PartitionAttachments {
         @Override
         public void send(ServerFrame frame) {
             if (unawaited.contains(frame)) {
-                link.sendSoon(frame);
+                owner.sendSoon(frame);
             } else {
                 respond(frame);
             }
@@ -235,7 +235,7 @@ final class PartitionAttachments {
             LOG.debug("client detached: client={} partition={} reason={}", owner.describe(), target.number(), reason);
             disconnect(false);
             left.set(target.number());
-            link.send(new ServerFrame.Failed(target.number(), requestId, code, reason));
+            owner.send(new ServerFrame.Failed(target.number(), requestId, code, reason));
             pauses.remove(target.number());
         }
 
@@ -264,7 +264,7 @@ final class PartitionAttachments {
 
     /** Any thread. */
     private void respond(ServerFrame frame) {
-        link.send(frame);
+        owner.send(frame);
         if (window != null && window.mayAwait(frame)) {
             owner.onLoop(() -> window.onResponse(frame.partition(), frame.requestId()));
         }

@@ -18,6 +18,8 @@ import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.LoopTasks;
 import io.corduroy.server.partition.NodeClock;
 import io.corduroy.server.text.Printable;
+import io.corduroy.server.trace.FrameText;
+import io.corduroy.server.trace.FrameTrace;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -27,6 +29,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,10 @@ import org.slf4j.LoggerFactory;
 final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerLink.class);
+
+    private static final FrameTrace<Frame> TRACE = new FrameTrace<>(
+            "corduroy",
+            new FrameText("io.corduroy.protocol.", Set.of("name", "clientId", "product", "verb"), value -> value)::of);
 
     private static final long CLOCK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -152,6 +159,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     @Override
     public void onFrame(Link<Frame> from, Frame frame) {
+        if (isTraced()) {
+            TRACE.onReceived(from, frame);
+        }
         if (frame instanceof ClientFrame spoken) {
             spoken.dispatch(this);
         } else if (!(frame instanceof Heartbeat)) {
@@ -178,7 +188,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     public void onIdle(Link<Frame> from) {
         sendClockIfDue();
         if (state == State.OPEN || state == State.LEAVING) {
-            from.send(Heartbeat.INSTANCE);
+            send(Heartbeat.INSTANCE);
         }
     }
 
@@ -280,7 +290,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         counters.accepted.increment();
         attachments = new PartitionAttachments(this, context, client, quota, admin, registry.handoffRoomBytes);
         open.raiseFrameLimit();
-        open.send(welcome);
+        send(welcome);
         clockSentNs = open.loop().nowNs();
         LOG.debug(
                 "client connected: client={} peer={} product={}", describe(), peer(), Printable.line(client.product()));
@@ -357,7 +367,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             clockSentNs = nowNs;
             long timeMs = timeFor(Objects.requireNonNull(login));
             if (timeMs != 0) {
-                link().send(new ServerFrame.Clock(timeMs));
+                send(new ServerFrame.Clock(timeMs));
             }
         }
     }
@@ -417,7 +427,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     void tell(MetadataImage image) {
         onLoop(() -> {
             if (state == State.OPEN) {
-                link().send(new ServerFrame.Image(addressed(image)
+                send(new ServerFrame.Image(addressed(image)
                         .forVersion(Objects.requireNonNull(login).protocolVersion())));
             }
         });
@@ -504,7 +514,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     void closeAfterBye() {
         if (state == State.LEAVING) {
             registry.leave(this); // before the client can see the end and come back under the same client identifier
-            link().closeAfter(Heartbeat.INSTANCE, "closed by the client"); // all that was sent before is written first
+            closeAfter(Heartbeat.INSTANCE, "closed by the client"); // all that was sent before is written first
         }
     }
 
@@ -522,7 +532,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         detach();
         state = state == State.OPEN ? State.LEAVING : state;
         pauses().add(ReadingPauses.FAREWELL);
-        link().closeAfter(new ServerFrame.Refused(code, reason), reason);
+        closeAfter(new ServerFrame.Refused(code, reason), reason);
     }
 
     /** A shutdown or a missing leader is the node's state, which has log lines of its own. */
@@ -550,6 +560,37 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     }
 
     // For the handshake and the attachments
+
+    /** Every frame to the client goes through this method or the next two. Any thread. */
+    void send(Frame frame) {
+        traceSending(frame);
+        link().send(frame);
+    }
+
+    void sendSoon(Frame frame) {
+        traceSending(frame);
+        link().sendSoon(frame);
+    }
+
+    private void closeAfter(Frame last, String reason) {
+        traceSending(last);
+        link().closeAfter(last, reason);
+    }
+
+    private void traceSending(Frame frame) {
+        if (isTraced()) {
+            TRACE.onSending(link(), frame);
+        }
+    }
+
+    /** Links that the node opens for itself or for a client of another protocol are left out. */
+    private boolean isTraced() {
+        return TRACE.isOn(link())
+                && !isInternal()
+                && gateway.isEmpty()
+                && trustedCluster.isEmpty()
+                && !(link instanceof AuthenticatingLink);
+    }
 
     void onLoop(Runnable task) {
         LoopTasks.run(link().loop(), task);
