@@ -174,6 +174,9 @@ final class StompSocket extends StreamSocket {
 
     void fail(Failure failure, @Nullable String receipt) {
         writeError(failure.text(), receipt);
+        if (link instanceof WebSocketLink webSocket) {
+            webSocket.onFatalError(failure.code());
+        }
         refuse(failure.code(), failure.text());
     }
 

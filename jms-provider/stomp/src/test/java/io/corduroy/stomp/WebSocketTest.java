@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,6 +152,28 @@ class WebSocketTest extends StompFixture {
         client.send(TEXT, "SEND\n\n\0");
 
         assertThat(client.receive().payload()).startsWith("ERROR\n");
+        assertClosed(client, 1002);
+    }
+
+    @Test
+    void aRefusalClosesWithAPolicyViolation() throws IOException {
+        String connect = "CONNECT\naccept-version:1.2\nclient-id:" + UUID.randomUUID() + "\n\n\0";
+        WebSocketClient first = webSocket();
+        first.send(TEXT, connect);
+        assertThat(first.receive().payload()).startsWith("CONNECTED\n");
+        WebSocketClient second = webSocket();
+        second.send(TEXT, connect);
+
+        assertThat(second.receive().payload()).startsWith("ERROR\n");
+        assertClosed(second, 1008);
+    }
+
+    @Test
+    void aDisconnectClosesNormally() throws IOException {
+        WebSocketClient client = connected();
+        client.send(TEXT, "DISCONNECT\nreceipt:1\n\n\0");
+
+        assertThat(client.receive().payload()).startsWith("RECEIPT\n");
         assertClosed(client, 1000);
     }
 

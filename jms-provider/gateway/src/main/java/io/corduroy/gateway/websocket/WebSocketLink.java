@@ -10,6 +10,7 @@ import static io.corduroy.gateway.websocket.WebSocketInput.PONG;
 import static io.corduroy.gateway.websocket.WebSocketInput.TEXT;
 
 import io.corduroy.gateway.Utf8;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.transport.DispatchRoom;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.Loop;
@@ -24,9 +25,13 @@ import org.jspecify.annotations.Nullable;
 public final class WebSocketLink implements Link<ByteBuffer> {
     static final short PROTOCOL_ERROR = 1002;
     private static final short NORMAL_CLOSURE = 1000;
+    private static final short GOING_AWAY = 1001;
+    private static final short POLICY_VIOLATION = 1008;
+    private static final short INTERNAL_ERROR = 1011;
 
     private final Link<ByteBuffer> socket;
     private final boolean prefersText;
+    private short closeStatus = NORMAL_CLOSURE;
     private boolean writingPong;
     private @Nullable ByteBuffer latestPing;
 
@@ -86,7 +91,16 @@ public final class WebSocketLink implements Link<ByteBuffer> {
 
     @Override
     public void closeAfterQueued(String reason) {
-        closeWith(NORMAL_CLOSURE, reason);
+        closeWith(closeStatus, reason);
+    }
+
+    /** Makes the Close frame report an error (RFC 6455, 7.4.1), so that a client can tell it from its own disconnect. */
+    public void onFatalError(ErrorCode code) {
+        closeStatus = switch (code) {
+            case PROTOCOL -> PROTOCOL_ERROR;
+            case INTERNAL -> INTERNAL_ERROR;
+            default -> code.passes() ? GOING_AWAY : POLICY_VIOLATION;
+        };
     }
 
     void closeWith(short status, String reason) {
