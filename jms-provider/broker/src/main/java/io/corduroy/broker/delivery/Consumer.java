@@ -12,7 +12,11 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.selector.Selector;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +35,9 @@ public final class Consumer implements Holder {
     /** Its waiting lists; null while it takes messages straight from the lanes. */
     @Nullable
     Selection selection;
+
+    /** The lists of the groups that only it may be able to take, also those of other selectors. */
+    final Map<Selection.InLane, TreeSet<Selection.GroupList>> groupLists = new LinkedHashMap<>(0);
 
     /** Per lane, how far it has passed messages without a group that are reserved for others. */
     private long[] scannedTo = {};
@@ -157,6 +164,11 @@ public final class Consumer implements Holder {
     @Override
     public boolean isFollowedBy(Consumer consumer) {
         return consumer == this || (closed && session.isFollowedBy(consumer));
+    }
+
+    @Override
+    public Stream<SessionName> sessions() {
+        return Stream.of(session);
     }
 
     /** The mode that it was opened with, unless the destination's setting makes all consumers exclusive. */

@@ -45,7 +45,11 @@ public final class Consumers {
         consumer.predecessors = predecessorsOf(consumer, before);
         int place = before == null ? -1 : all.indexOf(before);
         all.add(place < 0 ? all.size() : place, consumer);
-        turns.wakeAll();
+        if (before == null) {
+            turns.onAppended();
+        } else {
+            turns.wakeAll();
+        }
     }
 
     /** A consumer without a connected competitor is usually a restarted application, which expects to continue in order. */
@@ -148,14 +152,17 @@ public final class Consumers {
     void addIfForgotten(Consumer consumer) {
         if (!all.contains(consumer)) {
             all.add(consumer);
-            turns.wakeAll();
+            turns.onAppended();
         }
     }
 
     void forgetIfIdle(Consumer consumer) {
         if (consumer.isClosed() && consumer.heldCount() == 0) {
-            all.remove(consumer);
-            turns.wakeAll();
+            int place = all.lastIndexOf(consumer);
+            if (place >= 0) {
+                all.remove(place);
+                turns.onRemoved(place);
+            }
             consumer.order.clearReservations();
             reservations = all.isEmpty() ? null : reservations;
         }
@@ -180,43 +187,10 @@ public final class Consumers {
         return first != null && first.mode() == Mode.EXCLUSIVE ? first : null;
     }
 
-    /**
-     * Like {@link #exclusive}, but a standby that holds all unsettled messages becomes the first. After a crash the order
-     * is that of reconnecting, and an application that acknowledges in batches would wait for the rest of its batch.
-     */
-    @Nullable
-    Consumer electExclusive(Holdings holdings) {
-        Consumer first = exclusive();
-        if (first == null) {
-            return null;
-        }
-        holdings.countAll();
-        if (holdings.isFreeFor(first)) {
-            return first;
-        }
-        for (int i = 0; i < all.size(); i++) {
-            Consumer each = all.get(i);
-            if (!each.isClosed() && each.asksToBeExclusive() == first.asksToBeExclusive() && holdings.isFreeFor(each)) {
-                all.add(0, all.remove(i));
-                turns.wakeAll();
-                return each;
-            }
-        }
-        return first;
-    }
-
-    /**
-     * Whether the exclusive consumer must wait until others have settled their messages. When the destination's setting is
-     * turned on, it does not wait for open consumers: each might need more messages to complete a batch.
-     */
-    boolean mustWait(Consumer exclusive, Holdings holdings) {
-        return !holdings.isFreeFor(exclusive)
-                && (exclusive.asksToBeExclusive() || !holdings.areAllHolders(this::isOfOpenConsumer));
-    }
-
-    private boolean isOfOpenConsumer(Holder holder) {
-        return (holder instanceof Consumer consumer && !consumer.isClosed())
-                || hasOpenBut(each -> !holder.isFollowedBy(each));
+    void moveToFront(Consumer consumer) {
+        all.remove(consumer);
+        all.add(0, consumer);
+        turns.wakeAll();
     }
 
     /** Ends a round, and completes the drain requests of consumers without messages or credit. */
@@ -247,6 +221,14 @@ public final class Consumers {
 
     boolean isOnlyOpen(Consumer consumer) {
         return !hasOpenBut(each -> each == consumer);
+    }
+
+    /** The open consumer, if there is exactly one. */
+    @Nullable
+    Consumer onlyOpen() {
+        Consumer first =
+                all.stream().filter(each -> !each.isClosed()).findFirst().orElse(null);
+        return first != null && isOnlyOpen(first) ? first : null;
     }
 
     /** How many are open. */

@@ -71,7 +71,7 @@ final class GroupLists {
         if (place.selection.groupLists == 0) {
             return null;
         }
-        GroupList own = first(place.bound.get(consumer), below, mayTake);
+        GroupList own = first(consumer.groupLists.get(place), below, mayTake);
         GroupList free = first(place.unbound, own == null ? below : own.head(), mayTake);
         return free == null ? own : free;
     }
@@ -115,11 +115,8 @@ final class GroupLists {
         }
     }
 
-    void onClosed(InLane place, Consumer consumer) {
-        TreeSet<GroupList> lists = place.bound.get(consumer);
-        if (lists != null) {
-            List.copyOf(lists).forEach(this::file);
-        }
+    void onClosed(Consumer consumer) {
+        consumer.groupLists.values().stream().flatMap(TreeSet::stream).toList().forEach(this::file);
     }
 
     void setExclusive(boolean value) {

@@ -1,5 +1,7 @@
 package io.corduroy.broker.delivery;
 
+import java.util.stream.Stream;
+
 /**
  * The owner of an in-flight message: first its consumer, then the acknowledging session or transaction until the record
  * is applied, or a placeholder while the message is being returned.
@@ -7,6 +9,11 @@ package io.corduroy.broker.delivery;
 public interface Holder {
     /** Whether a consumer may get what follows such a message in its group, before the message is settled. */
     boolean isFollowedBy(Consumer consumer);
+
+    /** The sessions whose consumers may follow it. */
+    default Stream<SessionName> sessions() {
+        return Stream.of();
+    }
 
     /** Placeholder owners, for in-flight messages that no session holds and that cannot be dispatched yet. */
     enum Nobody implements Holder {

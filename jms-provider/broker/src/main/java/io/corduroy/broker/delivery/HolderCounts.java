@@ -2,10 +2,9 @@ package io.corduroy.broker.delivery;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Counts unsettled messages per holder, for one message group or one subscription with an exclusive consumer. */
+/** Counts unsettled messages per holder, for one message group. */
 final class HolderCounts {
     private final List<Share> shares = new ArrayList<>(1);
     private boolean blocksConsumer;
@@ -73,10 +72,6 @@ final class HolderCounts {
             }
         }
         return true;
-    }
-
-    boolean allMatch(Predicate<Holder> test) {
-        return shares.stream().allMatch(share -> test.test(share.holder));
     }
 
     @Nullable

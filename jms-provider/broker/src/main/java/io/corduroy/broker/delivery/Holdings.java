@@ -3,7 +3,6 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRangeSet;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +18,8 @@ final class Holdings implements GroupReader.Learner {
     private final DeliveryBudget budget;
     private final GroupReader reader;
     private final Listener listener;
-    /** Counts all messages except delayed ones; null until the first exclusive consumer. */
-    private @Nullable HolderCounts all;
+    /** Null unless the subscription has an exclusive consumer. */
+    private @Nullable Exclusivity exclusivity;
 
     private int withConsumers;
     private int delayed;
@@ -36,7 +35,7 @@ final class Holdings implements GroupReader.Learner {
         /** The holders of a group, or the consumer that it sticks to, may have changed. */
         void onGroupChanged(long group);
 
-        /** A group that a consumer could not take has lost a holder. */
+        /** A consumer that had to wait for a holder, of its group or as the exclusive one, may be able to go on. */
         void onGroupFreed();
 
         /** Some groups may no longer stick to their consumers. */
@@ -91,16 +90,6 @@ final class Holdings implements GroupReader.Learner {
 
     boolean isReturning(long group) {
         return groups.isReturning(group);
-    }
-
-    /** Whether the other holders have settled their messages, so that the exclusive consumer may proceed. */
-    boolean isFreeFor(Consumer exclusive) {
-        return all == null || all.isFreeFor(exclusive);
-    }
-
-    /** Whether all holders pass a test. They are known only after {@link #countAll}. */
-    boolean areAllHolders(Predicate<Holder> test) {
-        return all == null || all.allMatch(test);
     }
 
     /** Whether a message was dispatched in an earlier epoch and its group is not read yet. */
@@ -173,18 +162,12 @@ final class Holdings implements GroupReader.Learner {
         }
     }
 
-    /** Starts counting all messages per holder, for an exclusive consumer. */
-    void countAll() {
-        if (all != null) {
-            return;
+    /** Reports the present and future holders of all messages; null stops that. */
+    void reportTo(@Nullable Exclusivity counting) {
+        exclusivity = counting;
+        if (counting != null) {
+            inFlight.forEach((key, holder, group) -> counting.add(holder));
         }
-        HolderCounts counted = new HolderCounts();
-        inFlight.forEach((key, holder, group) -> {
-            if (holder != Holder.Nobody.RESTING) {
-                counted.add(holder);
-            }
-        });
-        all = counted;
     }
 
     /** Records a dispatched message. */
@@ -218,8 +201,8 @@ final class Holdings implements GroupReader.Learner {
             withConsumers++;
         }
         delayed += to == Holder.Nobody.RESTING ? 1 : 0;
-        if (all != null && to != Holder.Nobody.RESTING) {
-            all.add(to);
+        if (exclusivity != null) {
+            exclusivity.add(to);
         }
         if (from != null) {
             leave(key, from, group);
@@ -235,8 +218,8 @@ final class Holdings implements GroupReader.Learner {
             withConsumers--;
         }
         delayed -= from == Holder.Nobody.RESTING ? 1 : 0;
-        if (all != null && from != Holder.Nobody.RESTING && all.remove(from)) {
-            listener.onFreed();
+        if (exclusivity != null && exclusivity.remove(from)) {
+            listener.onGroupFreed();
         }
     }
 
@@ -252,13 +235,6 @@ final class Holdings implements GroupReader.Learner {
             }
             leave(key, from, group);
             charge();
-        }
-    }
-
-    /** Unblocks the groups that waited for a closed consumer. */
-    void onConsumerClosed() {
-        if (groups.areUsed() || all != null) {
-            listener.onFreed();
         }
     }
 

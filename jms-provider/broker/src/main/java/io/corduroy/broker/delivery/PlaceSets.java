@@ -17,11 +17,30 @@ final class PlaceSets {
 
     /** Empties all sets, and makes room for so many places. */
     void reset(int places) {
-        int length = (places + Long.SIZE - 1) / Long.SIZE * sets;
+        int length = lengthFor(places);
         if (length == words.length) {
             Arrays.fill(words, 0);
         } else {
             words = new long[length];
+        }
+    }
+
+    private int lengthFor(int places) {
+        return (places + Long.SIZE - 1) / Long.SIZE * sets;
+    }
+
+    /** Makes room for so many places. */
+    void grow(int places) {
+        words = lengthFor(places) > words.length ? Arrays.copyOf(words, lengthFor(places)) : words;
+    }
+
+    /** Removes a place from all sets, and moves the later ones down by one. */
+    void removePlace(int place) {
+        int first = indexOf(0, place);
+        for (int at = first; at < words.length; at++) {
+            long staying = at < first + sets ? (1L << place) - 1 : 0;
+            long carried = at + sets < words.length ? words[at + sets] << (Long.SIZE - 1) : 0;
+            words[at] = (words[at] & staying) | (words[at] >>> 1 & ~staying) | carried;
         }
     }
 

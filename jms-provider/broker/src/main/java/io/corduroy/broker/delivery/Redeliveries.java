@@ -4,8 +4,10 @@ import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRange;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -64,14 +66,56 @@ final class Redeliveries {
             }
         }
         if (holdings.delayedCount() > 0) {
-            delivery.signal(); // delays attributed to these consumers no longer block others
+            delivery.schedule(); // delays attributed to these consumers no longer block others
         }
+    }
+
+    /** See {@link SubscriptionDelivery#recallGroups}. */
+    void recallGroups(Consumer releasing, List<LaneRange> ranges) {
+        if (!delivery.mayHaveGroups()) {
+            return;
+        }
+        for (LaneRange range : ranges) {
+            for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
+                holdings.onSeen(releasing, range.lane(), s);
+            }
+        }
+        boolean releasesAll = ranges.stream().mapToLong(LaneRange::count).sum() == releasing.heldCount();
+        aheadOf(releasing.sessionName()::isFollowedBy, ranges).stream()
+                .filter(each -> each != releasing || !releasesAll)
+                .forEach(delivery::recall);
+    }
+
+    /** Recalls the consumers that hold messages of the same groups. */
+    void recallBehind(Predicate<Consumer> ifUnknown, List<LaneRange> ranges) {
+        aheadOf(ifUnknown, ranges).forEach(delivery::recall);
+    }
+
+    /** @param ifUnknown selects the consumers that may have more of a group which has not been read yet */
+    private Set<Consumer> aheadOf(Predicate<Consumer> ifUnknown, List<LaneRange> ranges) {
+        if (!delivery.mayHaveGroups()) {
+            return Set.of();
+        }
+        Set<Consumer> ahead = new LinkedHashSet<>();
+        boolean searched = false;
+        for (LaneRange range : ranges) {
+            for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
+                if (!subscription.destination().hasHadGroups() || !holdings.isOfUnknownGroup(range.lane(), s)) {
+                    ahead.addAll(holdings.inGroupOf(range.lane(), s));
+                } else if (!searched) {
+                    searched = true;
+                    consumers.all().stream()
+                            .filter(each -> each.heldCount() > 0 && ifUnknown.test(each))
+                            .forEach(ahead::add);
+                }
+            }
+        }
+        return ahead;
     }
 
     /** A recall may have been lost with the previous link or leader. */
     void onResumed(Consumer consumer) {
-        boolean groupMayWait = holdings.delayedCount() > 0
-                && (holdings.areGroupsUsed() || subscription.destination().hasHadGroups());
+        boolean groupMayWait = holdings.delayedCount() > 0 && delivery.mayHaveGroups();
         if (consumer.heldCount() > 0 && (groupMayWait || isBlocked(consumer) || hasAvailableRedelivery())) {
             recallPrefetch(consumer);
         }
@@ -109,7 +153,7 @@ final class Redeliveries {
     void onDelayEnded(int lane, long sequence) {
         waits.onDelayEnded(lane, sequence);
         consumers.all().forEach(each -> each.order.onDelayEnded(lane, sequence));
-        delivery.signal();
+        delivery.schedule();
     }
 
     /** Whether a consumer waits for a redelivery delay. */

@@ -51,6 +51,30 @@ final class RoundRobin {
         needsReview = true;
     }
 
+    /** The list has a new last consumer. */
+    void onAppended() {
+        if (!needsReview) {
+            sets.grow(all.size());
+            enter(all.size() - 1);
+        }
+    }
+
+    private void enter(int place) {
+        all.get(place).place = place;
+        sets.put(WITHOUT_SELECTOR, place, all.get(place).selector() == null);
+        wake(all.get(place));
+    }
+
+    /** A consumer has left the list. The others sleep on. */
+    void onRemoved(int place) {
+        if (!needsReview) {
+            sets.removePlace(place);
+            for (int later = place; later < all.size(); later++) {
+                all.get(later).place = later;
+            }
+        }
+    }
+
     void wake(Consumer consumer) {
         if (!needsReview && consumer.place < all.size() && all.get(consumer.place) == consumer) {
             makeReady(consumer.place);
@@ -86,9 +110,7 @@ final class RoundRobin {
             needsReview = false;
             sets.reset(all.size());
             for (int place = 0; place < all.size(); place++) {
-                all.get(place).place = place;
-                sets.put(WITHOUT_SELECTOR, place, all.get(place).selector() == null);
-                wake(all.get(place));
+                enter(place);
             }
         }
         sets.addAll(READY, HELD_UP);

@@ -4,9 +4,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.selector.Selector;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -35,9 +33,6 @@ final class Selection {
 
         /** The groups that any of its consumers may be able to take. */
         final TreeSet<GroupList> unbound = new TreeSet<>(BY_HEAD);
-
-        /** The groups that only one consumer may be able to take, which may have another selector. For look-ups only. */
-        final Map<Consumer, TreeSet<GroupList>> bound = new HashMap<>();
 
         private ReadCursors.Cursor cursor;
 
@@ -93,7 +88,7 @@ final class Selection {
                 head = messages.next(0);
                 taker = newTaker;
                 filed = true;
-                (taker == null ? place.unbound : place.bound.computeIfAbsent(taker, any -> new TreeSet<>(BY_HEAD)))
+                (taker == null ? place.unbound : taker.groupLists.computeIfAbsent(place, any -> new TreeSet<>(BY_HEAD)))
                         .add(this);
             }
         }
@@ -101,9 +96,9 @@ final class Selection {
         void unfile() {
             if (filed && taker == null) {
                 place.unbound.remove(this);
-            } else if (filed) {
-                place.bound.computeIfPresent(
-                        taker, (any, lists) -> lists.remove(this) && lists.isEmpty() ? null : lists);
+            } else if (filed && taker != null) {
+                taker.groupLists.computeIfPresent(
+                        place, (any, lists) -> lists.remove(this) && lists.isEmpty() ? null : lists);
             }
             filed = false;
         }

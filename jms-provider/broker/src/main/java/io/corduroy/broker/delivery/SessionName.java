@@ -1,6 +1,7 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.protocol.ClientInstanceId;
+import java.util.stream.Stream;
 
 /**
  * The permanent identity of a client's session. A session processes messages serially, so any of its consumers may
@@ -21,5 +22,10 @@ public record SessionName(ClientInstanceId client, int number) implements Holder
     @Override
     public boolean isFollowedBy(Consumer consumer) {
         return equals(consumer.sessionName());
+    }
+
+    @Override
+    public Stream<SessionName> sessions() {
+        return Stream.of(this);
     }
 }

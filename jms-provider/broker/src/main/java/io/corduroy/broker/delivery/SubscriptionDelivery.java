@@ -1,15 +1,12 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.broker.delivery.DispatchStep.Step;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ServerFrame;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,16 +27,7 @@ public final class SubscriptionDelivery
     private final DispatchTimers timers;
     private final Redeliveries redeliveries;
     private final DispatchStep steps;
-
-    private boolean queued;
-    private boolean reading;
-    private @Nullable Consumer exclusive;
-
-    /** Whether a turn is serving the consumers. It finds what changes meanwhile. */
-    private boolean serving;
-
-    /** How many calls of {@link #pause} are not yet undone. */
-    private int pauses;
+    private final DispatchTurn turn;
 
     private boolean awaitsClients;
     private int awaitedOutcomes;
@@ -55,6 +43,7 @@ public final class SubscriptionDelivery
         this.timers = new DispatchTimers(dispatcher, this, holdings, suspects);
         this.redeliveries = new Redeliveries(this, holdings);
         this.steps = new DispatchStep(dispatcher, this, holdings, suspects, timers);
+        this.turn = new DispatchTurn(dispatcher, this, holdings, timers, steps);
     }
 
     @Override
@@ -83,21 +72,27 @@ public final class SubscriptionDelivery
         }
 
         redeliveries.onOpened(consumer);
-        signal();
+        turn.onConsumerChanged(consumer);
     }
 
     /** Closes a consumer. It is removed once it holds no messages. */
     public void close(Consumer consumer) {
         consumer.markClosed(dispatcher.port.partition());
         subscription.onUsed(dispatcher.port.uses());
-        holdings.onConsumerClosed();
+        if (consumer.heldCount() > 0 && holdings.areGroupsUsed()) {
+            onFreed(); // other consumers of its session may follow it now
+        }
         if (steps.lists != null) {
             steps.lists.onClosed(consumer);
             dropUnusedLists(steps.lists);
         }
         forgetIfIdle(consumer);
         timers.reviewReserved();
-        signal();
+        Consumer last = consumers.onlyOpen();
+        if (last != null) {
+            consumers.turns.wake(last); // an only consumer waits for rollbacks
+        }
+        turn.onConsumerChanged(consumer);
     }
 
     private void dropUnusedLists(WaitingLists lists) {
@@ -125,12 +120,12 @@ public final class SubscriptionDelivery
 
     /** Stops dispatch until {@link #resume}, so that no consumer sees half of a change. Calls nest. */
     public void pause() {
-        pauses++;
+        turn.pause();
     }
 
     /** Undoes {@link #pause}. */
     public void resume() {
-        pauses--;
+        turn.resume();
         signal();
     }
 
@@ -265,50 +260,17 @@ public final class SubscriptionDelivery
      * session.
      */
     public void recallGroups(Consumer releasing, List<LaneRange> ranges) {
-        if (!mayHaveGroups()) {
-            return;
-        }
-        for (LaneRange range : ranges) {
-            for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
-                holdings.onSeen(releasing, range.lane(), s);
-            }
-        }
-        boolean releasesAll = ranges.stream().mapToLong(LaneRange::count).sum() == releasing.heldCount();
-        aheadOf(releasing.sessionName()::isFollowedBy, ranges).stream()
-                .filter(each -> each != releasing || !releasesAll)
-                .forEach(this::recall);
+        redeliveries.recallGroups(releasing, ranges);
     }
 
     /** Like {@link #recallGroups}, for acknowledged messages whose session continues before their outcome is known. */
     public void recallBehind(Consumer acknowledging, List<LaneRange> ranges) {
-        aheadOf(acknowledging.sessionName()::isFollowedBy, ranges).forEach(this::recall);
+        redeliveries.recallBehind(acknowledging.sessionName()::isFollowedBy, ranges);
     }
 
     @Override
     public boolean mayHaveGroups() {
         return holdings.areGroupsUsed() || subscription.destination().hasHadGroups();
-    }
-
-    /** @param ifUnknown selects the consumers that may have more of a group which has not been read yet */
-    private Set<Consumer> aheadOf(Predicate<Consumer> ifUnknown, List<LaneRange> ranges) {
-        if (!mayHaveGroups()) {
-            return Set.of();
-        }
-        Set<Consumer> ahead = new LinkedHashSet<>();
-        boolean searched = false;
-        for (LaneRange range : ranges) {
-            for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
-                if (!subscription.destination().hasHadGroups() || !holdings.isOfUnknownGroup(range.lane(), s)) {
-                    ahead.addAll(holdings.inGroupOf(range.lane(), s));
-                } else if (!searched) {
-                    searched = true;
-                    consumers.all().stream()
-                            .filter(each -> each.heldCount() > 0 && ifUnknown.test(each))
-                            .forEach(ahead::add);
-                }
-            }
-        }
-        return ahead;
     }
 
     /** Also on a congested link: the recall must precede the response that lets the application continue. */
@@ -381,7 +343,7 @@ public final class SubscriptionDelivery
                 }
             }
         }
-        aheadOf(any -> true, ofTransaction.build()).forEach(this::recall); // their groups wait, also during a delay
+        redeliveries.recallBehind(any -> true, ofTransaction.build()); // their groups wait, also during a delay
     }
 
     /**
@@ -479,7 +441,7 @@ public final class SubscriptionDelivery
 
     @Override
     public void onGroupFreed() {
-        enqueue();
+        turn.enqueue();
     }
 
     @Override
@@ -492,13 +454,7 @@ public final class SubscriptionDelivery
 
     /** Whether another consumer was the exclusive one in the last turn. */
     public boolean isStandby(Consumer consumer) {
-        return exclusive != null && exclusive != consumer;
-    }
-
-    /** An exclusive consumer blocks all others, and waits until their messages are settled. */
-    private boolean standsBy(Consumer consumer) {
-        return exclusive != null
-                && (consumer != exclusive || isWithholding() || consumers.mustWait(consumer, holdings));
+        return turn.isStandby(consumer);
     }
 
     /** Whether messages are withheld because clients of the previous epoch may hold them. */
@@ -520,7 +476,6 @@ public final class SubscriptionDelivery
     /** Removes a closed consumer that holds no messages. */
     public void forgetIfIdle(Consumer consumer) {
         consumers.forgetIfIdle(consumer);
-        exclusive = consumer == exclusive && consumer.isClosed() ? null : exclusive;
     }
 
     /** The consumer that holds a delivery, or null. */
@@ -537,7 +492,7 @@ public final class SubscriptionDelivery
     public void onAvailable(int lane) {
         steps.availableLanes |= 1 << lane;
         consumers.turns.onNews();
-        enqueue();
+        turn.enqueue();
     }
 
     @Override
@@ -577,27 +532,18 @@ public final class SubscriptionDelivery
     /** Schedules a dispatch turn that looks at every consumer. */
     public void signal() {
         consumers.turns.wakeAll();
-        enqueue();
+        turn.enqueue();
     }
 
     /** Schedules a turn after an event that concerns one consumer. */
     void signal(Consumer consumer) {
         consumers.turns.wake(consumer);
-        enqueue();
+        turn.enqueue();
     }
 
     @Override
     public void schedule() {
-        if (!serving) {
-            enqueue();
-        }
-    }
-
-    private void enqueue() {
-        if (!queued && !reading && !consumers.all().isEmpty()) {
-            queued = true;
-            dispatcher.enqueue(this);
-        }
+        turn.schedule();
     }
 
     /** Releases the messages withheld for clients of the previous epoch. */
@@ -628,13 +574,13 @@ public final class SubscriptionDelivery
     /** Dispatch pauses until {@link #onReadEnded}. */
     @Override
     public void onReadStarted() {
-        reading = true;
+        turn.setReading(true);
     }
 
     @Override
     public void onReadEnded() {
-        reading = false;
-        enqueue();
+        turn.setReading(false);
+        turn.enqueue();
     }
 
     @Override
@@ -644,113 +590,7 @@ public final class SubscriptionDelivery
 
     @Override
     public void run(int budget) {
-        queued = false;
-        if (pauses > 0) {
-            return;
-        }
-        if (subscription.destination().settings().paused()) {
-            consumers.all().forEach(each -> each.completeDrains(dispatcher.port.partition()));
-            return;
-        }
-        if (exclusive != null || steps.watchers != null || awaitsClients) {
-            consumers.turns.wakeAll(); // what one of them does concerns the others
-        }
-        if (consumers.turns.needsReview()) {
-            exclusive = consumers.electExclusive(holdings);
-        }
-        consumers.turns.begin();
-        if (steps.watchers != null) {
-            steps.watchers.beginTurn(nowMs());
-        }
-        serving = true;
-        try {
-            if (!serve(budget)) {
-                return;
-            }
-        } finally {
-            serving = false;
-        }
-        consumers.endRound(dispatcher.port.partition());
-        if (steps.watchers != null) {
-            timers.awaitWatchers(steps.watchers);
-        }
-        timers.recall(consumers.all().size() > 1 && exclusive == null);
-    }
-
-    /** Serves the consumers in turn until none can take anything; returns false if that continues in a later turn. */
-    private boolean serve(int budget) {
-        RoundRobin turns = consumers.turns;
-        if (steps.lists != null) {
-            steps.lists.groups.setExclusive(exclusive != null);
-            steps.lists.wakeConsumers();
-        }
-        boolean takesTurns = turns.hasPlainConsumer();
-        int left = budget;
-        for (Consumer consumer = nextInTurn(); consumer != null; consumer = nextInTurn()) {
-            if (left == 0) {
-                enqueue();
-                return false;
-            }
-            consumer.exhausted = mustWait(consumer);
-            if (consumer.exhausted || !consumer.canTake()) {
-                if (consumer.exhausted
-                        || (consumer.credit() > 0 && !consumer.link().isWritable())) {
-                    turns.onHeldUp();
-                } else {
-                    turns.onBusy();
-                }
-                continue;
-            }
-            Step step = steps.take(consumer);
-            if (step == Step.BLOCKED) {
-                return false; // this consumer is first when dispatch resumes
-            }
-            // An idle consumer costs no budget: with more of them than the budget, no round would ever finish.
-            consumer.exhausted = step == Step.NOTHING || step == Step.HELD_UP;
-            int cost = (consumer.exhausted ? 0 : 1) + steps.takeExtraCost();
-            left = !consumer.exhausted && dispatcher.selectorBudget.isSpent() ? 0 : Math.max(0, left - cost);
-            if (step == Step.NOTHING && !awaitsClients) {
-                onIdle(consumer);
-            } else if (consumer.exhausted) {
-                turns.onHeldUp();
-            } else if (step != Step.FOUND && (step != Step.LOOKED || left == 0 || takesTurns)) {
-                turns.pass();
-            }
-        }
-        return true;
-    }
-
-    private @Nullable Consumer nextInTurn() {
-        Consumer next = consumers.turns.next(steps);
-        if (next == null && steps.lists != null) {
-            steps.lists.wakeConsumers();
-            return consumers.turns.next(steps);
-        }
-        return next;
-    }
-
-    private boolean mustWait(Consumer consumer) {
-        return awaitsOutcome()
-                || standsBy(consumer)
-                || consumer.waitsForPredecessor()
-                || redeliveries.isBlocked(consumer);
-    }
-
-    private void onIdle(Consumer consumer) {
-        if (steps.lists != null && consumer.selection != null) {
-            steps.lists.onIdle(consumer);
-        }
-        consumers.turns.onIdle();
-    }
-
-    private void assertNoCandidate(Consumer consumer) {
-        for (int lane = 0; lane < LaneRange.LANES; lane++) {
-            LaneProgress progress = subscription.lane(lane);
-            if (progress != null && progress.nextAvailable(0) >= 0 && hasCandidate(consumer, lane, progress)) {
-                throw new IllegalStateException(
-                        "consumer " + consumer.id() + " sleeps beside a message in lane " + lane);
-            }
-        }
+        turn.run(budget);
     }
 
     long wallClockMs() {
@@ -776,14 +616,7 @@ public final class SubscriptionDelivery
      */
     public void assertInvariants() {
         for (Consumer each : consumers.all()) {
-            if (!queued
-                    && !reading
-                    && pauses == 0
-                    && !subscription.destination().settings().paused()
-                    && consumers.turns.sleeps(each)
-                    && each.canTake()) {
-                assertNoCandidate(each);
-            }
+            turn.assertAwake(each);
             for (LaneRange range : each.heldRanges()) {
                 LaneProgress progress = subscription.lane(range.lane());
                 for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {

@@ -3,6 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.state.Subscription;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,5 +55,10 @@ public final class UndecidedSession implements Holder {
     public boolean isFollowedBy(Consumer consumer) {
         return !givenUp
                 && (session.isFollowedBy(consumer) || (through != null && through.contains(consumer.sessionName())));
+    }
+
+    @Override
+    public Stream<SessionName> sessions() {
+        return through == null ? Stream.of(session) : Stream.concat(Stream.of(session), through.stream());
     }
 }

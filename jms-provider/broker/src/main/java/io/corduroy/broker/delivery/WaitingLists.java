@@ -116,14 +116,7 @@ final class WaitingLists {
     }
 
     void onClosed(Consumer consumer) {
-        for (Selection each : holdings.areGroupsUsed() ? selections.values() : List.<Selection>of()) {
-            for (int lane = 0; lane < LaneRange.LANES && each.groupLists > 0; lane++) {
-                InLane place = each.lanes[lane];
-                if (place != null) {
-                    groups.onClosed(place, consumer);
-                }
-            }
-        }
+        groups.onClosed(consumer);
         Selection selection = consumer.selection;
         consumer.selection = null;
         if (selection != null && selection.consumers.remove(consumer) && selection.consumers.isEmpty()) {
