@@ -40,6 +40,8 @@
         <transaction-api.version>2.0.1</transaction-api.version>
         <javax.transaction-api.version>1.3.3</javax.transaction-api.version>
         <lz4-java.version>1.17.1</lz4-java.version>
+        <!-- The version that kafka-clients brings has published flaws. -->
+        <snappy-java.version>1.1.10.12</snappy-java.version>
         <zstd-jni.version>1.6.0-3</zstd-jni.version>
         <netty.version>4.2.22.Final</netty.version>
         <!-- The oldest supported Netty, which Spring Boot 2.7 manages; the transport is tested on it too. -->
@@ -322,6 +324,11 @@
                 <groupId>at.yawk.lz4</groupId>
                 <artifactId>lz4-java</artifactId>
                 <version>${lz4-java.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.xerial.snappy</groupId>
+                <artifactId>snappy-java</artifactId>
+                <version>${snappy-java.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.github.luben</groupId>
