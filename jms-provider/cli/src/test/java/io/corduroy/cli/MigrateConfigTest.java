@@ -14,6 +14,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command's files, on a server. */
@@ -51,6 +53,7 @@ class MigrateConfigTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void aServerEnforcesTheResultWhoseFilesArePrivate(@TempDir Path directory) throws IOException {
         CommandRun run = convert(directory, XML);
 

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** After a promotion, the old site returns. */
 @Timeout(300)
@@ -81,6 +83,7 @@ class OneSiteTest extends MirrorFixture {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void thePromotedServerFencesItsSourceAndNoOtherServerAtThatAddress() throws Exception {
         loseSourceAndPromote();
         assertThat(Files.getPosixFilePermissions(toFence())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -167,6 +170,7 @@ class OneSiteTest extends MirrorFixture {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void noBadRequestFileEndsTheMirror() throws Exception {
         serve("source");
         Running mirror = new Running().awaitCut();
@@ -187,6 +191,7 @@ class OneSiteTest extends MirrorFixture {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void whatRootCreatesInAPromotionBelongsToTheMirrorsAccount() throws Exception {
         Assumptions.assumeTrue(
                 System.getProperty("user.name").equals("root"), "SKIPPED: changing the owner of a file needs root");
@@ -207,6 +212,7 @@ class OneSiteTest extends MirrorFixture {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void everyAccountCanReadARequest() throws IOException {
         Files.createFile(
                 directory.resolve("mirror-request.tmp"),

@@ -19,6 +19,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Client certificates, renewal and secrets as an application and an operator see them. */
@@ -39,6 +41,7 @@ class SecurityTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void editingUsersKeepsTheServersAccessToTheFile(@TempDir Path directory) throws IOException {
         Path file = Files.createFile(directory.resolve("users"));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class SharedNodesTest {
@@ -34,9 +35,10 @@ class SharedNodesTest {
 
     @Test
     void oneNodePerDirectoryIsSharedAndClosedByTheLast() throws Exception {
-        Path alias = directory.resolve("alias");
         Path data = directory.resolve("data");
-        Files.createSymbolicLink(alias, directory);
+        Path alias = OS.WINDOWS.isCurrentOs() // a link needs a privilege there
+                ? directory.resolve(".")
+                : Files.createSymbolicLink(directory.resolve("alias"), directory);
         EmbeddedNodes.Share first = nodes.open(alias.resolve("data").toString(), Map.of());
         EmbeddedNodes.Share second = nodes.open(data.toString(), Map.of());
 

@@ -44,7 +44,9 @@ class NodeConfigTest {
     void changedValuesAndRulesSurvivePrinting() {
         NodeConfig config = NodeConfig.parse("a.yaml", """
                 node:
-                  data: "/var/lib/a \\"b\\" #c"
+                  data: "/var/lib/a 'b' #c"
+                http:
+                  metrics-users: "a \\"b\\" #c"
                 listen:
                   address: "[::1]:0"
                 destinations:
@@ -62,7 +64,8 @@ class NodeConfigTest {
 
         DestinationName orders = new DestinationName(Kind.QUEUE, "orders.eu");
         assertThat(again.toYaml()).isEqualTo(config.toYaml());
-        assertThat(again.dataDirectory()).contains(Path.of("/var/lib/a \"b\" #c"));
+        assertThat(again.dataDirectory()).contains(Path.of("/var/lib/a 'b' #c"));
+        assertThat(again.get(HttpSettings.METRICS_USERS)).isEqualTo("a \"b\" #c");
         assertThat(again.get(Settings.LISTEN_ADDRESS)).isEqualTo(new ListenAddress("::1", 0));
         assertThat(again.settingsOf(orders).redeliveryDelayMs()).isEqualTo(1_500);
         assertThat(again.settingsOf(orders).maxDeliveries()).isEqualTo(3);

@@ -10,6 +10,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,7 +33,7 @@ class UsersTest {
     }
 
     @Test
-    void surviveTheirFileWhichOnlyItsOwnerMayRead() throws IOException {
+    void surviveTheirFile() throws IOException {
         Users.none().with("bob", HASH).with("alice b.", HASH).without("bob").write(file);
 
         assertThat(Users.read(file).names()).containsExactly("alice b.");
@@ -42,14 +44,22 @@ class UsersTest {
                         .hash()
                         .matches("secret"))
                 .isTrue();
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
-                .isEqualTo("rw-------");
         try (var files = Files.list(directory)) {
             assertThat(files).containsExactly(file);
         }
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void onlyItsOwnerMayReadTheFile() throws IOException {
+        Users.none().with("bob", HASH).write(file);
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
     void aLinkStaysALink() throws IOException {
         Path link = Files.createSymbolicLink(directory.resolve("link"), file);
         Users.none().with("bob", HASH).write(file);
