@@ -14,7 +14,7 @@ import java.util.function.Function;
 final class AppendOrder {
 
     /** A batch that is in progress, or whose predecessors on its partition are. */
-    private record Sent(CompletableFuture<Share> opening, CompletableFuture<?> done) {}
+    private record Sent(CompletableFuture<PartitionAddress> opening, CompletableFuture<?> done) {}
 
     private final Map<String, Sent> latestByPartition = new HashMap<>();
     private CompletableFuture<?> submitted = Futures.done();
@@ -27,11 +27,12 @@ final class AppendOrder {
 
     /** Calls {@code submit} when it is the batch's turn, and completes with its response. */
     @SuppressWarnings({"FutureReturnValueIgnored", "ReferenceEquality"}) // the outer future is the submission
-    <T> CompletableFuture<T> add(Call call, String topic, int partition, Function<Share, CompletableFuture<T>> submit) {
+    <T> CompletableFuture<T> add(
+            Call call, String topic, int partition, Function<PartitionAddress, CompletableFuture<T>> submit) {
         String key = partition + " " + topic;
         Sent previous = latestByPartition.get(key);
         CompletableFuture<?> earlier = previous == null ? Futures.done() : previous.done();
-        CompletableFuture<Share> opening = OpenShares.open(call, topic, partition);
+        CompletableFuture<PartitionAddress> opening = OpenShares.open(call, topic, partition);
         boolean sameShare = previous == null || previous.opening() == opening;
         Function<Throwable, CompletableFuture<T>> repeat = failure -> OpenShares.isDeleted(failure)
                 ? repeat(earlier, OpenShares.reopen(call, topic, partition, opening), submit)
@@ -50,8 +51,8 @@ final class AppendOrder {
 
     private static <T> CompletableFuture<T> repeat(
             CompletableFuture<?> earlier,
-            CompletableFuture<Share> reopening,
-            Function<Share, CompletableFuture<T>> submit) {
+            CompletableFuture<PartitionAddress> reopening,
+            Function<PartitionAddress, CompletableFuture<T>> submit) {
         return earlier.thenCompose(done -> reopening).thenCompose(submit);
     }
 }

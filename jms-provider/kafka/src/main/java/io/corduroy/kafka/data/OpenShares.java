@@ -23,7 +23,7 @@ final class OpenShares {
     private static final int DELETION_GRACE_MS = 3_000;
 
     private static final class OpenTopic {
-        final Map<Integer, CompletableFuture<Share>> shares = new HashMap<>();
+        final Map<Integer, CompletableFuture<PartitionAddress>> shares = new HashMap<>();
         private @Nullable Call lookedUpFor;
         private @Nullable CompletableFuture<Topic> topic;
 
@@ -47,7 +47,7 @@ final class OpenShares {
     }
 
     /** The caller passes a failure, of this or of a request to the share, to {@link #onFailure}. */
-    static CompletableFuture<Share> open(Call call, String name, int partition) {
+    static CompletableFuture<PartitionAddress> open(Call call, String name, int partition) {
         Map<String, OpenTopic> topics = of(call);
         if (topics.size() > MAX_TOPICS) {
             topics.clear();
@@ -59,8 +59,8 @@ final class OpenShares {
 
     /** Sends a request to a share, and once more to its successor if the topic has been re-created. */
     static <T> CompletableFuture<T> use(
-            Call call, String name, int partition, Function<Share, CompletableFuture<T>> request) {
-        CompletableFuture<Share> opening = open(call, name, partition);
+            Call call, String name, int partition, Function<PartitionAddress, CompletableFuture<T>> request) {
+        CompletableFuture<PartitionAddress> opening = open(call, name, partition);
         return opening.thenCompose(share -> request.apply(share)
                 .exceptionallyCompose(failure -> isDeleted(failure)
                         ? reopen(call, name, partition, opening).thenCompose(request)
@@ -73,7 +73,8 @@ final class OpenShares {
     }
 
     /** Opens a partition whose share, an earlier result of {@link #open}, has been deleted. */
-    static CompletableFuture<Share> reopen(Call call, String name, int partition, CompletableFuture<Share> deleted) {
+    static CompletableFuture<PartitionAddress> reopen(
+            Call call, String name, int partition, CompletableFuture<PartitionAddress> deleted) {
         OpenTopic open = of(call).get(name);
         if (open != null) {
             open.shares.remove(partition, deleted);
@@ -87,7 +88,7 @@ final class OpenShares {
         return KafkaErrors.of(failure);
     }
 
-    private static CompletableFuture<Share> openShare(Call call, Topic topic, int partition) {
+    private static CompletableFuture<PartitionAddress> openShare(Call call, Topic topic, int partition) {
         if (partition < 0 || partition >= topic.partitionCount()) {
             throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
                     "topic \"" + topic.name() + "\" has no partition " + partition);
@@ -103,7 +104,7 @@ final class OpenShares {
      * A failover can interrupt the creation of a topic before all shares exist. Given the layout, the log partition confirms
      * it with the home and creates the share. That would cancel a deletion in progress, which gets time to finish first.
      */
-    private static CompletableFuture<Share> createMissing(Call call, Topic topic, int partition) {
+    private static CompletableFuture<PartitionAddress> createMissing(Call call, Topic topic, int partition) {
         CompletableFuture<Map<String, String>> layout = new CompletableFuture<>();
         call.session()
                 .loop()
@@ -114,7 +115,7 @@ final class OpenShares {
         return layout.thenCompose(settings -> request(call, topic, partition, settings));
     }
 
-    private static CompletableFuture<Share> request(
+    private static CompletableFuture<PartitionAddress> request(
             Call call, Topic topic, int partition, Map<String, String> settings) {
         int log = topic.layout().partitionOf(partition);
         return call.session()
@@ -122,6 +123,7 @@ final class OpenShares {
                         log,
                         ServerFrame.DestinationOpened.class,
                         id -> new ClientFrame.OpenDestination(log, id, topic.shareName(partition), false, settings))
-                .thenApply(opened -> new Share(log, opened.destinationId(), topic.uuid(), topic.firstEpoch()));
+                .thenApply(
+                        opened -> new PartitionAddress(log, opened.destinationId(), topic.uuid(), topic.firstEpoch()));
     }
 }

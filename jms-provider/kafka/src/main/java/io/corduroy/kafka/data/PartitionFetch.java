@@ -41,7 +41,7 @@ final class PartitionFetch {
     private FetchedBatch batch;
     private long endOffset = -1;
     private @Nullable FetchedBatch prepared;
-    private @Nullable Share opened;
+    private @Nullable PartitionAddress opened;
     private boolean failed;
     private boolean readsAhead;
     private boolean released;
@@ -77,7 +77,7 @@ final class PartitionFetch {
                 : OpenShares.use(call, topic, result.partitionIndex(), share -> read(share, bytes));
     }
 
-    private CompletableFuture<Fetched> read(Share share, int bytes) {
+    private CompletableFuture<Fetched> read(PartitionAddress share, int bytes) {
         if (isById() && !share.topicId().equals(topicId)) {
             return CompletableFuture.failedFuture(
                     new RequestFailure(ErrorCode.DESTINATION_UNKNOWN, "the topic has been created again"));
@@ -112,7 +112,7 @@ final class PartitionFetch {
     }
 
     private CompletableFuture<Fetched> request(int reader, int bytes, int waitMs, Optional<KafkaBatchSink> sink) {
-        Share share = Objects.requireNonNull(opened);
+        PartitionAddress share = Objects.requireNonNull(opened);
         return call.session()
                 .request(
                         share.logPartition(),

@@ -100,7 +100,7 @@ record ProduceHandler(int maxRequestBytes) implements ApiHandler<ProduceRequestD
     }
 
     private static CompletableFuture<ServerFrame.Appended> submit(
-            Call call, Share share, ProducedBatch batch, boolean resumes, int producedBytes) {
+            Call call, PartitionAddress share, ProducedBatch batch, boolean resumes, int producedBytes) {
         return call.session()
                 .request(
                         share.logPartition(),

@@ -26,7 +26,7 @@ final class ReadAhead {
     private final Loop loop;
     private final Semaphore permits;
     private final BufferPool pool;
-    private final Map<Share, Prepared> prepared = new HashMap<>();
+    private final Map<PartitionAddress, Prepared> prepared = new HashMap<>();
 
     /** All connections share the permits, one for each batch, and the pool. */
     ReadAhead(Loop loop, Semaphore permits, BufferPool pool) {
@@ -41,7 +41,7 @@ final class ReadAhead {
 
     /** Starts a read, unless a limit is reached. */
     void prepare(
-            Share share,
+            PartitionAddress share,
             long offset,
             boolean uncommitted,
             int maxBytes,
@@ -61,7 +61,7 @@ final class ReadAhead {
     }
 
     /** The batch that was prepared for this offset and isolation level, or an empty one. The caller releases it. */
-    CompletableFuture<FetchedBatch> take(Share share, long offset, boolean uncommitted) {
+    CompletableFuture<FetchedBatch> take(PartitionAddress share, long offset, boolean uncommitted) {
         Prepared found = prepared.get(share);
         if (found == null || found.offset() != offset || found.uncommitted() != uncommitted) {
             discard(share);
@@ -76,7 +76,7 @@ final class ReadAhead {
         });
     }
 
-    private void discard(Share share) {
+    private void discard(PartitionAddress share) {
         Prepared found = prepared.get(share);
         if (found != null) {
             remove(share, found);
@@ -84,7 +84,7 @@ final class ReadAhead {
         }
     }
 
-    private void remove(Share share, Prepared found) {
+    private void remove(PartitionAddress share, Prepared found) {
         prepared.remove(share);
         found.expiry().cancel();
         permits.release();

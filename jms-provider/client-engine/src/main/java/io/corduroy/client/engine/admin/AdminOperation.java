@@ -140,7 +140,7 @@ public final class AdminOperation {
         if (only.isEmpty()) {
             steps.askAll(request.verb(), arguments, steps::finish);
         } else if (only.get() >= 1 && only.get() <= engine.partitions().size()) {
-            steps.ask(Share.on(only.get().intValue()), request.verb(), arguments, steps::finish);
+            steps.ask(Recipient.on(only.get().intValue()), request.verb(), arguments, steps::finish);
         } else {
             completion.onFailed(Failure.invalid("there is no log partition " + only.get()));
         }
@@ -211,7 +211,7 @@ public final class AdminOperation {
 
     /** Sends a request to one partition. */
     public void executeAt(int partition, AdminRequest request) {
-        steps.ask(Share.on(partition), request.verb(), request.arguments(), completion::onDone);
+        steps.ask(Recipient.on(partition), request.verb(), request.arguments(), completion::onDone);
     }
 
     /**
@@ -251,7 +251,7 @@ public final class AdminOperation {
     }
 
     private void trim(AdminRequest request, DestinationInfo stream) {
-        List<Share> shares = stream.shares();
+        List<Recipient> shares = stream.shares();
         String only = request.text(AdminArgument.REWIND_PARTITION).orElse(null);
         if (only != null) {
             int number = only.matches("[0-9]{1,9}") ? Integer.parseInt(only) : Integer.MAX_VALUE;
@@ -304,10 +304,11 @@ public final class AdminOperation {
                 return;
             }
             steps.ask(
-                    Share.on(partition),
+                    Recipient.on(partition),
                     AdminVerb.MESSAGE_MOVE,
                     Map.of(AdminArgument.FROM.key(), name, AdminArgument.TO.key(), name),
-                    moved -> steps.ask(Share.on(partition), AdminVerb.QUEUE_DELETE, Map.of(NAME, name), steps::finish));
+                    moved -> steps.ask(
+                            Recipient.on(partition), AdminVerb.QUEUE_DELETE, Map.of(NAME, name), steps::finish));
         });
     }
 
@@ -317,7 +318,7 @@ public final class AdminOperation {
      * @param create whether to create a missing queue, or gathered topic, first
      */
     public void confirmHome(DestinationName name, boolean create) {
-        Share home = steps.homeOf(name);
+        Recipient home = steps.homeOf(name);
         Runnable confirm = () -> steps.ask(
                 home,
                 name.kind().isQueue() ? AdminVerb.QUEUE_ALTER : AdminVerb.TOPIC_ALTER,
@@ -359,7 +360,7 @@ public final class AdminOperation {
                 return;
             }
         }
-        List<Share> sources = from.shares().stream()
+        List<Recipient> sources = from.shares().stream()
                 .filter(each -> reaches.test(each.partition()))
                 .toList();
         // The steps of an atomic operation run side by side, and each would take the same room.
@@ -373,7 +374,7 @@ public final class AdminOperation {
         }
     }
 
-    private void remove(AdminRequest request, DestinationName queue, List<Share> shares) {
+    private void remove(AdminRequest request, DestinationName queue, List<Recipient> shares) {
         Runnable unrecorded = () -> removeInTurn(steps.removing(request), request, shares, List.of());
         // A recorded step cannot fix a limited number of delayed messages, because they have no sequences.
         if (shares.size() < 2
@@ -389,7 +390,7 @@ public final class AdminOperation {
 
     /** Takes messages from one share after the other, up to the limit. */
     private static void removeInTurn(
-            Steps steps, AdminRequest request, List<Share> shares, List<Map<String, String>> earlier) {
+            Steps steps, AdminRequest request, List<Recipient> shares, List<Map<String, String>> earlier) {
         long left = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE)
                 - ShareRows.sum(earlier, AdminColumn.AFFECTED)
                 - ShareRows.sum(earlier, AdminColumn.SKIPPED);

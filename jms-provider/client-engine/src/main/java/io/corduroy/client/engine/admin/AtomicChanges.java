@@ -183,7 +183,7 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
     }
 
     /** Purges or moves share by share. With a limit, each share reports how many messages it will take. */
-    void remove(List<Share> shares, long left) {
+    void remove(List<Recipient> shares, long left) {
         if (shares.isEmpty() || left <= 0) {
             attempt.decideCounted(rows -> List.of(ShareRows.affected(request.verb(), rows)));
             return;
@@ -196,7 +196,7 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
                         shares.subList(1, shares.size()), left - ShareRows.sum(prepared.rows(), AdminColumn.AFFECTED)));
     }
 
-    private List<Step> onEach(List<Share> shares, Map<String, String> arguments) {
+    private List<Step> onEach(List<Recipient> shares, Map<String, String> arguments) {
         return Step.onEach(shares, request.verb(), arguments);
     }
 }

@@ -50,8 +50,8 @@ final class Attempt {
     }
 
     /** A request that one share carries out if the operation is decided. */
-    record Step(Share share, AdminVerb verb, Map<String, String> arguments) {
-        static List<Step> onEach(List<Share> shares, AdminVerb verb, Map<String, String> arguments) {
+    record Step(Recipient share, AdminVerb verb, Map<String, String> arguments) {
+        static List<Step> onEach(List<Recipient> shares, AdminVerb verb, Map<String, String> arguments) {
             return shares.stream().map(each -> new Step(each, verb, arguments)).toList();
         }
     }

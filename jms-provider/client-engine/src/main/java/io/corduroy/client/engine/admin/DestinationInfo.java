@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 record DestinationInfo(DestinationName name, int homePartition, ShareLayout layout, List<Map<String, String>> rows) {
 
     /** The entry that records the layout; usually share 0. */
-    Share home() {
+    Recipient home() {
         return share(homePartition, 0);
     }
 
-    List<Share> shares() {
+    List<Recipient> shares() {
         return IntStream.range(0, layout.size())
                 .mapToObj(share -> share(layout.partitionOf(share), share))
                 .toList();
@@ -32,12 +32,12 @@ record DestinationInfo(DestinationName name, int homePartition, ShareLayout layo
         return new DestinationInfo(name, homePartition, new ShareLayout(List.of(homePartition), 1, layout.id()), rows);
     }
 
-    List<Share> others() {
+    List<Recipient> others() {
         return shares().stream().filter(each -> !each.equals(home())).toList();
     }
 
-    private Share share(int partition, int number) {
-        return new Share(partition, layout.isExplicit() ? number + "@" + layout.id() : "");
+    private Recipient share(int partition, int number) {
+        return new Recipient(partition, layout.isExplicit() ? number + "@" + layout.id() : "");
     }
 
     Map<String, String> settings() {

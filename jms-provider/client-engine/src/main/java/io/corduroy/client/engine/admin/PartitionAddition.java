@@ -71,7 +71,7 @@ final class PartitionAddition {
 
     private void listAtHome(DestinationInfo stream, String layout, Runnable then) {
         steps.ask(
-                new Share(stream.homePartition(), "0@" + stream.layout().id()),
+                new Recipient(stream.homePartition(), "0@" + stream.layout().id()),
                 AdminVerb.TOPIC_ALTER,
                 Map.of(AdminArgument.NAME.key(), name.name(), DestinationSetting.LAYOUT.key(), layout),
                 rows -> then.run());
@@ -79,8 +79,8 @@ final class PartitionAddition {
 
     /** Repeats until one pass finds nothing to do. */
     private void pass(DestinationInfo stream) {
-        Share first = stream.shares().get(0);
-        Iterator<Share> added = stream.shares().stream()
+        Recipient first = stream.shares().get(0);
+        Iterator<Recipient> added = stream.shares().stream()
                 .limit(count)
                 .skip(stream.layout().writable())
                 .iterator();
@@ -108,7 +108,7 @@ final class PartitionAddition {
     }
 
     /** Subscriptions begin on share 0, which is read last: one that it lacks has been deleted. */
-    private void match(Share first, Share added, Runnable then) {
+    private void match(Recipient first, Recipient added, Runnable then) {
         Map<String, String> topic = Map.of(AdminArgument.TOPIC.key(), name.name());
         steps.ask(
                 added,
@@ -134,7 +134,7 @@ final class PartitionAddition {
                 }));
     }
 
-    private void copy(Map<String, String> row, Share to, Runnable then) {
+    private void copy(Map<String, String> row, Recipient to, Runnable then) {
         Map<String, String> arguments = definitionOf(row);
         arguments.put(AdminColumn.USER.key(), row.getOrDefault(AdminColumn.USER.key(), ""));
         steps.ask(to, AdminVerb.SUBSCRIPTION_CREATE, arguments, created -> then.run());

@@ -81,12 +81,12 @@ final class ReplayOperation {
         check(source, () -> {
             List<Attempt.Step> creation = forks
                     ? List.of(new Attempt.Step(
-                            Share.on(engine.partitionOfName(request.required(AdminArgument.FORK_NAME))),
+                            Recipient.on(engine.partitionOfName(request.required(AdminArgument.FORK_NAME))),
                             AdminVerb.QUEUE_CREATE,
                             targetOf(source)))
                     : List.of();
             List<Attempt.Step> replays = shares.stream()
-                    .map(share -> new Attempt.Step(Share.on(share.partition), request.verb(), share.arguments))
+                    .map(share -> new Attempt.Step(Recipient.on(share.partition), request.verb(), share.arguments))
                     .toList();
             attempt.prepare(
                     creation,
@@ -105,7 +105,7 @@ final class ReplayOperation {
         for (int number = 0; number < layout.size(); number++) {
             String text = Integer.toString(number);
             if (request.text(AdminArgument.REWIND_PARTITION).orElse(text).equals(text)) {
-                Share share = source.shares().get(number);
+                Recipient share = source.shares().get(number);
                 shares.add(new ShareCall(share.partition(), share.addressed(request.arguments())));
             }
         }

@@ -38,16 +38,16 @@ record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completi
         return Map.of(AdminArgument.NAME.key(), name.name());
     }
 
-    Share homeOf(DestinationName name) {
-        return Share.on(engine.partitionOfName(name.name()));
+    Recipient homeOf(DestinationName name) {
+        return Recipient.on(engine.partitionOfName(name.name()));
     }
 
-    void ask(Share share, AdminVerb verb, Map<String, String> arguments, Consumer<List<Map<String, String>>> then) {
+    void ask(Recipient share, AdminVerb verb, Map<String, String> arguments, Consumer<List<Map<String, String>>> then) {
         send(share, verb, arguments, then, completion::onFailed);
     }
 
     private void send(
-            Share share,
+            Recipient share,
             AdminVerb verb,
             Map<String, String> arguments,
             Consumer<List<Map<String, String>>> then,
@@ -120,12 +120,12 @@ record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completi
 
     /** Collects the rows of all partitions. */
     void askAll(AdminVerb verb, Map<String, String> arguments, Consumer<List<Map<String, String>>> then) {
-        askEach(engine.partitions().stream().map(Share::on).toList(), verb, arguments, then);
+        askEach(engine.partitions().stream().map(Recipient::on).toList(), verb, arguments, then);
     }
 
     /** Collects the rows of one share after the other, skipping those that were never created. */
     void askEach(
-            List<Share> shares,
+            List<Recipient> shares,
             AdminVerb verb,
             Map<String, String> arguments,
             Consumer<List<Map<String, String>>> then) {
@@ -134,7 +134,7 @@ record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completi
 
     /** The same, skipping the shares that fail with one of some codes. */
     void askEach(
-            List<Share> shares,
+            List<Recipient> shares,
             AdminVerb verb,
             Map<String, String> arguments,
             Set<ErrorCode> skipped,
@@ -171,7 +171,7 @@ record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completi
 
     /** Asks only the home. */
     void statHome(DestinationName name, Consumer<DestinationInfo> then) {
-        Share home = homeOf(name);
+        Recipient home = homeOf(name);
         ask(
                 home,
                 statVerb(name),

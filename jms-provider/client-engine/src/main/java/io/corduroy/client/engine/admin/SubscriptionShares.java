@@ -38,7 +38,7 @@ record SubscriptionShares(Steps steps, AdminRequest request) {
 
     /** A widening that began earlier may have missed the subscription on share 0. */
     private void createOnAdded(DestinationInfo topic, int from) {
-        List<Share> added = topic.shares().stream().skip(from).toList();
+        List<Recipient> added = topic.shares().stream().skip(from).toList();
         if (added.isEmpty()) {
             steps.finish(List.of());
         } else {
@@ -51,7 +51,7 @@ record SubscriptionShares(Steps steps, AdminRequest request) {
 
     /** Asks share 0 last; only its failure means that the subscription is unknown. */
     void statOrDelete(DestinationInfo topic) {
-        List<Share> shares = topic.shares();
+        List<Recipient> shares = topic.shares();
         Steps change = steps.changing();
         change.askEach(
                 shares.subList(1, shares.size()),

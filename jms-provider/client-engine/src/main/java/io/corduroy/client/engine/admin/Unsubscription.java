@@ -74,7 +74,7 @@ record Unsubscription(Steps steps, AdminRequest request, int asker, String ticke
                 }));
     }
 
-    private Step stepOn(Share share) {
+    private Step stepOn(Recipient share) {
         Map<String, String> arguments = new TreeMap<>(request.arguments());
         if (share.partition() == asker) {
             arguments.put(OperationCall.TICKET, ticket);

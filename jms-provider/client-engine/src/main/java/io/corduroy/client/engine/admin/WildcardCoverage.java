@@ -47,7 +47,7 @@ record WildcardCoverage(Steps steps, AdminOperation.Timer timer, DestinationName
     /** The number of subscriptions on a partition, by matching pattern. */
     private void count(int on, Consumer<Map<String, Long>> then) {
         steps.ask(
-                Share.on(on),
+                Recipient.on(on),
                 AdminVerb.TOPIC_LIST,
                 Map.of(AdminArgument.PATTERN.key(), TopicPattern.PREFIX + "*"),
                 rows -> {

@@ -10,7 +10,7 @@ import org.apache.kafka.common.Uuid;
  *
  * @param firstEpoch see {@link Topic#firstEpoch}
  */
-record Share(int logPartition, int destinationId, Uuid topicId, int firstEpoch) {
+record PartitionAddress(int logPartition, int destinationId, Uuid topicId, int firstEpoch) {
 
     int leaderEpoch(Call call) {
         return LeaderEpochs.of(call.session().image(), firstEpoch);

@@ -9,10 +9,10 @@ import java.util.TreeMap;
  *
  * @param address which of a destination's shares on the partition is meant; empty if there can be only one
  */
-record Share(int partition, String address) {
+record Recipient(int partition, String address) {
 
-    static Share on(int partition) {
-        return new Share(partition, "");
+    static Recipient on(int partition) {
+        return new Recipient(partition, "");
     }
 
     Map<String, String> addressed(Map<String, String> arguments) {
