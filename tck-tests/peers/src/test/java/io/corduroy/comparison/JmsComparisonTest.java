@@ -35,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class JmsComparisonTest {
-    static final Path PAGE = Path.of("../../docs/reference/jms-differences.md");
+    static final Path ROWS = Path.of("src/test/resources/jms-differences.md");
+    private static final Path PAGE = Path.of("../../docs/reference/jms-differences.md");
     private static final Path RESULTS = Path.of("target/jms-comparison.txt");
 
     /** A busy machine can make a call seem blocked, so an unexplained difference is tried again with longer waits. */
@@ -76,8 +77,18 @@ class JmsComparisonTest {
     }
 
     @Test
+    void thePageHasTheSentenceOfEachRow() throws IOException {
+        List<String> sentences = new Manual(Files.readAllLines(ROWS)).unusedRows();
+
+        assertThat(Files.readAllLines(PAGE))
+                .filteredOn(line -> line.startsWith("- "))
+                .isNotEmpty()
+                .isEqualTo(sentences.stream().map(text -> "- " + text + ".").toList());
+    }
+
+    @Test
     void aRowExplainsOnlyItsCallsAndOutcomes() throws IOException {
-        Manual manual = new Manual(Files.readAllLines(PAGE));
+        Manual manual = new Manual(Files.readAllLines(ROWS));
         String call = "Session.close() [listener]";
         String refused = "IllegalStateException";
 
@@ -92,7 +103,7 @@ class JmsComparisonTest {
     @Test
     @Tag("full")
     void theManualListsExactlyTheDifferences(@TempDir Path directory) throws Exception {
-        Manual manual = new Manual(Files.readAllLines(PAGE));
+        Manual manual = new Manual(Files.readAllLines(ROWS));
         String only = System.getProperty("comparison.only", "");
         List<Call> calls = calls(only);
         List<Result> results = new ArrayList<>();
@@ -135,7 +146,7 @@ class JmsComparisonTest {
                 .filteredOn(result -> result.corduroy().equals(Outcomes.UNAVAILABLE))
                 .isEmpty();
         assertThat(results.stream().filter(result -> !manual.explains(result)))
-                .as("differences without a row in %s (call | Corduroy | Classic | Artemis)", PAGE)
+                .as("differences without a row in %s (call | Corduroy | Classic | Artemis)", ROWS)
                 .isEmpty();
         if (only.isEmpty()) {
             assertThat(manual.unusedRows()).as("rows without a difference").isEmpty();

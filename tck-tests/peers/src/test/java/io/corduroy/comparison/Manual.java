@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The rows of the manual's page of differences, whose introduction defines the patterns. */
+/** A table of differences. The resource {@code jms-differences.md} defines its patterns. */
 final class Manual {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final String BOTH = "Both";

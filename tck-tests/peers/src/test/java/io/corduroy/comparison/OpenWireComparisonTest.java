@@ -38,7 +38,7 @@ class OpenWireComparisonTest {
         List<Call> calls = JmsComparisonTest.calls(System.getProperty("comparison.only", ""));
         List<String> page = Files.readAllLines(PAGE);
         Manual ofListener = new Manual(page.subList(page.indexOf("### Single calls"), page.size()));
-        Manual ofSelectors = new Manual(Files.readAllLines(JmsComparisonTest.PAGE));
+        Manual ofSelectors = new Manual(Files.readAllLines(JmsComparisonTest.ROWS));
         Predicate<Difference> unexplained =
                 each -> !each.isIn(each.call().name().startsWith("selector ") ? ofSelectors : ofListener);
         List<Difference> differences = new ArrayList<>();
