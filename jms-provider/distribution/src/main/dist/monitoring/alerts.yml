@@ -47,7 +47,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'The last consistent cut of the mirror {{ $labels.instance }} is {{ $value | printf "%.0f" }} s old. A disaster would lose that much.'
+          summary: 'The last recovery point of the mirror {{ $labels.instance }} is {{ $value | printf "%.0f" }} s old. A disaster would lose that much.'
           description: 'Run "corduroy mirror status" there.'
       - alert: CorduroyPartitionFailed
         expr: corduroy_partition_failed == 1

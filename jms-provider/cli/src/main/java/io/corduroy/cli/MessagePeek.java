@@ -22,7 +22,9 @@ import picocli.CommandLine.Parameters;
 /** {@code corduroy message peek}. */
 @Command(
         name = "peek",
-        description = "Browse messages without consuming them.",
+        description =
+                "Browse messages without consuming them. The column deliveries is the JMSXDeliveryCount of the next"
+                        + " delivery, so it is 1 for a new message.",
         footer = {
             "  corduroy message peek orders",
             "  corduroy message peek DLQ --count 1 --output json",

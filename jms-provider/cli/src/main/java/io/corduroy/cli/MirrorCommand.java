@@ -42,7 +42,7 @@ final class MirrorCommand extends CommandGroup {
             name = "switch",
             description = {
                 "Move to the mirror's site without losing a persistent message. Run it where the mirror runs.",
-                "The mirror fences the source for good, takes a last cut and becomes a server. Clients whose URL"
+                "The mirror fences the source for good, takes a last recovery point and becomes a server. Clients whose URL"
                         + " lists both sites continue there."
             },
             footer = {"  corduroy mirror switch --data /var/lib/corduroy"})

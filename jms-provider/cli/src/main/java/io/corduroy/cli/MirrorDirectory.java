@@ -70,7 +70,7 @@ final class MirrorDirectory {
 
     StoredCut requireCut() throws IOException {
         return cut().orElseThrow(() -> new CommandFailure(
-                ExitCode.FAILED, "the mirror has no consistent cut yet: its first copy is not complete"));
+                ExitCode.FAILED, "the mirror has no recovery point yet: its first copy is not complete"));
     }
 
     /** Asks the running mirror to become a server, and waits until that listens. */

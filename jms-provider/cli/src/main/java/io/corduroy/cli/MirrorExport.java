@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Export the messages that a stopped former source confirmed after its promoted mirror's cut.",
+            "Export the messages that a stopped former source confirmed after its promoted mirror's recovery point.",
             "Writes a file for \"message import\" per queue, topic and stream partition, and lists them."
         },
         footer = "  corduroy mirror export stranded --cut promoted-cut --data n1 --also n2 --also n3")

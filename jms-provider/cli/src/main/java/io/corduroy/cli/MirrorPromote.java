@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         name = "promote",
         description = {
             "Make a mirror the server after the loss of its source. That server fences the source if it returns.",
-            "What the source confirmed after the mirror's last cut is lost, and open connections cannot resume."
+            "What the source confirmed after the mirror's last recovery point is lost, and open connections cannot resume."
                     + " A running mirror starts to serve clients; a stopped one is left ready for \"server start\"."
         },
         footer = {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description =
-                "Show what a mirror is doing, and the age of its last consistent cut: what a promotion would lose.",
+                "Show what a mirror is doing, and the age of its last recovery point: what a promotion would lose.",
         footer = {"  corduroy mirror status --data /var/lib/corduroy --max-age 10s"})
 final class MirrorStatus extends Action {
     /** A mirror follows the clock only roughly. A cut that is further in the future has no known age. */
@@ -33,7 +33,7 @@ final class MirrorStatus extends Action {
             names = "--max-age",
             paramLabel = "DURATION",
             converter = DurationArgument.Converter.class,
-            description = "Exit with status 1 if the last cut is older, or there is none.")
+            description = "Exit with status 1 if the last recovery point is older, or there is none.")
     private Optional<DurationArgument> maxAge = Optional.empty();
 
     @Override
@@ -64,11 +64,11 @@ final class MirrorStatus extends Action {
         if (maxAge.isPresent() && ageMs.map(age -> age > maxAge.get().ms()).orElse(true)) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    ageMs.map(age -> "the last consistent cut is " + age + " ms old")
+                    ageMs.map(age -> "the last recovery point is " + age + " ms old")
                             .orElse(
                                     cut.isPresent()
-                                            ? "the clock was set back since the last consistent cut, so its age is unknown"
-                                            : "the mirror has no consistent cut yet"));
+                                            ? "the clock was set back since the last recovery point, so its age is unknown"
+                                            : "the mirror has no recovery point yet"));
         }
         return ExitCode.OK;
     }

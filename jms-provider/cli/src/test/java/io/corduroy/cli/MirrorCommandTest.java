@@ -206,7 +206,7 @@ class MirrorCommandTest extends MirrorFixture {
                 .isEqualTo(ExitCode.CONFLICT);
         assertThat(CommandRun.of("mirror", "status", "--data", source + "x").status())
                 .isEqualTo(ExitCode.NOT_FOUND);
-        assertThat(mirror("promote").err()).contains("no consistent cut yet");
+        assertThat(mirror("promote").err()).contains("no recovery point yet");
         assertThat(mirror("status", "--max-age", "1h").status()).isEqualTo(ExitCode.FAILED);
         assertThat(mirror("start", "--from", "corduroy:embedded:x").status()).isEqualTo(ExitCode.USAGE);
         assertThat(mirror("start", "--from", url, "--set", "cluster.nodes=1=" + address)

@@ -266,7 +266,7 @@ public final class MirrorNode implements AutoCloseable {
      */
     public void promote(Promotion kind) throws IOException {
         if (!store.stored().exists()) {
-            throw new ConfigException("the mirror has no consistent cut yet: its first copy is not complete");
+            throw new ConfigException("the mirror has no recovery point yet: its first copy is not complete");
         }
         StoredCut stored = store.stored();
         Cut cut = stored.cut();

@@ -48,7 +48,7 @@ public record Cut(long id, int hashModulus, int active, int created, List<LogEnd
      * @throws IllegalArgumentException if it is malformed
      */
     public static Cut decode(ByteBuffer bytes) {
-        FieldInput in = new FieldInput(bytes, "a cut");
+        FieldInput in = new FieldInput(bytes, "a recovery point");
         return new Cut(
                 in.longNumber(),
                 in.number(),

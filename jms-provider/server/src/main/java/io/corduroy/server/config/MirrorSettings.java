@@ -18,7 +18,7 @@ public final class MirrorSettings {
             "mirror.interval",
             ValueType.durationMs("10ms", "1h"),
             500L,
-            "On the mirror: time between consistent cuts. The source holds back its responses briefly for each.");
+            "On the mirror: time between recovery points. The source holds back its responses briefly for each.");
 
     public static final Setting<Optional<ListenAddress>> METRICS_ADDRESS = Setting.of(
             "mirror.metrics-address",

@@ -244,16 +244,16 @@ final class MetricDefinitions {
     static final List<Metric<MirrorMetrics.Snapshot>> OF_MIRROR = List.of(
             gauge(
                     "cut.age.ms",
-                    "Age of the last consistent cut: what a promotion may lose. Before the first, the time since the start.",
+                    "Age of the last recovery point: what a promotion may lose. Before the first, the time since the start.",
                     MirrorMetrics.Snapshot::cutAgeMs),
-            gauge("promotable", "1 once the mirror has a consistent cut.", mirror -> mirror.hasCut() ? 1 : 0),
+            gauge("promotable", "1 once the mirror has a recovery point.", mirror -> mirror.hasCut() ? 1 : 0),
             gauge(
                     "connected",
                     "1 unless the mirror is trying to connect to its source.",
                     mirror -> mirror.connected() ? 1 : 0),
             gauge(
                     "remaining.bytes",
-                    "Bytes that the mirror lacks of the cut that it is fetching.",
+                    "Bytes that the mirror lacks of the recovery point that it is fetching.",
                     MirrorMetrics.Snapshot::remainingBytes),
             counter("copies", "Copies of whole logs that the mirror has begun.", MirrorMetrics.Snapshot::copies));
 

@@ -64,7 +64,8 @@ final class BatchFeed implements Feed {
         }
         MirrorRequest.Fetch fetched = (MirrorRequest.Fetch) request;
         if (fetched.position() + fetched.lengthBytes() == endPosition && log.endPosition() != endPosition) {
-            throw new TransferException("the cut of partition " + log.partition + " does not end with a batch");
+            throw new TransferException(
+                    "the recovery point of partition " + log.partition + " does not end with a batch");
         }
     }
 

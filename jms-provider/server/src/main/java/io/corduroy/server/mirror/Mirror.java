@@ -251,7 +251,7 @@ public final class Mirror {
         release(done.cut);
         if (!problem.isEmpty() || done.cut.hasPinnedLogs()) {
             LOG.info(
-                    "the mirror has a consistent cut: positions={}",
+                    "the mirror has a recovery point: positions={}",
                     store.stored().positions());
         }
         problem = "";

@@ -106,7 +106,8 @@ final class MirrorLog implements Replication {
             apply(nowMs);
         }
         if (log.appliedPosition() < commitPosition) { // it waits for a checkpoint that has failed
-            throw new IOException("partition " + partition + " cannot be applied up to the cut; free some disk space");
+            throw new IOException(
+                    "partition " + partition + " cannot be applied up to the recovery point; free some disk space");
         }
         return new LogAtRest(engine.state(), log, Optional.empty());
     }

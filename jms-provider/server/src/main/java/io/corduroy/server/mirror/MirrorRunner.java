@@ -179,7 +179,7 @@ public final class MirrorRunner implements Mirror.Outbox {
     private boolean takeRequest(Supplier<Optional<String>> obstacle) {
         Optional<MirrorControl.Request> request = control.takeRequest();
         if (request.isPresent() && !store.stored().exists()) {
-            control.fail("the mirror has no consistent cut yet: its first copy is not complete");
+            control.fail("the mirror has no recovery point yet: its first copy is not complete");
         } else if (request.isPresent() && request.get().force()) {
             return true;
         } else if (request.isPresent() && request.get().switchTimeoutMs() == 0) {

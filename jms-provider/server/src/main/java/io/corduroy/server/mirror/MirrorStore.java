@@ -195,7 +195,10 @@ public final class MirrorStore implements AutoCloseable {
         try {
             new StoredCut(stored.mirror(), stored.timeMs() - byMs, stored.cut()).write(directory);
         } catch (DiskFullException e) {
-            LOG.warn("the clock was set back, and the disk is too full to correct the time of the cut: ms={}", byMs, e);
+            LOG.warn(
+                    "the clock was set back, and the disk is too full to correct the time of the recovery point: ms={}",
+                    byMs,
+                    e);
         }
         stored = StoredCut.read(directory).orElseThrow();
     }

@@ -28,7 +28,7 @@ final class BackupHold {
     void begin(long cut) throws IOException {
         if (!turns.isConfirmedLeader() || isOn()) {
             throw new IOException("partition " + partition
-                    + " is offline on this node, has another leader, or is part of another backup's cut");
+                    + " is offline on this node, has another leader, or is part of another backup");
         }
         heldFor = cut;
         turns.loop.schedule(MAX_HOLD_MS, () -> end(cut));

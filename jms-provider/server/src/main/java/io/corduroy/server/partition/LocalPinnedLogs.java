@@ -144,7 +144,8 @@ final class LocalPinnedLogs implements LogHolder {
         Held held = new Held(runners, mirror);
         if (cuts.putIfAbsent(cut, held) != null) {
             // A second hold would confirm the ends of the first, although output was sent in between.
-            return CompletableFuture.failedFuture(new IOException("the request for a cut has arrived twice"));
+            return CompletableFuture.failedFuture(
+                    new IOException("the request for a recovery point has arrived twice"));
         }
         watch(cut, held);
         return MirrorGateway.all(runners.stream()

@@ -121,7 +121,7 @@ public final class MirrorGateway {
             throw new CompletionException(new IOException(
                     lasted
                             ? "partitions are being added"
-                            : "a leader was too busy for a consistent cut, or has changed"));
+                            : "a leader was too busy for a recovery point, or has changed"));
         }
         return new Cut(id, counts.hashModulus(), counts.active(), counts.created(), logs);
     }
