@@ -23,6 +23,8 @@ public final class Driver {
     /** The option that selects a {@link CallPattern} instead of the workload's shape. */
     public static final String PATTERN = "pattern";
 
+    private static final StandingTurns STANDING = new StandingTurns();
+
     private Driver() {}
 
     /** Runs workloads until the conductor requests no more. */
@@ -80,12 +82,18 @@ public final class Driver {
             case REPLAY -> new Replay(provider, workload, conductor);
             case CORRELATION -> new Correlation(factory(provider), workload, conductor);
             case LARGE -> new LargeMessage(factory(provider), workload, conductor);
+            case SUBSCRIPTIONS, LIKE_SUBSCRIPTIONS, SELECTORS, GROUPS ->
+                () -> STANDING.turn(jms(provider), workload, conductor);
         };
     }
 
-    static ConnectionFactory factory(Provider provider) {
+    private static ConnectionFactory factory(Provider provider) {
+        return jms(provider).factory();
+    }
+
+    static JmsProvider jms(Provider provider) {
         if (provider instanceof JmsProvider jms) {
-            return jms.factory();
+            return jms;
         }
         throw new IllegalArgumentException("this workload needs a Jakarta Messaging provider");
     }

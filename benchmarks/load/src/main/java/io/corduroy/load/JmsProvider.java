@@ -6,7 +6,10 @@ import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import jakarta.jms.Topic;
 import jakarta.jms.XAConnectionFactory;
 
 /** Any Jakarta Messaging provider, used only through the standard API. */
@@ -49,6 +52,12 @@ public class JmsProvider implements Provider {
             MessageProducer producer, Destination to, Message message, CompletionListener listener)
             throws JMSException {
         producer.send(to, message, listener);
+    }
+
+    /** Creates one of many selective durable subscriptions. Override it for a provider that has a faster equivalent. */
+    protected MessageConsumer subscribe(Session session, Topic topic, String name, String selector)
+            throws JMSException {
+        return session.createDurableSubscriber(topic, name, selector, false);
     }
 
     static Letter letter(BytesMessage message) throws JMSException {

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  * @param text whether bodies are realistic JSON instead of zeros
  * @param ratePerSecond total over all producers; 0 is unthrottled
  * @param acknowledgeEvery 0: {@code AUTO_ACKNOWLEDGE}; otherwise {@code CLIENT_ACKNOWLEDGE} after so many messages
- * @param shares if not 0, consumers use a selector that matches one in this many messages
+ * @param shares if not 0, consumers use a selector that matches one in this many messages; or the number of groups
  * @param killAfterMs if not 0, the server is killed and restarted this long after the warm-up
  * @param messages backlog size over all producers
  * @param drained how many destinations of a backlog are drained; 0: all
@@ -83,7 +83,19 @@ public record Workload(
         /** Reading a stream from its start, repeatedly. */
         REPLAY,
         /** A consumer per reply, selected by JMSCorrelationID from the end of a backlog. */
-        CORRELATION
+        CORRELATION,
+        /** A topic with a durable subscription for each consumer, which selects one key by equality. */
+        SUBSCRIPTIONS,
+        /** The same with {@code LIKE} selectors. */
+        LIKE_SUBSCRIPTIONS,
+        /** A backlog whose consumers select one key each. */
+        SELECTORS,
+        /** A backlog of {@code shares} message groups, whose consumers roll one message in a hundred back. */
+        GROUPS;
+
+        boolean sharesBacklog() {
+            return this == SELECTORS || this == GROUPS;
+        }
     }
 
     /** The destination type. */
@@ -149,6 +161,9 @@ public record Workload(
         }
         if (sessionEach && acknowledgeEvery > 0) {
             throw new IllegalArgumentException("session-each cannot be combined with acknowledge-every");
+        }
+        if (shape == Shape.GROUPS && shares < 1) {
+            throw new IllegalArgumentException("shares must be the number of groups, not " + shares);
         }
         if (bodyBytes < Letter.HEADER_BYTES) {
             throw new IllegalArgumentException(

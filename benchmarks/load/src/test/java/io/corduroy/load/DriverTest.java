@@ -88,6 +88,22 @@ class DriverTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"SUBSCRIPTIONS", "LIKE_SUBSCRIPTIONS", "SELECTORS", "GROUPS"})
+    void aStandingLoadGoesOnFromStepToStep(Workload.Shape shape) throws Exception {
+        Workload workload =
+                Workload.of(Map.of("shape", shape.name(), "consumers", "12", "shares", "4", "messages", "300"));
+        JmsProvider provider = new JmsProvider(new CorduroyConnectionFactory(url() + "&prefetch=4"));
+        try (StandingLoad load = StandingTurns.open(provider, workload)) {
+            for (int step = 0; step < 3; step++) {
+                Result result = load.step(150);
+
+                assertThat(result.received()).isGreaterThan(100);
+                assertThat(result.isRight()).as(result.asLine()).isTrue();
+            }
+        }
+    }
+
     @Test
     void aStreamIsReplayed() throws Exception {
         String url = url() + "&node.destinations.defaults.stream=true";

@@ -22,7 +22,8 @@ import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
  * this disk's time for a synchronous block write.
  *
  * <p>Arguments: directory, port, NIO or ASYNCIO, FSYNC or OS; for a replicated pair also PRIMARY or BACKUP and the
- * other server's port. With {@code -Dcontender.amqp=true} the port speaks AMQP.
+ * other server's port. With {@code -Dcontender.amqp=true} the port speaks AMQP. {@code -Dcontender.expiryScanMs}
+ * sets the interval of its search for expired messages; 0 turns that off.
  */
 public final class ArtemisServer {
 
@@ -70,6 +71,10 @@ public final class ArtemisServer {
         } else {
             config.setJournalBufferTimeout_NIO(timeoutNs).setJournalMaxIO_NIO(1);
         }
+        Long expiryScanMs = Long.getLong("contender.expiryScanMs");
+        if (expiryScanMs != null) {
+            config.setMessageExpiryScanPeriod(expiryScanMs == 0 ? -1 : expiryScanMs);
+        }
         String role = args.length > 4 ? args[4] : "ALONE";
         if (args.length > 4) {
             pair(config, role, args[1], args[5]);
@@ -81,7 +86,7 @@ public final class ArtemisServer {
             LockSupport.parkNanos(50_000_000);
         }
         System.out.println("settings: role=" + role + " journal=" + journal + " synced=" + synced + " bufferTimeoutNs="
-                + timeoutNs);
+                + timeoutNs + " expiryScanMs=" + config.getMessageExpiryScanPeriod());
     }
 
     /** Configures replication as in its manual ("High Availability and Failover"), without quorum voting. */

@@ -5,7 +5,10 @@ import jakarta.jms.CompletionListener;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import jakarta.jms.Topic;
 import jakarta.jms.XAConnectionFactory;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.ActiveMQMessageProducer;
@@ -26,6 +29,13 @@ public final class ClassicProvider extends JmsProvider {
     @Override
     protected XAConnectionFactory xaFactory() {
         return xaFactory;
+    }
+
+    /** A consumer queue of a virtual topic, because KahaDB needs seconds per message for a thousand durable subscriptions. */
+    @Override
+    protected MessageConsumer subscribe(Session session, Topic topic, String name, String selector)
+            throws JMSException {
+        return session.createConsumer(session.createQueue("Consumer." + name + "." + topic.getTopicName()), selector);
     }
 
     @Override

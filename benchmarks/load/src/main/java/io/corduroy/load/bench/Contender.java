@@ -350,7 +350,21 @@ record Contender(
 
     /** What clients connect to. */
     String urlOf(Scenario scenario, List<Integer> ports) {
-        return String.format(scenario.killsServer() ? lastingUrl : url, ports.toArray());
+        String plain = String.format(scenario.killsServer() ? lastingUrl : url, ports.toArray());
+        return scenario.isDispatch() && !isExternal()
+                ? plain + (plain.contains("?") ? "&" : "?") + dispatchOptions()
+                : plain;
+    }
+
+    /** A prefetch of about 10 small messages, or many consumers would hold a whole backlog; and redelivery without a delay. */
+    private String dispatchOptions() {
+        if (factory.equals(QPID)) {
+            return "jms.prefetchPolicy.all=10";
+        }
+        if (factory.endsWith(".ClassicProvider")) {
+            return "jms.prefetchPolicy.all=10&jms.redeliveryPolicy.initialRedeliveryDelay=0&jms.redeliveryPolicy.redeliveryDelay=0";
+        }
+        return name.startsWith("artemis") ? "consumerWindowSize=4096" : "prefetch=10";
     }
 
     /** Whether it supports the scenario. */
@@ -359,6 +373,7 @@ record Contender(
                 && (!scenario.needsStreams() || !jms || name.startsWith(STREAMS))
                 && !(factory.equals(QPID) && scenario.name().equals(CallPattern.XA_FORWARD.scenario()))
                 && !(isExternal() && (scenario.driverStarts() || scenario.killsServer()))
+                && !(name.startsWith("openmq") && scenario.isDispatch())
                 && !(isSecured() && scenario.driverStarts());
     }
 

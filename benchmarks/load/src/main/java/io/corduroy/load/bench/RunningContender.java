@@ -47,10 +47,12 @@ record RunningContender(
                 .toList();
         List<Path> classPath = contender.classPath(contenders);
         DelayedNetwork network = round.delays().network(Contender.dataPorts(ports));
+        List<String> serverVm = new ArrayList<>(round.vm());
+        serverVm.addAll(scenario.serverVm());
         Server server = new Server(
                 round.delays()
                         .applyToServers(
-                                contender.serverCommands(contenders, round.vm(), data, ports, scenario.durability()),
+                                contender.serverCommands(contenders, serverVm, data, ports, scenario.durability()),
                                 network),
                 ports.isEmpty() ? 0 : ports.get(0),
                 contender.announcements(),
@@ -123,6 +125,9 @@ record RunningContender(
             }
         }
         String reached = beside.isPresent() ? "; " + neighbour.stop() : "";
+        if (scenario.isDispatch()) {
+            server.awaitIdle();
+        }
         return new Measurement(
                 scenario.name() + settings.delays().suffix(),
                 contender.name(),

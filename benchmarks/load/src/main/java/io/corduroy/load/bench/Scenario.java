@@ -28,6 +28,8 @@ record Scenario(String name, Durability durability, List<String> options) {
     private static final int PROCESS_COUNT = 4;
 
     private static final String BACKLOG = "shape=BACKLOG";
+    private static final String SMALL = "body-bytes=100";
+    private static final String SUBSCRIPTIONS = "shape=(LIKE_)?SUBSCRIPTIONS";
     private static final Map<String, Scenario> ALL = new LinkedHashMap<>();
 
     static {
@@ -133,6 +135,19 @@ record Scenario(String name, Durability durability, List<String> options) {
                 "messages=300000",
                 "style=WINDOW",
                 "window=256");
+        for (int count : new int[] {1_000, 10_000}) {
+            String consumers = "consumers=" + count;
+            add("subscriptions-" + count, Durability.FSYNC, "shape=SUBSCRIPTIONS", consumers, "window=256", SMALL);
+            add(
+                    "like-subscriptions-" + count,
+                    Durability.FSYNC,
+                    "shape=LIKE_SUBSCRIPTIONS",
+                    consumers,
+                    "window=256",
+                    SMALL);
+        }
+        add("selectors-500", Durability.FSYNC, "shape=SELECTORS", "consumers=500", "messages=500000", SMALL);
+        add("groups-8", Durability.FSYNC, "shape=GROUPS", "consumers=20", "shares=8", "messages=500000", SMALL);
         add("requests-1", Durability.FSYNC, "shape=REQUESTS", "persistent=false");
         add("requests-8", Durability.FSYNC, "shape=REQUESTS", "persistent=false", "producers=8");
         add("first-message", Durability.FSYNC, "shape=FIRST");
@@ -205,6 +220,29 @@ record Scenario(String name, Durability durability, List<String> options) {
                 .findFirst();
     }
 
+    /** Whether it or its neighbour loads dispatch with selectors, groups or expiry. */
+    boolean isDispatch() {
+        return neighbour().filter(Neighbour::isDispatch).isPresent()
+                || has(SUBSCRIPTIONS)
+                || has("shape=(SELECTORS|GROUPS)");
+    }
+
+    private boolean has(String pattern) {
+        return options.stream().anyMatch(option -> option.matches(pattern));
+    }
+
+    /** JVM options of the servers, which follow the common ones. */
+    List<String> serverVm() {
+        List<String> vm = new ArrayList<>();
+        if (has(SUBSCRIPTIONS)) {
+            vm.addAll(List.of("-Xms1g", "-Xmx1g"));
+        }
+        if (isDispatch()) {
+            vm.add("-Dcontender.expiryScanMs=" + (neighbour().equals(Optional.of(Neighbour.EXPIRY)) ? 1_000 : 0));
+        }
+        return vm;
+    }
+
     /** Whether it sends at a fixed rate. */
     boolean hasRate() {
         return options.stream().anyMatch(option -> option.startsWith("rate="));
@@ -234,6 +272,7 @@ record Scenario(String name, Durability durability, List<String> options) {
     /** Whether it requires a Jakarta Messaging provider. */
     boolean needsJms() {
         return neighbour().isPresent()
+                || isDispatch()
                 || options.stream()
                         .anyMatch(
                                 option -> option.matches(
@@ -269,7 +308,8 @@ record Scenario(String name, Durability durability, List<String> options) {
         List<Scenario> all = groups(names).stream().flatMap(List::stream).toList();
         for (Scenario each : all) {
             if (each.durability != all.get(0).durability
-                    || each.processes() != all.get(0).processes()) {
+                    || each.processes() != all.get(0).processes()
+                    || !each.serverVm().equals(all.get(0).serverVm())) {
                 throw new IllegalArgumentException(
                         "--reuse: " + each.name + " needs other processes than " + all.get(0).name);
             }

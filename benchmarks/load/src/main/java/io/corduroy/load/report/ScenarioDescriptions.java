@@ -51,6 +51,16 @@ final class ScenarioDescriptions {
         say("backlog-(\\d+)", "The rate at which a consumer drains a backlog of $1 messages.");
         say("backlog-1-of-(\\d+)-cold", "$1 queues with interleaved backlogs and cold caches; a few are drained.");
         say("selector-(\\d+)-percent", "The scan rate of a backlog of which a selector matches $1 %.");
+        say(
+                "subscriptions-(\\d+)",
+                "One asynchronous publisher to $1 durable subscriptions with equality selectors; each message matches one.");
+        say(
+                "like-subscriptions-(\\d+)",
+                "One asynchronous publisher to $1 durable subscriptions with LIKE selectors; each message matches one.");
+        say("selectors-(\\d+)", "$1 consumers with equality selectors share a backlog of 500,000 messages.");
+        say(
+                "groups-(\\d+)",
+                "20 transacted workers share a backlog of 500,000 messages in $1 groups, and roll one in a hundred back.");
         say("requests-(\\d+)", "$1 × a request and its reply over a temporary queue, one after the other.");
         say("first-message", "From the start of the server's process until the first persistent message is confirmed.");
         say("killed", "Latency at a fixed message rate while the server is killed and restarted.");

@@ -40,7 +40,7 @@ final class Summary {
     private static boolean needsTarget(Ratio ratio) {
         return switch (ratio.metric()) {
             case P50, P999, SEND_P99 -> true;
-            case PER_SECOND -> ratio.scenario().matches("rate-.*|first-message|killed");
+            case PER_SECOND -> ratio.scenario().matches("(rate|beside)-.*|first-message|killed");
             case P99, SERVER_CPU, WRITTEN, FSYNCS -> ratio.scenario().equals("first-message");
             default -> false;
         };

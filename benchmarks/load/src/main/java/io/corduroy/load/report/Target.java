@@ -39,6 +39,13 @@ record Target(Pattern scenarios, Metric metric, Pattern peers, double ratio) {
             target("queues-1000", Metric.PER_SECOND, 2),
             target("backlog-\\d+", Metric.PER_SECOND, 2),
             new Target(Pattern.compile("backlog-\\d+"), Metric.PER_SECOND, Pattern.compile("kafka.*"), 1),
+            target("subscriptions-.*", Metric.PER_SECOND, 10),
+            target("(selectors|groups)-.*", Metric.PER_SECOND, 2),
+            new Target(
+                    Pattern.compile("beside-(.*subscriptions|selectors|groups|expiry)"),
+                    Metric.P99,
+                    Pattern.compile("artemis.*"),
+                    1),
             target("selector-.*", Metric.PER_SECOND, 2),
             new Target(Pattern.compile(FIRST_MESSAGE), Metric.P50, Pattern.compile("artemis.*"), 0.5),
             new Target(Pattern.compile(FIRST_MESSAGE), Metric.P50, Pattern.compile("(activemq|classic).*"), 1),

@@ -49,6 +49,8 @@ class ScenarioTest {
                 .hasSize(2);
         assertThatThrownBy(() -> Scenario.sharingProcesses(List.of("blocking-1", "blocking-1-os")))
                 .hasMessageContaining("blocking-1-os needs other processes");
+        assertThatThrownBy(() -> Scenario.sharingProcesses(List.of("beside-groups", "beside-expiry")))
+                .hasMessageContaining("beside-expiry needs other processes");
     }
 
     @Test
