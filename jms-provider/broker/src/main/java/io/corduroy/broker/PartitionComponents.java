@@ -13,7 +13,6 @@ import io.corduroy.broker.attachment.WorkScheduler;
 import io.corduroy.broker.command.CommandRouter;
 import io.corduroy.broker.command.DeferredCommands;
 import io.corduroy.broker.command.DestinationOpener;
-import io.corduroy.broker.command.FanOutPacing;
 import io.corduroy.broker.command.FrameRules;
 import io.corduroy.broker.command.RequestLimits;
 import io.corduroy.broker.command.Revocations;
@@ -130,8 +129,7 @@ final class PartitionComponents {
         state = new PartitionState(new LogLiveness(log), new LogLiveness(logs.transientLog()), lanes);
         journal = new Journal(log, logs.transientLog(), state, config, replication, effects);
         PartitionContext context = new PartitionContext(partition, config, state, journal, effects);
-        heldBack = new DeferredCommands(
-                log, logs.transientLog(), journal, new FanOutPacing(state, journal), config.maxPendingBytes());
+        heldBack = new DeferredCommands(log, logs.transientLog(), state, journal, config.maxPendingBytes());
         heldBack.resize(config.memoryBytes());
         slices = new WorkScheduler(shell.messagesPerSlice(), config.memoryBytes(), journal::whenApplied);
         PartitionDeliveryPort port = new PartitionDeliveryPort(context, logs);

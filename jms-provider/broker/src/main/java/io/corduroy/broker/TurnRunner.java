@@ -70,6 +70,7 @@ final class TurnRunner {
     void runAsFollower() {
         endFailedDecodings();
         parts.followerApplier.run();
+        releaseLeftovers();
         parts.state.laneMemory().trim();
         parts.flushes.begin();
         parts.maintenance.consider(parts.heldBack.isBusy());
@@ -78,6 +79,7 @@ final class TurnRunner {
 
     void runAsLeader(long nowMs) {
         endFailedDecodings();
+        releaseLeftovers();
         journal.drainOverflow();
         if (!journal.isWaitingForSpace()) {
             parts.slices.run();
@@ -114,7 +116,8 @@ final class TurnRunner {
             more |= parts.virtualTopics.run();
             parts.sends.unblock();
             more |= parts.tasks.run();
-            more |= parts.replays.run(parts.maintenance.isPagingBehind());
+            more |= parts.replays.run(parts.maintenance.isPagingBehind()
+                    || parts.state.retention().isEnding());
             more |= parts.compactor.run(parts.maintenance.isPagingBehind());
             more |= parts.copies.run();
             more |= replication.mayHandOut() && parts.dispatcher.run(TURNS_PER_RUN);
@@ -133,6 +136,13 @@ final class TurnRunner {
                 parts.heldBack.isBusy()); // a log that needs its next segment gets maintenance at once
         wake(behind ? nowMs + PACING_MS : Long.MAX_VALUE);
         pause(parts.heldBack.isFull());
+    }
+
+    private void releaseLeftovers() {
+        if (parts.state.hasLeftovers()) {
+            parts.state.releaseSomeLeftovers();
+            shell.continueSoon();
+        }
     }
 
     private void relocate() {

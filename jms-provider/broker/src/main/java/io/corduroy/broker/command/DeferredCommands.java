@@ -3,9 +3,11 @@ package io.corduroy.broker.command;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.log.Admission;
 import io.corduroy.log.PartitionLog;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.KeptCommand;
@@ -29,6 +31,7 @@ public final class DeferredCommands {
 
     private final PartitionLog log;
     private final PartitionLog transientLog;
+    private final PartitionState state;
     private final Journal journal;
     private final BulkPacing bulk = new BulkPacing();
     private final FanOutPacing fanOut;
@@ -65,8 +68,9 @@ public final class DeferredCommands {
     }
 
     public DeferredCommands(
-            PartitionLog log, PartitionLog transientLog, Journal journal, FanOutPacing fanOut, long maxPendingBytes) {
-        this.fanOut = fanOut;
+            PartitionLog log, PartitionLog transientLog, PartitionState state, Journal journal, long maxPendingBytes) {
+        this.fanOut = new FanOutPacing(state, journal);
+        this.state = state;
         this.log = log;
         this.transientLog = transientLog;
         this.journal = journal;
@@ -142,7 +146,7 @@ public final class DeferredCommands {
         if (!client.work.isIdle() || journal.isWaitingForSpace() || journal.space.isClaimed()) {
             return false;
         } else if (producerOf(command) == 0 && !(command instanceof ClientFrame.Append)) {
-            return urgent || !awaitsPredecessor(client, command);
+            return urgent || !(awaitsPredecessor(client, command) || awaitsEndOfRetention(command));
         }
         return !isBusy()
                 && (urgent
@@ -152,6 +156,14 @@ public final class DeferredCommands {
                                         || rationed.merge(client, CommandSizes.heapBytes(command), Long::sum)
                                                 <= TURN_BYTES)
                                 && fanOut.admits(command)));
+    }
+
+    /** Turning retention on again, or starting a replay, would release the rest of the old history in one step. */
+    private boolean awaitsEndOfRetention(Command command) {
+        return command instanceof ClientFrame.Admin admin
+                && state.retention().isEnding()
+                && Stream.of(AdminVerb.values())
+                        .anyMatch(verb -> verb.key().equals(admin.verb()) && !verb.isReadOnly());
     }
 
     /** A restarted application must find its predecessor disconnected before it takes over the client ID or the messages. */

@@ -10,7 +10,7 @@ import io.corduroy.protocol.frame.ClientFrame.Command;
  * Admits sends to topics by messages times subscriptions. A batch is applied without interruption, on every replica, so the leader
  * has to keep it cheap. Sends to queues and to topics with few subscriptions never wait here.
  */
-public final class FanOutPacing {
+final class FanOutPacing {
 
     /** Up to this many, the size of a batch limits its cost. */
     private static final int FEW_SUBSCRIPTIONS = 8;
@@ -24,7 +24,7 @@ public final class FanOutPacing {
     private long untilRecord;
     private boolean refused;
 
-    public FanOutPacing(PartitionState state, Journal journal) {
+    FanOutPacing(PartitionState state, Journal journal) {
         this.state = state;
         this.journal = journal;
     }

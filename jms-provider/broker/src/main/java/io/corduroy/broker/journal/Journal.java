@@ -12,6 +12,7 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.record.RelocatedRecord;
+import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.settings.SettingsResolver;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
@@ -71,6 +72,9 @@ public final class Journal {
     private long lastAlteration;
 
     private long lastStructural;
+
+    /** The last record that deletes a destination with delayed messages. */
+    private long lastDeletionOfDelayed;
 
     /** The last record whose effect a client may already rely on. */
     private long lastAnticipated;
@@ -140,6 +144,11 @@ public final class Journal {
         return lastAlteration > appliedRecords;
     }
 
+    /** Whether a destination that has delayed messages is about to be deleted. */
+    public boolean isDeletingDelayed() {
+        return lastDeletionOfDelayed > appliedRecords;
+    }
+
     private void beforeAppend(ByteBuffer record) {
         int type = record.get(record.position());
         if (UnappliedChanges.isStructural(type)) {
@@ -147,6 +156,13 @@ public final class Journal {
         }
         if (type == RecordType.DESTINATION_ALTERED) {
             lastAlteration = appendedRecords + 1;
+        }
+        if (type == RecordType.DESTINATION_DELETED) {
+            Destination deleted =
+                    state.destination(Varints.get(record.duplicate().position(record.position() + 1)));
+            if (deleted != null && deleted.scheduledCount() > 0) {
+                lastDeletionOfDelayed = appendedRecords + 1;
+            }
         }
         if (ClusterLevel.ofRecord(type) > level()) {
             throw new IllegalStateException(ClusterLevel.required("record type " + type, ClusterLevel.ofRecord(type)));

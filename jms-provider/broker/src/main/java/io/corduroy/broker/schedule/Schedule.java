@@ -42,6 +42,7 @@ public final class Schedule {
     final TreeSet<DelayedMessage> buffer = new TreeSet<>(DelayedMessage.DELIVERY_ORDER);
     final PriorityQueue<Run> runs = new PriorityQueue<>(Run.BY_HEAD);
     private final AddressIndex index;
+    private final DroppedMessages dropped = new DroppedMessages(this);
     /** Built on first use. */
     private @Nullable TreeMap<Long, DelayedMessage> bufferByAddress;
 
@@ -156,22 +157,35 @@ public final class Schedule {
 
     /** The same for several destinations. {@code idBits} has a bit for each of their IDs modulo 64. */
     public void removeAll(long idBits, IntPredicate ids, Consumer<DelayedMessage> removed) {
+        removeFromBuffer(ids, removed);
+        for (Run run : new ArrayList<>(runs)) {
+            if ((run.summary().destinations() & idBits) != 0) {
+                removeFrom(run, ids, removed);
+            }
+        }
+    }
+
+    /** The messages that are being removed in slices. */
+    public DroppedMessages dropped() {
+        return dropped;
+    }
+
+    void removeFromBuffer(IntPredicate ids, Consumer<DelayedMessage> removed) {
         for (DelayedMessage each :
                 buffer.stream().filter(it -> ids.test(it.destination())).toList()) {
             removeBuffered(each);
             removed.accept(each);
         }
-        List<Run> all = new ArrayList<>(runs);
-        runs.clear();
-        for (Run run : all) {
-            if ((run.summary().destinations() & idBits) != 0) {
-                run.forEach((message, at) -> {
-                    if (ids.test(message.destination())) {
-                        run.remove(at);
-                        removed.accept(message);
-                    }
-                });
-            }
+    }
+
+    void removeFrom(Run run, IntPredicate ids, Consumer<DelayedMessage> removed) {
+        if (runs.remove(run)) {
+            run.forEach((message, at) -> {
+                if (ids.test(message.destination())) {
+                    run.remove(at);
+                    removed.accept(message);
+                }
+            });
             requeue(run);
         }
     }

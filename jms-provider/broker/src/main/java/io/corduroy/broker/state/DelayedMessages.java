@@ -46,6 +46,11 @@ public final class DelayedMessages {
         return state.schedules.of(false).nextOrdinal();
     }
 
+    /** A cursor over the delayed messages of the durable log, in the order in which they become due. */
+    public ScheduleCursor durableInOrder() {
+        return ScheduleCursor.ofAny(state.schedules.of(false), -1L);
+    }
+
     public DelayedScan scan(Destination queue, DelayedScan.Ends ends) {
         return new DelayedScan(
                 queue,

@@ -232,7 +232,6 @@ public final class Destination {
     }
 
     void addScheduled(boolean transientLog, long change, long changeBytes) {
-
         if (transientLog) {
             transientDelayedCount += change;
             transientDelayedBytes += changeBytes;
@@ -240,6 +239,11 @@ public final class Destination {
             durableDelayedCount += change;
             durableDelayedBytes += changeBytes;
         }
+    }
+
+    void clearScheduled() {
+        addScheduled(false, -durableDelayedCount, -durableDelayedBytes);
+        addScheduled(true, -transientDelayedCount, -transientDelayedBytes);
     }
 
     /** What counts toward its limits. */

@@ -263,7 +263,7 @@ final class Destinations {
             }
         }
         retention.onDeleted(destination);
-        schedules.removeAll(destination);
+        schedules.drop(destination);
         lanes.routes.onDeleted(destination);
         lanes.uncounted.remove(destination);
         duplicates.onDeleted(destination);
@@ -380,7 +380,7 @@ final class Destinations {
             for (int number = 0; number < LaneRange.LANES; number++) {
                 Lane lane = destination.laneIfPresent(number);
                 if (lane != null) {
-                    lanes.assertInvariants(destination, number, lane);
+                    lanes.assertInvariants(destination, number, lane, retention.isEnding(destination));
                 }
             }
         });

@@ -4,6 +4,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.schedule.DelayedMessage;
+import io.corduroy.broker.schedule.Schedule;
 import io.corduroy.log.RecordBatch;
 import java.util.Objects;
 import java.util.function.LongConsumer;
@@ -109,8 +110,9 @@ public final class Holders {
             return lane == null || lane.referencesOf(item) == 0 ? Lane.NONE : lane.positionOf(item);
         }
         if (holder == RelocatedRecord.SCHEDULED) {
-            DelayedMessage message = schedules.of(transientLog).firstBetween(item, item + 1);
-            return message == null ? Lane.NONE : message.position();
+            Schedule schedule = schedules.of(transientLog);
+            DelayedMessage message = schedule.firstBetween(item, item + 1);
+            return message == null || schedule.dropped().contains(message) ? Lane.NONE : message.position();
         }
         if (holder == RelocatedRecord.PIECE) {
             return lanes.largeMessages(transientLog).positionOf(owner, item, part);

@@ -416,10 +416,11 @@ final class Lanes {
         subscription.signalSettled(lane, sequence);
     }
 
-    /** Ends the retention of a lane's entries below a sequence. */
-    void discardRetained(Destination destination, int number, long end) {
+    /** Ends the retention of up to {@code atMost} entries of a lane below a sequence, and returns their number. */
+    long discardRetained(Destination destination, int number, long end, long atMost) {
         Lane lane = destination.laneIfPresent(number);
-        while (lane != null && lane.skipGaps(end)) {
+        long count = 0;
+        for (; count < atMost && lane != null && lane.skipGaps(end); count++) {
             long sequence = lane.retainedFrom();
             int recordIndex = lane.recordIndexOf(sequence);
             long dead = lane.letGo();
@@ -427,6 +428,7 @@ final class Lanes {
                 records(number).removeEntry(dead, recordIndex, destination.id(), number, sequence);
             }
         }
+        return count;
     }
 
     /** Removes the entries of a range from every subscription and from retention. */
@@ -582,7 +584,7 @@ final class Lanes {
         return progress;
     }
 
-    void assertInvariants(Destination destination, int number, Lane lane) {
+    void assertInvariants(Destination destination, int number, Lane lane, boolean retentionIsEnding) {
         long live = 0;
         for (long s = lane.nextLive(0); s >= 0; s = lane.nextLive(s + 1)) {
             live++;
@@ -600,7 +602,7 @@ final class Lanes {
                     + lane.liveCount() + " counted");
         }
         boolean retains = number < FIRST_TRANSIENT && destination.settings().retains();
-        if (retains != (lane.retainedFrom() != Lane.NEVER)) {
+        if (!retentionIsEnding && retains != (lane.retainedFrom() != Lane.NEVER)) {
             throw new IllegalStateException(destination.name() + ", lane " + number + ": retains from "
                     + lane.retainedFrom() + ", its settings say " + retains);
         }

@@ -54,7 +54,7 @@ record Moves(Lanes lanes) {
     private long lengthAt(Destination target, Subscription from, int number, long sequence) {
         Lane lane = lanes.progress(from, number).lane();
         if (target.settings().retains() && !Lanes.isTransient(number)) {
-            return lane.lengthOf(sequence);
+            return from.destination().settings().retains() ? lane.lengthOf(sequence) : 0;
         }
         boolean mayBeAverage = lanes.hasHadKafkaBatches
                 && number == Streams.LANE

@@ -187,6 +187,7 @@ public final class PartitionState {
     /** Applies a record that is in no log, for an offline tool that plans to append it. It must not hold a message. */
     public void preview(ByteBuffer record) {
         applyBody(record.get(), record);
+        releaseAllLeftovers();
     }
 
     private void applyBody(int type, ByteBuffer record) {
@@ -445,6 +446,32 @@ public final class PartitionState {
     /** Which clients may hold messages of which subscriptions. */
     public DispatchHistory dispatchHistory() {
         return dispatchHistory;
+    }
+
+    // Leftovers
+
+    /**
+     * Whether this replica still holds the delayed messages of a deleted destination, or what one retained before its retention was
+     * turned off. They are no longer part of the replicated state, and a snapshot releases them all first.
+     */
+    public boolean hasLeftovers() {
+        return schedules.hasDropped() || retention.isEnding();
+    }
+
+    /** Releases as many leftovers as one turn has time for. */
+    public void releaseSomeLeftovers() {
+        if (schedules.hasDropped()) {
+            schedules.removeSomeDropped();
+        } else if (retention.isEnding()) {
+            retention.releaseSome();
+        }
+    }
+
+    /** Releases them without interruption. */
+    public void releaseAllLeftovers() {
+        while (hasLeftovers()) {
+            releaseSomeLeftovers();
+        }
     }
 
     // Leader-only changes

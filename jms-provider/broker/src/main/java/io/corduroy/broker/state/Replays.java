@@ -126,7 +126,8 @@ public final class Replays {
         return target == null ? null : new Replay(subscription, kind, target, selector);
     }
 
-    private static void startLane(Replay replay, int lane, long from) {
+    private void startLane(Replay replay, int lane, long from) {
+        state.retention().finishEnding(replay.subscription().destination());
         LaneProgress progress = replay.subscription().lane(lane);
         if (progress != null) {
             progress.startReplay(
@@ -152,6 +153,7 @@ public final class Replays {
         if (replay == null) {
             return;
         }
+        state.retention().finishEnding(replay.subscription().destination());
         LaneProgress progress = state.lanes.progress(replay.subscription(), lane);
         progress.advanceReplay(next);
         for (LaneRange range : ranges) {

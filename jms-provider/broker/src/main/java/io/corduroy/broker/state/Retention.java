@@ -7,16 +7,24 @@ import io.corduroy.broker.record.Varints;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.LaneRange;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The destinations that retain consumed messages for replay. Their durable lanes hold a reference to each entry from
  * its arrival until a RETENTION_ADVANCED or DISCARDED record. It counts like a subscription's reference, so
  * relocation, checkpoints and segment deletion need no special case.
+ *
+ * <p>When retention is turned off, the lanes go on retaining until {@link #releaseSome} has reached their ends. Replicas get there at
+ * different times, so whatever makes replicated state from retained entries must {@link #finishEnding} first.
  */
 public final class Retention {
+    private static final int ENTRIES_PER_SLICE = PartitionState.VISITS_PER_TURN / 4;
+
     private final Lanes lanes;
     private final NumberMap<Destination> destinations = new NumberMap<>();
+    private final Set<Destination> ending = new LinkedHashSet<>();
 
     Retention(Lanes lanes) {
         this.lanes = lanes;
@@ -41,20 +49,55 @@ public final class Retention {
             return;
         }
         if (settings.retains()) {
+            finishEnding(destination);
             destinations.put(destination.id(), destination);
             destination.forEachLaneInLog((number, lane) -> lane.retain());
         } else {
-            onDeleted(destination);
+            beginEnding(destination);
         }
     }
 
     /** Discards everything that the destination retains. */
     void onDeleted(Destination destination) {
+        beginEnding(destination);
+        finishEnding(destination);
+    }
+
+    private void beginEnding(Destination destination) {
         if (destinations.remove(destination.id()) != null) {
-            destination.forEachLaneInLog((number, lane) -> {
-                lanes.discardRetained(destination, number, Lane.NEVER);
-                lane.endRetention();
-            });
+            ending.add(destination);
+        }
+    }
+
+    /** Whether a destination still holds entries that it retained before its retention was turned off. */
+    public boolean isEnding() {
+        return !ending.isEmpty();
+    }
+
+    boolean isEnding(Destination destination) {
+        return ending.contains(destination);
+    }
+
+    /** Discards a slice of such entries. */
+    void releaseSome() {
+        release(ending.iterator().next(), ENTRIES_PER_SLICE);
+    }
+
+    /** Discards all such entries of a destination. */
+    void finishEnding(Destination destination) {
+        if (isEnding(destination)) {
+            release(destination, Long.MAX_VALUE);
+        }
+    }
+
+    private void release(Destination destination, long atMost) {
+        long left = atMost;
+        for (int number = 0; number < Lanes.FIRST_TRANSIENT; number++) {
+            left -= lanes.discardRetained(destination, number, Lane.NEVER, left);
+        }
+        if (left > 0) {
+            destination.forEachLaneInLog((number, lane) -> lane.endRetention());
+            ending.remove(destination);
         }
     }
 
@@ -64,7 +107,7 @@ public final class Retention {
             int lane = laneInLog(record);
             long end = Varints.get(record);
             if (destination != null) {
-                lanes.discardRetained(destination, lane, end);
+                lanes.discardRetained(destination, lane, end, Long.MAX_VALUE);
             }
         }
     }

@@ -38,6 +38,7 @@ public final class RetentionHorizons {
             return;
         }
         if (type == RecordType.RETENTION_ADVANCED) {
+            state.retention().finishEnding(destination);
             for (int left = Varints.getInt(in); left > 0; left--) {
                 Lane lane = destination.laneIfPresent(RecordFields.lane(in));
                 long end = Varints.get(in);

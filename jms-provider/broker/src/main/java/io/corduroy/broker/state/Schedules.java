@@ -4,6 +4,7 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.Schedule;
 import io.corduroy.broker.schedule.ScheduleCursor;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -29,16 +30,28 @@ final class Schedules {
         return transientLog ? transientSchedule : durable;
     }
 
-    /** Removes the messages of a deleted destination. */
-    void removeAll(Destination destination) {
-        if (destination.delayedCount() > 0) {
-            Consumer<DelayedMessage> release = message -> {
-                onRemoved(destination, message);
-                releaseRecord(message);
-            };
-            durable.removeAll(destination.id(), release);
-            transientSchedule.removeAll(destination.id(), release);
+    /** Drops the messages of a deleted destination; {@link #removeSomeDropped} releases them. */
+    void drop(Destination destination) {
+        if (destination.delayedCount() == 0) {
+            return;
         }
+        List<Destination> wildcards = lanes.routes.wildcardsOf(destination);
+        Consumer<DelayedMessage> release = message -> {
+            wildcards.forEach(wildcard -> addToSubscriptions(wildcard, message, -1));
+            releaseRecord(message);
+        };
+        long durableCount = destination.durableDelayedCount();
+        durable.dropped().add(destination.id(), durableCount, release);
+        transientSchedule.dropped().add(destination.id(), destination.delayedCount() - durableCount, release);
+        destination.clearScheduled();
+    }
+
+    boolean hasDropped() {
+        return !durable.dropped().isEmpty() || !transientSchedule.dropped().isEmpty();
+    }
+
+    void removeSomeDropped() {
+        of(durable.dropped().isEmpty()).dropped().removeSome();
     }
 
     /** Removes the durable messages of many destinations in one pass. */
@@ -135,11 +148,20 @@ final class Schedules {
         }
     }
 
-    /** Enqueues up to {@code atMost} messages that are due at the given time. */
+    /**
+     * Enqueues up to {@code atMost} messages that are due at the given time. Dropped ones of the durable log do not count, because
+     * another replica may have removed them already.
+     */
     void release(boolean transientLog, NumberMap<Destination> destinations, long timeMs, int atMost) {
         Schedule from = of(transientLog);
-        for (int i = 0; i < atMost && !from.isEmpty() && from.nextDueMs() <= timeMs; i++) {
+        int left = atMost;
+        while (left > 0 && !from.isEmpty() && from.nextDueMs() <= timeMs) {
             DelayedMessage message = from.removeFirst();
+            if (from.dropped().contains(message)) {
+                from.dropped().onRemoved(message);
+                left -= transientLog ? 1 : 0;
+                continue;
+            }
             Destination destination = destinations.get(message.destination());
             if (destination != null) {
                 onRemoved(destination, message);
@@ -147,6 +169,7 @@ final class Schedules {
                 whenDue.accept(destination, message);
             }
             releaseRecord(message);
+            left--;
         }
     }
 

@@ -63,6 +63,7 @@ public final class SplitState {
     }
 
     void apply(ByteBuffer record) {
+        state.releaseAllLeftovers();
         read(record);
         state.attachments.onSplit(split.partition());
         state.mirrors().applyPromoted();

@@ -48,6 +48,7 @@ final class StateWriter extends ItemWriter {
 
     /** Encodes the small parts at once; lanes, transactions and the schedule are frozen and streamed later. */
     StateSnapshot snapshot() {
+        state.releaseAllLeftovers();
         state.destinations.all.forEach(this::lanes);
         header();
         if (state.attachments.restoreNumber != 0) {

@@ -66,7 +66,7 @@ final class CheckpointScheduler {
 
     /** Begins a checkpoint if one is due. */
     void consider(long nowMs, boolean needsSpace) {
-        if (running == null && nowMs >= notBeforeMs && isWorthwhile(nowMs, needsSpace)) {
+        if (running == null && mayBegin(nowMs) && isWorthwhile(nowMs, needsSpace)) {
             begin();
         }
     }
@@ -75,9 +75,14 @@ final class CheckpointScheduler {
     void considerPaging(long nowMs) {
         boolean needed = footprint.pageableDelayedBytes() > pagingStepBytes
                 || (state.laneMemory().wantsCheckpoint() && excessBytes() > pagingStepBytes);
-        if (needed && nowMs >= notBeforeMs && log.appliedPosition() > log.checkpointPosition()) {
+        if (needed && mayBegin(nowMs) && log.appliedPosition() > log.checkpointPosition()) {
             begin();
         }
+    }
+
+    /** A snapshot would release all leftovers in one turn. */
+    private boolean mayBegin(long nowMs) {
+        return nowMs >= notBeforeMs && !state.hasLeftovers();
     }
 
     /** Whether pageable state grows faster than checkpoints write it. */

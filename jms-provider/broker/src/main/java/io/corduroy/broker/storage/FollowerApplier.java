@@ -34,7 +34,8 @@ public final class FollowerApplier {
 
     /**
      * Applies a slice of the batches that are committed and written locally. It waits while paging is behind, as the leader
-     * did when it wrote them: a few short records can change more index pages than the heap holds.
+     * did when it wrote them: a few short records can change more index pages than the heap holds. It also waits until
+     * the leftovers are released, because a later record may need that done.
      */
     public void run() {
         long commit = Math.min(replication.commitPosition(), log.writtenPosition());
@@ -42,6 +43,9 @@ public final class FollowerApplier {
         for (int i = 0;
                 i < BATCHES_PER_TURN && state.visits() < lastVisit && log.appliedPosition() < commit && !reading;
                 i++) {
+            if (state.hasLeftovers()) {
+                return; // each of their slices starts another turn
+            }
             if (maintenance.mustWaitForPaging()) {
                 return; // the end of the checkpoint starts another turn
             }

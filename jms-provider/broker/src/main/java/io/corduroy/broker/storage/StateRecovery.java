@@ -32,6 +32,7 @@ public final class StateRecovery {
         restore(opened, entry -> {});
         opened.replay(batch -> {
             state.apply(batch);
+            state.releaseAllLeftovers();
             state.laneMemory().trim();
         });
     }

@@ -18,7 +18,7 @@ public final class PartitionTimers {
     private final DropOldest dropOldest;
     private final RetentionSweep retention;
     private final Measurement measure;
-    private boolean releasing;
+    private final DueMessages due;
 
     public PartitionTimers(
             PartitionState state,
@@ -37,6 +37,7 @@ public final class PartitionTimers {
         this.dropOldest = dropOldest;
         this.retention = retention;
         this.measure = measure;
+        this.due = new DueMessages(state, journal);
     }
 
     /**
@@ -47,7 +48,7 @@ public final class PartitionTimers {
     public boolean run() {
         long wallClockMs = journal.wallClockMs();
         boolean more = redelivery.run(AT_ONCE);
-        releaseDelayed(wallClockMs);
+        due.run();
         more |= selectors.run();
         more |= expiry.sweep(AT_ONCE, this::check);
         expiry.removeFound();
@@ -69,19 +70,9 @@ public final class PartitionTimers {
         return expiry.hasFound() || selectors.hasWork() || measure.hasWork();
     }
 
-    private void releaseDelayed(long wallClockMs) {
-        if (releasing || state.nextDueMs() > wallClockMs) {
-            return;
-        }
-        journal.append(journal.write.due(wallClockMs, AT_ONCE));
-        releasing = true;
-        journal.whenApplied(() -> releasing = false); // the end of the turn checks for more
-    }
-
     /** When work is next due by the monotonic clock, or {@link #NEVER}. */
     public long nextDueMs() {
-        long durableMs = releasing ? NEVER : state.nextDueMs();
         return journal.whenWallClockReaches(
-                Math.min(Math.min(durableMs, state.nextTransientDueMs()), redelivery.nextDueMs()));
+                Math.min(Math.min(due.nextDueMs(), state.nextTransientDueMs()), redelivery.nextDueMs()));
     }
 }
