@@ -56,6 +56,7 @@ import io.corduroy.broker.storage.LogMaintenance;
 import io.corduroy.broker.stream.FailedDecodings;
 import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.broker.timer.DropOldest;
+import io.corduroy.broker.timer.DueMessages;
 import io.corduroy.broker.timer.Expiry;
 import io.corduroy.broker.timer.Measurement;
 import io.corduroy.broker.timer.PartitionTimers;
@@ -127,6 +128,7 @@ final class PartitionComponents {
         Effects effects = new ShellEffects(partition, shell);
         LaneMemory lanes = new LaneMemory(config.laneMemoryBytes(), config.entriesPerChunk(), log::read);
         state = new PartitionState(new LogLiveness(log), new LogLiveness(logs.transientLog()), lanes);
+        state.readTransientFrom(logs.transientLog()::peek);
         journal = new Journal(log, logs.transientLog(), state, config, replication, effects);
         PartitionContext context = new PartitionContext(partition, config, state, journal, effects);
         heldBack = new DeferredCommands(log, logs.transientLog(), state, journal, config.maxPendingBytes());
@@ -173,7 +175,16 @@ final class PartitionComponents {
         RetentionSweep retention = new RetentionSweep(state, journal, earlyDiscards);
         Measurement measure = new Measurement(state, journal, port, dispatcher);
         DropOldest dropOldest = new DropOldest(state, journal, dispatcher, removals, selectors);
-        timers = new PartitionTimers(state, journal, redelivery, selectors, expiry, dropOldest, retention, measure);
+        timers = new PartitionTimers(
+                state,
+                journal,
+                new DueMessages(state, journal, port, dispatcher),
+                redelivery,
+                selectors,
+                expiry,
+                dropOldest,
+                retention,
+                measure);
         replays = new ReplayService(state, journal, dispatcher, port, log);
         compactor = new Compactor(context, logs, dispatcher, shell.messagesPerSlice());
         SettingWarnings warnings = new SettingWarnings(config, replicated && config.durability() == Durability.FORCED);

@@ -29,6 +29,12 @@ public final class TransactionDraft {
     public final UndecidedSession holder;
     /** It may have work on a destination that requires fsync, so its prepare and commit require it too. */
     public boolean needsFsync;
+    /** How many subscriptions its commit will visit at least. */
+    public long fanOut;
+    /** The number of its last record that holds a message for many selectors; 0 if there is none. */
+    public long lastSelectiveRecord;
+    /** The position of the log batch that holds the first such record; −1 if that batch was full. */
+    public long firstSelectiveBatch;
     /** Its counts are verified, and it accepts no more work. */
     public boolean prepared;
     /** The coordinator's partition, or 0 if it is decided here. */

@@ -146,7 +146,10 @@ public final class DeferredCommands {
         if (!client.work.isIdle() || journal.isWaitingForSpace() || journal.space.isClaimed()) {
             return false;
         } else if (producerOf(command) == 0 && !(command instanceof ClientFrame.Append)) {
-            return urgent || !(awaitsPredecessor(client, command) || awaitsEndOfRetention(command));
+            return urgent
+                    || (!awaitsPredecessor(client, command)
+                            && !awaitsEndOfRetention(command)
+                            && fanOut.admits(client, command));
         }
         return !isBusy()
                 && (urgent
@@ -155,7 +158,7 @@ public final class DeferredCommands {
                                 && (rationed == null
                                         || rationed.merge(client, CommandSizes.heapBytes(command), Long::sum)
                                                 <= TURN_BYTES)
-                                && fanOut.admits(command)));
+                                && fanOut.admits(client, command)));
     }
 
     /** Turning retention on again, or starting a replay, would release the rest of the old history in one step. */

@@ -1,13 +1,16 @@
 package io.corduroy.broker.command;
 
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Command;
+import io.corduroy.protocol.message.BatchSummary;
 
 /**
- * Admits sends to topics by messages times subscriptions. A batch is applied without interruption, on every replica, so the leader
+ * Admits sends, batches and commits to topics by messages times subscriptions. A batch is applied without interruption, on every replica, so the leader
  * has to keep it cheap. Sends to queues and to topics with few subscriptions never wait here.
  */
 final class FanOutPacing {
@@ -29,19 +32,50 @@ final class FanOutPacing {
         this.journal = journal;
     }
 
-    /** Whether a command may run now. A commit is applied whole, so the sends of a transaction do not count. */
-    boolean admits(Command command) {
-        Destination topic = command instanceof ClientFrame.Send send && send.transaction() == 0
-                ? state.destination(send.destinationId())
-                : null;
-        if (topic == null || topic.isQueue()) {
+    /** Whether a command may run now. The sends of a transaction count with its commit. */
+    boolean admits(AttachedClient client, Command command) {
+        if (command instanceof ClientFrame.Send send) {
+            return send.transaction() != 0 || admitsTo(send.destinationId(), 1);
+        } else if (command instanceof ClientFrame.Append append) {
+            return admitsTo(
+                    append.destinationId(),
+                    append.summary().map(BatchSummary::count).orElse(1));
+        } else if (command instanceof ClientFrame.Commit commit) {
+            return admitsCommit(client, commit.sessionId(), commit.transaction());
+        }
+        return !(command instanceof ClientFrame.PrepareBranch prepare && prepare.onePhase())
+                || admitsCommit(client, prepare.sessionId(), prepare.transaction());
+    }
+
+    private boolean admitsTo(int destination, long messages) {
+        Destination topic = state.destination(destination);
+        return topic == null
+                || topic.isQueue()
+                || admits(messages, messages * state.routes().fanOut(topic));
+    }
+
+    private boolean admitsCommit(AttachedClient client, int sessionId, long number) {
+        AttachedClient.SessionSide session = client.sessions.get(sessionId);
+        TransactionDraft draft = session == null
+                ? null
+                : session.draft != null && session.draft.number == number
+                        ? session.draft
+                        : session.ofBranches.get(number);
+        if (draft == null) {
             return true;
         }
-        long visits = topic.fanOut();
-        for (Destination wildcard : state.routes().wildcardsOf(topic)) {
-            visits += wildcard.fanOut();
+        // Messages for many selectors must share the commit's batch. They are in it already, or are copied once they
+        // are applied.
+        boolean inOpenBatch = draft.firstSelectiveBatch >= 0 && draft.firstSelectiveBatch == journal.copies.openBatch();
+        if (!inOpenBatch && !journal.isApplied(draft.lastSelectiveRecord)) {
+            journal.requestFlush();
+            return false;
         }
-        if (visits <= FEW_SUBSCRIPTIONS) {
+        return admits(draft.sends, draft.fanOut);
+    }
+
+    private boolean admits(long messages, long visits) {
+        if (visits <= FEW_SUBSCRIPTIONS * messages) {
             return true;
         }
         if (unapplied >= PartitionState.VISITS_PER_TURN) {

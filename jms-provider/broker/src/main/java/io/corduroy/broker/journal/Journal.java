@@ -50,6 +50,7 @@ public final class Journal {
     public final RecordWriter write = new RecordWriter(this::level);
     public final DiskReserve space;
     public final SettingsResolver settings;
+    public final MessageCopies copies;
     private final PartitionLog log;
     private final PartitionLog transientLog;
     private final PartitionState state;
@@ -94,6 +95,7 @@ public final class Journal {
         this.replication = replication;
         this.settings = new SettingsResolver(config);
         this.space = new DiskReserve(log, replication);
+        this.copies = new MessageCopies(log, state, this);
         this.overflow = new OverflowBuffer(log, space);
     }
 

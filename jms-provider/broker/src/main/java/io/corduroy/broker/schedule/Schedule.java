@@ -218,8 +218,19 @@ public final class Schedule {
     public @Nullable DelayedMessage firstBetween(long fromAddress, long endAddress) {
         Map.Entry<Long, DelayedMessage> next = bufferByAddress().ceilingEntry(fromAddress);
         DelayedMessage buffered = next == null || next.getKey() >= endAddress ? null : next.getValue();
-        AddressIndex.Found found = index.first(fromAddress, buffered == null ? endAddress : buffered.address());
+        AddressIndex.Found found = firstInRuns(fromAddress, buffered == null ? endAddress : buffered.address());
         return found == null ? buffered : found.message();
+    }
+
+    /** The next message to become due is found without the index, whose windows are costly to build. */
+    private AddressIndex.@Nullable Found firstInRuns(long fromAddress, long endAddress) {
+        Run run = runs.peek();
+        if (run == null || fromAddress >= endAddress) {
+            return null;
+        }
+        return run.head().address() == fromAddress
+                ? new AddressIndex.Found(run, run.headIndex(), run.head())
+                : index.first(fromAddress, endAddress);
     }
 
     /**
@@ -233,7 +244,7 @@ public final class Schedule {
         if (message != null) {
             removeBuffered(message);
         } else {
-            AddressIndex.Found found = index.first(address, address + 1);
+            AddressIndex.Found found = firstInRuns(address, address + 1);
             if (found == null) {
                 throw new IllegalStateException("no delayed message at address " + address);
             }

@@ -295,12 +295,13 @@ final class Appends {
 
     /**
      * Whether the stream stores the producer's own batch. Compaction would leave few batches whole, and their survivors could
-     * take more space than they did.
+     * take more space than they did. Selectors cannot see into such a batch, so it would enter every subscription.
      */
     private boolean keepsWhole(Destination stream, Append append) {
         return append.kafkaBatch().isPresent()
                 && Feature.KAFKA_BATCHES.isAt(journal.level())
                 && !stream.settings().compacts()
+                && !state.routes().isSelective(stream)
                 && stream.settings().kafkaConfigs().keepsBatches();
     }
 

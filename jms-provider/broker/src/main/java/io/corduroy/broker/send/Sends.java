@@ -399,6 +399,9 @@ public final class Sends {
         }
         if (draft != null) {
             draft.sends++;
+            if (!destination.isQueue() && send.deliveryDelayMs() == 0) {
+                countFanOut(draft, destination, log);
+            }
             draft.needsFsync |= durability == Durability.FORCED;
         } else {
             quotas.onAppended(destination, 1, bytes, log);
@@ -406,6 +409,17 @@ public final class Sends {
         large.onAccepted(progress, send);
 
         patternGroups.warnIfApart(send, destination);
+    }
+
+    /** Notes what the commit will cost, and whether it should wait until the message that was just appended can be copied. */
+    private void countFanOut(TransactionDraft draft, Destination topic, LogKind log) {
+        draft.fanOut += state.routes().fanOut(topic);
+        if (log == LogKind.DURABLE && journal.copies.isWanted(topic, 0)) {
+            if (draft.lastSelectiveRecord == 0) {
+                draft.firstSelectiveBatch = journal.copies.openBatch();
+            }
+            draft.lastSelectiveRecord = journal.appendedRecords();
+        }
     }
 
     /** The first message of a temporary queue is awaited, so its dispatch mark shares its fsync. */

@@ -134,18 +134,9 @@ public final class AppendedBatches {
             stream.onGroup();
         }
         if (undecided) {
-            state.lanes.enqueueUndecided(stream, records.position(), index, message, state.logId);
+            state.lanes.enqueueUndecided(stream, records.position(), index, message);
         } else {
-            state.lanes.enqueue(
-                    stream,
-                    Streams.LANE,
-                    records.position(),
-                    index,
-                    message.recordBytes(),
-                    0,
-                    null,
-                    message,
-                    state.logId);
+            state.lanes.enqueue(stream, Streams.LANE, records.position(), index, null, message);
         }
     }
 }

@@ -546,9 +546,12 @@ public final class Destination {
 
     /** How many subscriptions a send visits at least. */
     public int fanOut() {
-        return bySelector == null
-                ? subscriptions.size()
-                : bySelector.unindexed().size();
+        return unindexed().size();
+    }
+
+    /** The subscriptions that {@link #bySelector} cannot rule out, which include all that have no selector. */
+    List<Subscription> unindexed() {
+        return bySelector == null ? subscriptions : bySelector.unindexed();
     }
 
     void onSlotUsed(int slot) {

@@ -37,7 +37,7 @@ final class Forks {
         long position = lane.positionOf(sequence);
         int index = lane.recordIndexOf(sequence);
         long recordBytes = lane.lengthOf(sequence) - state.largeMessages(false).bodyBytesAt(position, index);
-        state.lanes.enqueueUnread(
+        state.lanes.enqueueStored(
                 target, number, position, index, (int) Math.max(0, recordBytes), lane.expirationOf(sequence), null);
         if (lane.moveReasonOf(sequence) != 0) {
             target.lane(number, 0).setMoveReasonOfLast(lane.moveReasonOf(sequence));

@@ -7,6 +7,7 @@ import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.Schedule;
 import io.corduroy.log.RecordBatch;
 import java.util.Objects;
+import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,18 @@ public final class Holders {
                 if (position >= lowPosition && position < highPosition) {
                     visitor.visit(RelocatedRecord.PENDING_SEND, id, 0, i, position, sends.recordIndexes[i]);
                 }
+            }
+        }
+    }
+
+    /** Visits the durable sends of an undecided transaction that have no delay and pass a test of their destination and length. */
+    public void visitUndelayedSends(long transaction, BiPredicate<Destination, Integer> test, Visitor visitor) {
+        Transaction.Sends sends = sends(false, transaction);
+        for (int i = 0; sends != null && i < sends.count; i++) {
+            Destination topic = destinations.get(sends.destinations[i]);
+            if (topic != null && !topic.isQueue() && sends.dueTimes[i] == 0 && test.test(topic, sends.recordBytes[i])) {
+                visitor.visit(
+                        RelocatedRecord.PENDING_SEND, transaction, 0, i, sends.positions[i], sends.recordIndexes[i]);
             }
         }
     }
@@ -212,7 +225,7 @@ public final class Holders {
         LargeMessages large = lanes.largeMessages(true);
         large.bindCopied(message.producer(), message.sequence(), batch.position(), index);
         Destination target = Objects.requireNonNull(destinations.get(head.owner()));
-        lanes.enqueueUnread(target, head.part(), batch.position(), index, 0, 0, null);
+        lanes.enqueueStored(target, head.part(), batch.position(), index, 0, 0, null);
         Objects.requireNonNull(target.laneIfPresent(head.part())).setMoveReasonOfLast(1 + (int) head.item());
     }
 }

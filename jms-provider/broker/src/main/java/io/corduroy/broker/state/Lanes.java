@@ -7,6 +7,7 @@ import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.schedule.DelayedMessage;
+import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.stream.Streams;
 import io.corduroy.selector.Selector;
@@ -17,6 +18,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Enqueues, acknowledges and returns messages, and keeps the logs' live record counts up to date. */
@@ -47,15 +51,27 @@ final class Lanes {
     /** How often a subscription was considered for a message, or an entry was removed. */
     long visits;
 
+    /** Part of the JMSMessageID that selectors see. */
+    private final LongSupplier logId;
+
     private long firstTransientSequence;
 
     final FanOutBudget fanOut = new FanOutBudget();
     /** Timestamp of the batch being applied. */
     private long appliedMs;
 
+    /** The batch of the durable log that is being applied: the only one that every replica has in memory. */
+    private @Nullable RecordBatch applying;
+
+    /** The cached batches of the transient log, by position. */
+    LongFunction<@Nullable RecordBatch> transientBatches = position -> null;
+
+    private final MessageRecord reread = new MessageRecord();
+
     final UseClock uses = new UseClock();
 
-    Lanes(Liveness durable, Liveness transientLive) {
+    Lanes(Liveness durable, Liveness transientLive, LongSupplier logId) {
+        this.logId = logId;
         this.durable = new RecordReferences(durable);
         this.transientRecords = new RecordReferences(transientLive);
     }
@@ -69,9 +85,14 @@ final class Lanes {
     }
 
     /** Starts a batch; its timestamp is the arrival time of the entries that it adds. */
-    void onApplying(long timeMs) {
-        appliedMs = timeMs;
+    void onApplying(RecordBatch batch) {
+        applying = batch;
+        appliedMs = batch.baseTimestampMs();
         fanOut.onBatch();
+    }
+
+    void onApplied() {
+        applying = null;
     }
 
     long appliedMs() {
@@ -107,8 +128,8 @@ final class Lanes {
         return (transientLog ? transientRecords : durable).large();
     }
 
-    /** Appends a message without reading it; selectors are evaluated at dispatch. */
-    void enqueueUnread(
+    /** Appends a message that was committed, moved or copied. */
+    void enqueueStored(
             Destination destination,
             int laneNumber,
             long position,
@@ -116,7 +137,60 @@ final class Lanes {
             int recordBytes,
             long expirationMs,
             @Nullable Client sender) {
-        enqueue(destination, laneNumber, position, index, recordBytes, expirationMs, sender, null, 0);
+        // A server's own client commits a transaction to a topic only to relay messages, which must not go back.
+        boolean relayed = sender != null && sender.instance().isInternal();
+        enqueueLater(
+                destination,
+                laneNumber,
+                position,
+                index,
+                recordBytes,
+                expirationMs,
+                each -> !each.isLocal(sender) && !(relayed && each.isRelay()));
+    }
+
+    /** Appends a message that has become due, for the subscriptions that existed when it was sent. */
+    void enqueue(Destination destination, DelayedMessage message) {
+        DelayedMessage.Sender sender = message.sender();
+        enqueueLater(
+                destination,
+                message.lane(),
+                message.position(),
+                message.recordIndex(),
+                message.recordBytes(),
+                message.expirationMs(),
+                each -> message.concerns(each.id())
+                        && (sender == null || !each.isLocal(sender.instance(), sender.clientId())));
+    }
+
+    /** Appends a message that an earlier record holds. Unless that is at hand, its selectors are left to the leader's sweep. */
+    private void enqueueLater(
+            Destination destination,
+            int laneNumber,
+            long position,
+            int index,
+            int recordBytes,
+            long expirationMs,
+            Predicate<Subscription> addressed) {
+        MessageRecord message = destination.bySelector() == null ? null : readIfAtHand(laneNumber, position, index);
+        int needers = destination.isQueue()
+                ? destination.subscriptions().size()
+                : countWanting(destination, laneNumber, addressed, message);
+        append(destination, laneNumber, position, index, recordBytes, expirationMs, needers);
+        indexTime(destination, null, recordBytes);
+        for (Destination wildcard : wildcardsEntered(destination, laneNumber)) {
+            enqueueLater(wildcard, laneNumber, position, index, recordBytes, expirationMs, addressed);
+        }
+    }
+
+    /** Leaves out a forwarded message, because only the sweep shows its origin to selectors. */
+    private @Nullable MessageRecord readIfAtHand(int lane, long position, int index) {
+        RecordBatch batch = isTransient(lane) ? transientBatches.apply(position) : applying;
+        if (!looksUp || batch == null || batch.position() != position || KafkaBatchRecord.isIn(batch)) {
+            return null;
+        }
+        reread.read(batch.record(index), batch.baseTimestampMs());
+        return reread.origin().isElsewhere() ? null : reread;
     }
 
     /**
@@ -159,43 +233,38 @@ final class Lanes {
                 && !records(lane).large().isAt(sends.positions[send], sends.recordIndexes[send]);
     }
 
-    /**
-     * Appends a message to a lane of a destination.
-     *
-     * @param recordBytes record length, 0 if unknown
-     * @param message for the selectors; null to evaluate them at dispatch
-     * @param logId for the selectors, part of the JMSMessageID
-     */
+    /** Appends the message of the record that is being applied. */
     void enqueue(
             Destination destination,
             int laneNumber,
             long position,
             int index,
-            int recordBytes,
-            long expirationMs,
             @Nullable Client sender,
-            @Nullable MessageRecord message,
-            long logId) {
+            MessageRecord message) {
         int needers = destination.isQueue()
                 ? destination.subscriptions().size()
-                : countWanting(destination, laneNumber, sender, message, logId);
-        append(destination, laneNumber, position, index, recordBytes, expirationMs, needers);
-        indexTime(destination, message, recordBytes);
+                : countWanting(destination, laneNumber, addressees(sender, message), message);
+        append(destination, laneNumber, position, index, message.recordBytes(), message.expirationMs(), needers);
+        indexTime(destination, message, message.recordBytes());
         for (Destination wildcard : wildcardsEntered(destination, laneNumber)) {
-            enqueue(wildcard, laneNumber, position, index, recordBytes, expirationMs, sender, message, logId);
+            enqueue(wildcard, laneNumber, position, index, sender, message);
         }
     }
 
+    private static Predicate<Subscription> addressees(@Nullable Client sender, MessageRecord message) {
+        return each -> !each.isLocal(sender) && (each.isDurable() || !message.repeated());
+    }
+
     /** Appends a message of an open Kafka transaction to a stream. It enters the wildcard topics with the commit. */
-    void enqueueUndecided(Destination stream, long position, int index, MessageRecord message, long logId) {
-        int needers = countWanting(stream, Streams.LANE, null, message, logId);
+    void enqueueUndecided(Destination stream, long position, int index, MessageRecord message) {
+        int needers = countWanting(stream, Streams.LANE, addressees(null, message), message);
         append(stream, Streams.LANE, position, index, message.recordBytes(), 0, needers);
         indexTime(stream, message, message.recordBytes());
     }
 
     /** Appends the messages of a stored Kafka batch. Selectors are evaluated at dispatch. */
     void enqueueKafkaBatch(Destination topic, long position, KafkaBatchRecord batch, boolean undecided) {
-        int needers = countWanting(topic, Streams.LANE, null, null, 0);
+        int needers = countWanting(topic, Streams.LANE, each -> true, null);
         int bytes = batch.bytesPerMessage();
         int count = batch.count();
         onArrival(topic, count);
@@ -218,7 +287,7 @@ final class Lanes {
         Lane lane = lane(stream, Streams.LANE);
         if (lane.referencesOf(offset) > 0) {
             for (Destination wildcard : wildcardsEntered(stream, Streams.LANE)) {
-                enqueueUnread(
+                enqueueStored(
                         wildcard,
                         Streams.LANE,
                         lane.positionOf(offset),
@@ -237,39 +306,6 @@ final class Lanes {
         routes.onArrival(stream);
         if (stream.dropsOldest()) {
             overflowWatcher.accept(stream);
-        }
-    }
-
-    /**
-     * Appends a message that has become due, for the subscriptions that existed when it was sent. Selectors are
-     * evaluated at dispatch, because the message may not be in memory.
-     */
-    void enqueue(Destination destination, DelayedMessage message) {
-        DelayedMessage.Sender sender = message.sender();
-        List<Subscription> subscriptions = destination.subscriptions();
-        wanted.clear();
-        visits += subscriptions.size();
-        for (int i = 0; i < subscriptions.size() && !destination.isQueue(); i++) {
-            Subscription each = subscriptions.get(i);
-            if (message.concerns(each.id())
-                    && (sender == null || !each.isLocal(sender.instance(), sender.clientId()))) {
-                wanted.add(each);
-                if (each.selector() != null) {
-                    each.markUnfiltered(message.lane());
-                }
-            }
-        }
-        append(
-                destination,
-                message.lane(),
-                message.position(),
-                message.recordIndex(),
-                message.recordBytes(),
-                message.expirationMs(),
-                destination.isQueue() ? subscriptions.size() : wanted.size());
-        indexTime(destination, null, message.recordBytes());
-        for (Destination wildcard : wildcardsEntered(destination, message.lane())) {
-            enqueue(wildcard, message);
         }
     }
 
@@ -341,35 +377,34 @@ final class Lanes {
         wanted.clear();
     }
 
-    /** Fills {@link #wanted}, and returns its size. */
+    /**
+     * Fills {@link #wanted}, and returns its size.
+     *
+     * @param addressed the subscriptions that get the message if their selectors accept it
+     * @param message null if it cannot be read now
+     */
     private int countWanting(
-            Destination topic, int lane, @Nullable Client sender, @Nullable MessageRecord message, long logId) {
+            Destination topic, int lane, Predicate<Subscription> addressed, @Nullable MessageRecord message) {
         wanted.clear();
         if (message != null) {
-            view.of(message, logId);
+            view.of(message, logId.getAsLong());
         }
         SelectorTable<Subscription> table = topic.bySelector();
         if (table == null || message == null || !looksUp) {
-            consider(topic.subscriptions(), lane, sender, message);
+            consider(topic.subscriptions(), lane, addressed, message != null);
         } else {
-            consider(table.unindexed(), lane, sender, message);
-            consider(table.lookUp(view.reading(table.identifiers())), lane, sender, message);
+            consider(table.unindexed(), lane, addressed, true);
+            consider(table.lookUp(view.reading(table.identifiers())), lane, addressed, true);
         }
         return wanted.size();
     }
 
     private void consider(
-            List<Subscription> subscriptions, int lane, @Nullable Client sender, @Nullable MessageRecord message) {
+            List<Subscription> subscriptions, int lane, Predicate<Subscription> addressed, boolean inView) {
         visits += subscriptions.size();
         for (int i = 0; i < subscriptions.size(); i++) {
             Subscription each = subscriptions.get(i);
-            boolean missed = message != null && message.repeated() && !each.isDurable();
-            // A server's own client commits a transaction to a topic only to relay messages, which must not go back.
-            boolean echo = message == null
-                    && each.isRelay()
-                    && sender != null
-                    && sender.instance().isInternal();
-            if (!missed && !echo && !each.isLocal(sender) && matches(each, lane, message != null)) {
+            if (addressed.test(each) && matches(each, lane, inView)) {
                 wanted.add(each);
             }
         }

@@ -41,7 +41,7 @@ final class MessageApplier {
         listener = newListener;
     }
 
-    void applyMessage(RecordBatch batch, int index, ByteBuffer record, long logId) {
+    void applyMessage(RecordBatch batch, int index, ByteBuffer record) {
         message.read(record, batch.baseTimestampMs());
         Producer producer = attachments.producer(message.producer());
         if (producer == null) {
@@ -51,13 +51,13 @@ final class MessageApplier {
             long position = batch.position();
             LargeMessages large = lanes.largeMessages(false);
             large.bind(producer.number(), message.sequence(), message.pieces(), position, index);
-            place(position, index, producer, logId);
+            place(position, index, producer);
             large.settle(position, index);
         }
         listener.onSendApplied(producer, message.sequence());
     }
 
-    private void place(long position, int index, Producer producer, long logId) {
+    private void place(long position, int index, Producer producer) {
         Destination destination = destinations.get(message.destination());
         if (destination == null) {
             return; // deleted meanwhile
@@ -70,7 +70,7 @@ final class MessageApplier {
         }
         int lane = destination.durableLane(message.rank());
         if (message.transaction() == 0) {
-            arrive(destination, lane, position, index, producer.client(), logId);
+            arrive(destination, lane, position, index, producer.client());
             return;
         }
         Transaction transaction = transactions.open.get(message.transaction());
@@ -79,7 +79,7 @@ final class MessageApplier {
         }
     }
 
-    void applyTransientMessage(RecordBatch batch, int index, ByteBuffer record, long logId) {
+    void applyTransientMessage(RecordBatch batch, int index, ByteBuffer record) {
         message.read(record, batch.baseTimestampMs());
         Producer producer = attachments.producer(message.producer());
         if (producer == null) {
@@ -88,12 +88,12 @@ final class MessageApplier {
         long position = batch.position();
         LargeMessages large = lanes.largeMessages(true);
         large.bind(producer.number(), message.sequence(), message.pieces(), position, index);
-        placeTransient(position, index, producer, logId);
+        placeTransient(position, index, producer);
         large.settle(position, index);
         listener.onSendApplied(producer, message.sequence());
     }
 
-    private void placeTransient(long position, int index, Producer producer, long logId) {
+    private void placeTransient(long position, int index, Producer producer) {
         Destination destination = destinations.get(message.destination());
         if (destination == null) {
             return; // deleted meanwhile
@@ -101,7 +101,7 @@ final class MessageApplier {
         int lane = message.priority()
                 + (message.persistent() ? LaneRange.FIRST_PERSISTENT_FOR_NOBODY : LaneRange.FIRST_VOLATILE);
         if (message.transaction() == 0) {
-            arrive(destination, lane, position, index, producer.client(), logId);
+            arrive(destination, lane, position, index, producer.client());
         } else {
             addTo(transactions.transientSendsOf(message.transaction()), destination, lane, position, index);
         }
@@ -137,23 +137,21 @@ final class MessageApplier {
     }
 
     /** Enqueues or schedules the current message, unless it is a duplicate. */
-    private void arrive(Destination destination, int lane, long position, int index, Client sender, long logId) {
+    private void arrive(Destination destination, int lane, long position, int index, Client sender) {
         DuplicateId id = duplicateId();
         if (id == null ? isResent(destination, lane, sender) : !duplicates.accept(destination, lane, id)) {
             return;
         }
-        int recordBytes = message.recordBytes();
-        long expirationMs = message.expirationMs();
         if (dueMs() == 0) {
-            lanes.enqueue(destination, lane, position, index, recordBytes, expirationMs, sender, message, logId);
+            lanes.enqueue(destination, lane, position, index, sender, message);
         } else {
             schedules.add(
                     destination,
                     lane,
                     position,
                     index,
-                    recordBytes,
-                    expirationMs,
+                    message.recordBytes(),
+                    message.expirationMs(),
                     sender,
                     dueMs(),
                     destinations.nextSubscription,

@@ -138,7 +138,7 @@ final class OpenTransactions {
                         destinations.nextSubscription,
                         destinations.nextVolatileSubscription());
             } else if (destination != null) {
-                lanes.enqueueUnread(
+                lanes.enqueueStored(
                         destination,
                         sends.lanes[i],
                         sends.positions[i],

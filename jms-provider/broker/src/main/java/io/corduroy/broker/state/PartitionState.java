@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +83,7 @@ public final class PartitionState {
      */
     public PartitionState(Liveness durable, Liveness transientLive, LaneMemory laneMemory) {
         this.laneMemory = laneMemory;
-        lanes = new Lanes(durable, transientLive);
+        lanes = new Lanes(durable, transientLive, this::logId);
         schedules = new Schedules(lanes, laneMemory);
         attachments = new ClientTable(lanes);
         duplicates = new DuplicateDetector();
@@ -110,6 +111,11 @@ public final class PartitionState {
         transactionalIds.resetCounts();
     }
 
+    /** Lets selectors see the cached messages of the transient log when those are committed or become due. */
+    public void readTransientFrom(LongFunction<@Nullable RecordBatch> cached) {
+        lanes.transientBatches = cached;
+    }
+
     public UseClock uses() {
         return lanes.uses;
     }
@@ -133,7 +139,7 @@ public final class PartitionState {
      * @throws IllegalStateException if a record is invalid; the partition must then stop
      */
     public void apply(RecordBatch batch) {
-        lanes.onApplying(batch.baseTimestampMs());
+        lanes.onApplying(batch);
         traceIndex.onBatch(batch.position());
         joinedProducers.stable.onBatch();
         for (int i = 0; i < batch.recordCount(); i++) {
@@ -153,6 +159,7 @@ public final class PartitionState {
                         e);
             }
         }
+        lanes.onApplied();
     }
 
     /** Whether a batch is a membership record, which the replication layer appends instead of the journal. */
@@ -166,7 +173,7 @@ public final class PartitionState {
         int type = record.hasRemaining() ? record.get(0) : 0;
         switch (type) { // these read their type themselves
             case RecordType.MESSAGE -> {
-                arrivals.applyMessage(batch, index, record, logId);
+                arrivals.applyMessage(batch, index, record);
                 traceIndex.onMessage(arrivals.message, logId);
             }
             case RecordType.PIECE -> arrivals.applyChunk(false, batch, index, record);
@@ -285,7 +292,7 @@ public final class PartitionState {
                     record.position(1);
                     largeMessages(true).dropOpen(Varints.get(record), Varints.get(record));
                 }
-                default -> arrivals.applyTransientMessage(batch, i, record, logId);
+                default -> arrivals.applyTransientMessage(batch, i, record);
             }
         }
     }

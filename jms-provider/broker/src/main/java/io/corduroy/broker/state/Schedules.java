@@ -115,7 +115,9 @@ final class Schedules {
             return;
         }
         long bytes = sign * lengthOf(message);
-        for (Subscription each : destination.subscriptions()) {
+        // Only the total of a subscription without a selector is used, and only a binding can lose its selector.
+        List<Subscription> counting = destination.hasBindings() ? destination.subscriptions() : destination.unindexed();
+        for (Subscription each : counting) {
             if (message.concerns(each.id())) {
                 each.delayed = each.delayed.plus(sign, bytes);
             }
@@ -150,12 +152,13 @@ final class Schedules {
 
     /**
      * Enqueues up to {@code atMost} messages that are due at the given time. Dropped ones of the durable log do not count, because
-     * another replica may have removed them already.
+     * another replica may have removed them already. The transient log, which has no replicas, also stops after a turn's work.
      */
     void release(boolean transientLog, NumberMap<Destination> destinations, long timeMs, int atMost) {
         Schedule from = of(transientLog);
         int left = atMost;
-        while (left > 0 && !from.isEmpty() && from.nextDueMs() <= timeMs) {
+        long lastVisit = transientLog ? lanes.visits + PartitionState.VISITS_PER_TURN : Long.MAX_VALUE;
+        while (left > 0 && lanes.visits < lastVisit && !from.isEmpty() && from.nextDueMs() <= timeMs) {
             DelayedMessage message = from.removeFirst();
             if (from.dropped().contains(message)) {
                 from.dropped().onRemoved(message);

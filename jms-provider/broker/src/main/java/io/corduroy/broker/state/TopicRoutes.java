@@ -10,10 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /** Where a topic's messages go besides its own subscriptions. Derived from the destinations' names, so not checkpointed. */
 public final class TopicRoutes {
     private static final int MAX_CACHED_REFERENCES = 20_000;
+
+    /** From this many subscriptions on, it pays to evaluate their selectors before a message enters them. */
+    private static final int MANY_SUBSCRIPTIONS = 32;
 
     private final Map<Destination, TopicPattern> wildcards = new LinkedHashMap<>();
     private final Map<Destination, List<Destination>> matches = new HashMap<>(); // for look-ups only
@@ -107,6 +111,35 @@ public final class TopicRoutes {
             matches.put(destination, found);
         }
         return found;
+    }
+
+    /** How many subscriptions a message visits at least, in a destination and the wildcard topics that match it. */
+    public long fanOut(Destination destination) {
+        return sum(destination, Destination::fanOut);
+    }
+
+    /** How many it visits if it cannot be read. */
+    public long subscriptionCount(Destination destination) {
+        return sum(destination, each -> each.subscriptions().size());
+    }
+
+    /** Whether those are many, in topics that have selectors. */
+    public boolean isSelective(Destination destination) {
+        return sum(
+                        destination,
+                        each -> each.bySelector() == null
+                                ? 0
+                                : each.subscriptions().size())
+                >= MANY_SUBSCRIPTIONS;
+    }
+
+    private long sum(Destination destination, ToIntFunction<Destination> count) {
+        long sum = count.applyAsInt(destination);
+        List<Destination> matching = wildcardsOf(destination);
+        for (int i = 0; i < matching.size(); i++) {
+            sum += count.applyAsInt(matching.get(i));
+        }
+        return sum;
     }
 
     /** Whether a wildcard topic matches the name of a topic, which need not exist. */

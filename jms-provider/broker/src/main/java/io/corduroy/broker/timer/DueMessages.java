@@ -1,49 +1,127 @@
 package io.corduroy.broker.timer;
 
+import io.corduroy.broker.delivery.DeliveryPort;
+import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.ScheduleCursor;
+import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Appends the records that end delivery delays, one at a time, and sizes each so that it is cheap to apply. */
-final class DueMessages {
-    private static final int PER_RECORD = 512;
+/**
+ * Appends the records that end delivery delays, in rounds that are cheap to apply. A message for a topic with many selectors is read
+ * first, and copied into the batch of its record.
+ */
+public final class DueMessages {
+    private static final int PER_ROUND = 512;
+    private static final int READS_PER_ROUND = 32;
 
     private final PartitionState state;
     private final Journal journal;
+    private final DeliveryPort port;
+    private final Dispatcher dispatcher;
     private boolean releasing;
+    private int pendingReads;
 
-    DueMessages(PartitionState state, Journal journal) {
+    /** Whether this round has had its reads. A message that is still not cached is released without a copy. */
+    private boolean hasRead;
+
+    public DueMessages(PartitionState state, Journal journal, DeliveryPort port, Dispatcher dispatcher) {
         this.state = state;
         this.journal = journal;
+        this.port = port;
+        this.dispatcher = dispatcher;
     }
 
     /** By the wall clock; {@link PartitionTimers#NEVER} while it waits for the log. */
     long nextDueMs() {
-        return releasing || journal.isDeletingDelayed() ? PartitionTimers.NEVER : state.nextDueMs();
+        return releasing || pendingReads > 0 || journal.isDeletingDelayed() ? PartitionTimers.NEVER : state.nextDueMs();
     }
 
     void run() {
-        int count = nextDueMs() > journal.wallClockMs() ? 0 : countDue();
-        if (count > 0) {
-            journal.append(journal.write.due(journal.wallClockMs(), count));
-            releasing = true;
-            journal.whenApplied(() -> releasing = false); // the end of the turn checks for more
+        List<DelayedMessage> due = nextDueMs() > journal.wallClockMs() ? List.of() : findDue();
+        if (due.isEmpty() || (!hasRead && beginReads(due))) {
+            return;
         }
+        hasRead = false;
+        release(due);
+        releasing = true;
+        journal.whenApplied(() -> releasing = false); // the end of the turn checks for more
     }
 
-    /** Stops at the leftovers of a deleted destination, all of which the record would have to pass in one step. */
-    private int countDue() {
-        ScheduleCursor cursor = state.delayed().durableInOrder();
-        int count = 0;
-        for (; count < PER_RECORD; count++, cursor.pass()) {
+    /** Stops at the leftovers of a deleted destination, all of which a record would have to pass in one step. */
+    private List<DelayedMessage> findDue() {
+        List<DelayedMessage> due = new ArrayList<>();
+        for (ScheduleCursor cursor = state.delayed().durableInOrder(); due.size() < PER_ROUND; cursor.pass()) {
             DelayedMessage next = cursor.peek();
             if (next == null
                     || next.dueMs() > journal.wallClockMs()
                     || (state.hasLeftovers() && state.destination(next.destination()) == null)) {
                 break;
             }
+            due.add(next);
         }
-        return count;
+        return due;
+    }
+
+    private boolean wantsCopy(DelayedMessage message) {
+        Destination destination = state.destination(message.destination());
+        return destination != null && journal.copies.isWanted(destination, message.recordBytes());
+    }
+
+    private boolean isCached(DelayedMessage message) {
+        return port.isCached(message.lane(), message.position());
+    }
+
+    /** Returns whether anything has to be read. */
+    private boolean beginReads(List<DelayedMessage> due) {
+        long lastPosition = -1;
+        for (DelayedMessage each : due) {
+            if (pendingReads < READS_PER_ROUND
+                    && each.position() != lastPosition
+                    && wantsCopy(each)
+                    && !isCached(each)) {
+                lastPosition = each.position();
+                dispatcher.awaitRead(() -> pendingReads--, each.lane(), each.position(), false);
+                pendingReads++;
+            }
+        }
+        hasRead = pendingReads > 0;
+        return hasRead;
+    }
+
+    /** Each copy follows the release of the earlier messages, so that the schedule finds the original at its head. */
+    private void release(List<DelayedMessage> due) {
+        long visits = 0;
+        int count = 0;
+        for (int i = 0; i < due.size() && visits < PartitionState.VISITS_PER_TURN; i++, count++) {
+            DelayedMessage next = due.get(i);
+            boolean copied = wantsCopy(next) && isCached(next);
+            if (copied) {
+                appendDue(count);
+                count = 0;
+                journal.copies.appendForRelease(next);
+            } else if (i > 0 && wantsCopy(next)) {
+                break; // the next round reads it
+            }
+            visits += visitsOf(next, copied);
+        }
+        appendDue(count);
+    }
+
+    private long visitsOf(DelayedMessage message, boolean copied) {
+        Destination destination = state.destination(message.destination());
+        if (destination == null) {
+            return 1;
+        }
+        return copied ? state.routes().fanOut(destination) : state.routes().subscriptionCount(destination);
+    }
+
+    private void appendDue(int count) {
+        if (count > 0) {
+            journal.append(journal.write.due(journal.wallClockMs(), count));
+        }
     }
 }

@@ -23,6 +23,7 @@ public final class PartitionTimers {
     public PartitionTimers(
             PartitionState state,
             Journal journal,
+            DueMessages due,
             Redelivery redelivery,
             SelectorSweep selectors,
             Expiry expiry,
@@ -37,7 +38,7 @@ public final class PartitionTimers {
         this.dropOldest = dropOldest;
         this.retention = retention;
         this.measure = measure;
-        this.due = new DueMessages(state, journal);
+        this.due = due;
     }
 
     /**

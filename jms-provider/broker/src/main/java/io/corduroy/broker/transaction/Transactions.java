@@ -313,6 +313,7 @@ public final class Transactions {
     }
 
     private void commit(TransactionDraft draft) {
+        journal.copies.appendForCommit(draft.id);
         journal.appendDecision(journal.write.transactionCommitted(draft.id), draft.needsFsync);
         onCommitting(draft);
     }

@@ -173,6 +173,7 @@ public final class XABranches {
     }
 
     private void commitAtOnce(AttachedClient.SessionSide session, TransactionDraft draft, BranchId branch) {
+        journal.copies.appendForCommit(draft.id);
         journal.appendDecision(journal.write.branchDecided(BranchState.COMMITTED, draft.id, branch), draft.needsFsync);
         onDeciding(branch, BranchState.COMMITTED);
         transactions.onCommitting(draft);
@@ -235,6 +236,10 @@ public final class XABranches {
             BranchState outcome = BranchState.decided(commit, byOperator);
             if (byOperator) {
                 LOG.warn("heuristic decision by an operator: partition={} branch={} {}", partition, branch, outcome);
+            }
+            if (commit) {
+                journal.copies.appendForCommit(
+                        parts.stream().mapToLong(part -> part.draft.id).toArray());
             }
             journal.appendDecision(
                     journal.write.branchDecided(outcome, 0, branch),
