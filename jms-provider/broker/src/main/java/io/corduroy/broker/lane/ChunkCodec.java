@@ -174,7 +174,10 @@ final class ChunkCodec {
     private static long[] column(ByteBuffer in, int count) {
         ColumnCursor cursor = new ColumnCursor(in, count, true);
         long[] cells = new long[count];
-        Arrays.setAll(cells, cursor::at);
+        for (int i = 0; i < count; i = cursor.runEnd()) {
+            long cell = cursor.at(i);
+            Arrays.fill(cells, i, cursor.runEnd(), cell);
+        }
         return cells;
     }
 }

@@ -19,7 +19,7 @@ final class ChunkMarks {
     private int slots;
 
     private static final class Slot {
-        long[] differences = NONE;
+        EntryBits differences = new EntryBits();
         long[] taken = NONE;
         /** Copy-on-write: a frozen copy shares the differences. */
         boolean isShared;
@@ -83,14 +83,15 @@ final class ChunkMarks {
 
     boolean isAcknowledged(int slot, int i) {
         Slot own = find(slot);
-        return get(excluded, i) != (own != null && get(own.differences, i));
+        return get(excluded, i) != (own != null && own.differences.contains(i));
     }
 
     void setAcknowledged(int slot, int i, boolean value) {
         slots = Math.max(slots, slot + 1);
         if (isAcknowledged(slot, i) != value) {
             Slot own = obtain(slot);
-            own.differences = flip(own.isShared ? own.differences.clone() : own.differences, i);
+            own.differences = own.isShared ? own.differences.copy() : own.differences;
+            own.differences.flip(i);
             own.isShared = false;
         }
     }
@@ -98,10 +99,9 @@ final class ChunkMarks {
     /** Lowest entry from an index on that is not acknowledged, nor taken if {@code untaken}; the limit if there is none below it. */
     int next(int slot, int from, int limit, boolean untaken) {
         Slot own = find(slot);
-        long[] differences = own == null ? NONE : own.differences;
         long[] taken = own == null || !untaken ? NONE : own.taken;
         for (int word = from >>> 6; word << 6 < limit; word++) {
-            long busy = (wordOf(excluded, word) ^ wordOf(differences, word)) | wordOf(taken, word);
+            long busy = acknowledgedWord(own, word) | wordOf(taken, word);
             if (word == from >>> 6) {
                 busy |= (1L << from) - 1;
             }
@@ -110,6 +110,10 @@ final class ChunkMarks {
             }
         }
         return limit;
+    }
+
+    private long acknowledgedWord(@Nullable Slot own, int word) {
+        return wordOf(excluded, word) ^ (own == null ? 0 : own.differences.word(word));
     }
 
     // The taken state, which is volatile
@@ -162,22 +166,22 @@ final class ChunkMarks {
     /** 64 entries per word. */
     long[] acknowledgedWords(int slot) {
         Slot own = find(slot);
-        return xorWithExcluded(own == null ? NONE : own.differences);
+        long[] words = new long[Math.max(excluded.length, own == null ? 0 : own.differences.wordCount())];
+        for (int word = 0; word < words.length; word++) {
+            words[word] = acknowledgedWord(own, word);
+        }
+        return words;
     }
 
     /** Takes the result of {@link #acknowledgedWords}. Any entry may be excluded beforehand. */
     void restore(int slot, long[] words) {
         slots = Math.max(slots, slot + 1);
-        long[] differences = xorWithExcluded(words);
-        if (!isZero(differences)) {
-            obtain(slot).differences = differences;
+        for (int word = 0; word < Math.max(words.length, excluded.length); word++) {
+            long different = wordOf(words, word) ^ wordOf(excluded, word);
+            if (different != 0) {
+                obtain(slot).differences.flipAll(word, different);
+            }
         }
-    }
-
-    private long[] xorWithExcluded(long[] words) {
-        long[] result = new long[Math.max(words.length, excluded.length)];
-        Arrays.setAll(result, word -> wordOf(words, word) ^ wordOf(excluded, word));
-        return result;
     }
 
     /** Forgets a deleted subscription. */
@@ -189,7 +193,7 @@ final class ChunkMarks {
 
     long footprintBytes() {
         long[] bytes = {8L * excluded.length + 4L * slots};
-        forEach((each, slot) -> bytes[0] += 24 + 32 + 8L * (each.differences.length + each.taken.length));
+        forEach((each, slot) -> bytes[0] += 24 + 16 + each.differences.footprintBytes() + 8L * each.taken.length);
         return bytes[0];
     }
 

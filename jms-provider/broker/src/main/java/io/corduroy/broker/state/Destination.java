@@ -62,6 +62,9 @@ public final class Destination {
     /** Exclusive upper bound of the subscriptions' slots. */
     private int slotCount;
 
+    /** Null for a queue, whose only subscription has slot 0. */
+    private final @Nullable BitSet usedSlots;
+
     /** Null until a subscription has a selector. */
     private @Nullable SelectorTable<Subscription> bySelector;
 
@@ -81,6 +84,7 @@ public final class Destination {
         this.owner = owner;
         this.settings = settings;
         this.laneMemory = laneMemory;
+        this.usedSlots = name.kind().isQueue() ? null : new BitSet();
         alter(settings);
     }
 
@@ -556,6 +560,15 @@ public final class Destination {
 
     void onSlotUsed(int slot) {
         slotCount = Math.max(slotCount, slot + 1);
+        if (usedSlots != null) {
+            usedSlots.set(slot);
+        }
+    }
+
+    void onSlotFreed(int slot) {
+        if (usedSlots != null) {
+            usedSlots.clear(slot);
+        }
     }
 
     int slotCount() {
@@ -563,15 +576,12 @@ public final class Destination {
     }
 
     int freeSlot() {
-        BitSet used = new BitSet();
-        for (Subscription each : subscriptions) {
-            used.set(each.slot());
-        }
-        return used.nextClearBit(0);
+        return usedSlots == null ? subscriptions.size() : usedSlots.nextClearBit(0);
     }
 
     void remove(Subscription subscription) {
         if (subscriptions.remove(subscription)) {
+            onSlotFreed(subscription.slot());
             bindingCount -= subscription.boundQueue() == null ? 0 : 1;
             durableCount -= subscription.isDurable() ? 1 : 0;
             if (bySelector != null) {

@@ -131,6 +131,7 @@ public final class Subscription {
 
     /** Call it before adding any lane. */
     void restoreSlot(int newSlot) {
+        destination.onSlotFreed(slot);
         slot = newSlot;
         destination.onSlotUsed(newSlot);
     }

@@ -20,8 +20,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Applies a subscription's selector to the messages that entered it unread, at a commit, after a delay or because of
- * its cost, and discards those that it rejects. Dispatch does the same, but only for a consumer with credit. Runs on
+ * Applies a subscription's selector to the messages that entered it unread, because their records were not at hand or
+ * the selector is costly, and discards those that it rejects. Dispatch does the same, but only for a consumer with credit. Runs on
  * the leader; one read is pending at a time.
  */
 public final class SelectorSweep implements Dispatcher.ReadWaiter {

@@ -1,0 +1,53 @@
+package io.corduroy.broker.lane;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.BitSet;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class ChunkMarksTest {
+    private static final int SLOTS = 10_000;
+
+    @Test
+    void anEntryThatOneOfManySubscriptionsWantsTakesLittleMemory() {
+        ChunkMarks marks = new ChunkMarks();
+        ChunkMarks restored = new ChunkMarks();
+        for (int i = 0; i < Chunk.CAPACITY; i++) {
+            marks.exclude(i, SLOTS);
+            restored.exclude(i, SLOTS);
+            marks.setAcknowledged(2 * i, i, false);
+        }
+
+        for (int slot = 0; slot < SLOTS; slot++) {
+            restored.restore(slot, marks.acknowledgedWords(slot));
+        }
+
+        assertThat(marks.footprintBytes()).isLessThan(100L * Chunk.CAPACITY);
+        assertThat(restored.footprintBytes()).isLessThan(100L * Chunk.CAPACITY);
+    }
+
+    @Test
+    void aSlotAgreesWithABitSetWhileItGrowsAndAfterItIsFrozenOrRestored() {
+        Random random = new Random(1);
+        for (int round = 0; round < 300; round++) {
+            ChunkMarks marks = new ChunkMarks();
+            BitSet model = new BitSet();
+            int range = 1 << (1 + round % 12);
+            for (int step = random.nextInt(40); step > 0; step--) {
+                ChunkMarks frozen = marks.frozen();
+                BitSet before = (BitSet) model.clone();
+                int i = random.nextInt(range);
+                model.flip(i);
+
+                marks.setAcknowledged(1, i, model.get(i));
+
+                ChunkMarks restored = new ChunkMarks();
+                restored.restore(1, marks.acknowledgedWords(1));
+                assertThat(BitSet.valueOf(restored.acknowledgedWords(1))).isEqualTo(model);
+                assertThat(BitSet.valueOf(frozen.acknowledgedWords(1))).isEqualTo(before);
+                assertThat(marks.next(1, i, Chunk.CAPACITY, false)).isEqualTo(model.nextClearBit(i));
+            }
+        }
+    }
+}
