@@ -13,10 +13,12 @@ import io.corduroy.protocol.message.MessageBatch;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +56,11 @@ class DeferredFanOutTest {
         private long visitsBefore;
 
         Rig(int level, boolean stream, int subscriptions, IntFunction<String> selector) {
-            partition = TestPartition.atLevel(level);
+            this(TestPartition.atLevel(level), stream, subscriptions, selector);
+        }
+
+        Rig(TestPartition partition, boolean stream, int subscriptions, IntFunction<String> selector) {
+            this.partition = partition;
             partition.checking = false;
             partition.partitionCount = 2;
             partition.kafkaDecoder = Optional.of(stored -> stored);
@@ -201,6 +207,51 @@ class DeferredFanOutTest {
 
         assertThat(follower.engine.state().stateHash()).isEqualTo(rig.state().stateHash());
         rig.partition.assertRebuilt();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void copiesKeepTheOrderAmongRollbacksDelaysAndCheckpoints(long seed) {
+        BrokerConfig paging =
+                BrokerConfig.builder().entriesPerChunk(4).laneMemoryBytes(0).build();
+        Rig rig = new Rig(new TestPartition(paging), false, 4 * SHOPS, i -> "shop = " + i);
+        int queue = rig.client.open(TestClient.ORDERS);
+        Random random = new Random(seed);
+        List<String> atOnce = new ArrayList<>();
+        List<String> delayed = new ArrayList<>();
+        long dueMs = rig.partition.nowMs + DELAY_MS;
+        int number = 0;
+        for (long transaction = 1; transaction < 200; transaction += 2) {
+            boolean commits = random.nextInt(5) > 0;
+            int sends = 1 + random.nextInt(6);
+            for (int i = 0; i < sends; i++, number++) {
+                long delayMs = random.nextBoolean() ? dueMs - rig.partition.nowMs : 0;
+                boolean toTopic = random.nextInt(4) > 0;
+                SendDraft draft = toTopic ? rig.draft(number) : rig.client.draft(rig.producer, queue, "");
+                rig.client.tell(
+                        draft.transaction(transaction).deliveryDelayMs(delayMs).frame());
+                if (commits && toTopic && number % SHOPS == 3) {
+                    (delayMs == 0 ? atOnce : delayed).add("m" + number);
+                }
+                switch (random.nextInt(12)) {
+                    case 0 -> rig.partition.engine.checkpoint();
+                    case 1 -> rig.partition.settle();
+                    case 2 -> rig.partition.engine.journal.sealForFollowers();
+                    default -> {}
+                }
+            }
+            rig.client.done(commits ? rig.client.commit(transaction, sends, 0) : rig.client.rollback(transaction));
+        }
+
+        rig.partition.advance(2 * DELAY_MS);
+
+        assertThat(Objects.requireNonNull(rig.state().destination(rig.topic)).subscriptions())
+                .noneMatch(Subscription::hasUnfiltered);
+        rig.partition.engine.assertInvariants();
+        rig.partition.assertRebuilt();
+        rig.client.subscribe(100, rig.topic, Rig.spec(3), "shop = 3");
+        atOnce.addAll(delayed);
+        assertThat(rig.client.takeTexts()).isEqualTo(atOnce);
     }
 
     @Test
