@@ -47,4 +47,24 @@ class ExclusiveSettingTest {
 
         assertThat(client.takeTexts()).containsExactly("second");
     }
+
+    @Test
+    void aStandbyWithAnOpenBatchTakesOverOnceTheOthersHaveSettled() {
+        client.done(client.consumer(1, 1, queue, "", 1));
+        client.done(client.consumer(2, 2, queue, "", 10));
+        client.send(producer, queue, "single");
+        List<Deliver> single = client.takeDeliveries();
+        client.tell(client.draft(producer, queue, "first").groupId("batch").frame());
+        partition.settle();
+        setExclusive(true);
+        assertThat(client.takeTexts()).containsExactly("first");
+        client.credit(1, 10);
+        client.tell(client.draft(producer, queue, "second").groupId("batch").frame());
+        partition.settle();
+        assertThat(client.takeTexts()).isEmpty();
+
+        client.acknowledge(1, single);
+
+        assertThat(client.takeTexts()).containsExactly("second");
+    }
 }

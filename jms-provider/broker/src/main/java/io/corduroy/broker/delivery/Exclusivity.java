@@ -45,14 +45,14 @@ final class Exclusivity {
         }
     }
 
-    /** Undoes {@link #add}. Returns whether the exclusive consumer may be able to go on now. */
+    /** Undoes {@link #add}. Returns whether the exclusive consumer may be able to go on now, or a standby may be {@linkplain #elect elected}. */
     boolean remove(Holder holder) {
         if (holder == Holder.Nobody.RESTING
                 || counts.computeIfPresent(holder, (any, count) -> count == 1 ? null : count - 1) != null) {
             return false;
         }
         undecided.remove(holder);
-        return waits;
+        return waits || !followsAll(active);
     }
 
     /**
