@@ -16,6 +16,7 @@ import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random selectors, groups, releases and closes, also while the memory for waiting lists is full. */
 @Tag("slow")
@@ -26,7 +27,7 @@ class WaitingListsTest {
     private final TestClient client = TestClient.attached(partition);
     private final int queue = client.open(TestClient.ORDERS);
 
-    /** The kind of each message that is neither delivered nor acknowledged. A message's group is also its kind's. */
+    /** The kind of each message that is neither delivered nor acknowledged. */
     private final TreeMap<Integer, Integer> available = new TreeMap<>();
 
     private final Map<Integer, String> groups = new HashMap<>();
@@ -79,6 +80,40 @@ class WaitingListsTest {
         assertThat(partition.engine.parts.dispatcher.cacheBytes()).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSlowConsumersGroupsAreNotListedForEveryOtherSelector(boolean closes) {
+        int groupCount = 300;
+        int selectors = 20;
+        partition.checking = false;
+        partition.engine.parts.dispatcher.resize(32 * 32_768);
+        long producer = client.producer(1);
+        client.done(client.consumer(1, 1, queue, "", groupCount));
+        for (int number = 0; number < 2 * groupCount; number++) {
+            client.tell(client.draft(producer, queue, "")
+                    .message(new MessageFields().property("size", selectors).text(Integer.toString(number)))
+                    .groupId("g" + number % groupCount)
+                    .frame());
+        }
+        partition.settle();
+        List<Deliver> prefetched = client.takeDeliveries();
+        for (int i = 0; i < selectors; i++) {
+            client.done(client.consumer(2 + i, 2 + i, queue, "size > " + i, 2 * groupCount));
+        }
+        assertThat(client.takeDeliveries()).isEmpty();
+        assertThat(partition.engine.parts.dispatcher.cacheBytes()).isLessThan(2 * 32_768);
+
+        if (closes) {
+            client.acknowledge(1, prefetched);
+            client.closeConsumer(1, List.of());
+        } else {
+            client.done(new ClientFrame.Release(
+                    1, client.nextRequest(), 1, 1, false, TestClient.rangesOf(prefetched), true, true));
+        }
+
+        assertThat(client.takeDeliveries()).hasSize(closes ? groupCount : 2 * groupCount);
+    }
+
     private Worker worker(int id) {
         return Objects.requireNonNull(workers.get(id));
     }
@@ -88,7 +123,7 @@ class WaitingListsTest {
         int kind = random.nextInt(KINDS);
         MessageFields fields = new MessageFields().property("kind", "k" + kind).text(Integer.toString(number));
         if (kind < KINDS / 2) {
-            groups.put(number, kind + "/" + random.nextInt(kind == 0 ? 2 : 40));
+            groups.put(number, "g" + random.nextInt(kind == 0 ? 2 : 80));
         }
         kinds.put(number, kind);
         available.put(number, kind);
@@ -153,7 +188,9 @@ class WaitingListsTest {
                     .isTrue();
             String group = groups.get(number);
             if (group != null) {
-                assertThat(available.headMap(number).keySet()).noneMatch(earlier -> group.equals(groups.get(earlier)));
+                assertThat(available.headMap(number).entrySet())
+                        .noneMatch(earlier ->
+                                group.equals(groups.get(earlier.getKey())) && worker.accepts.test(earlier.getValue()));
                 assertThat(workers.values().stream()
                                 .filter(other -> other != worker)
                                 .flatMap(other -> other.held.stream()))

@@ -4,8 +4,10 @@ import io.corduroy.broker.delivery.Selection.GroupList;
 import io.corduroy.broker.delivery.Selection.InLane;
 import io.corduroy.broker.state.NumberMap;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
@@ -29,10 +31,18 @@ final class GroupLists {
     interface Listener {
         /** A list was filed; without a taker, any consumer of the selection may take it. */
         void onFiled(Selection selection, @Nullable Consumer taker);
+
+        /** A group with {@linkplain #omit omitted} messages may have left its consumer. */
+        void onOmittedMoved();
     }
 
     /** The first of each group's lists. */
     private NumberMap<GroupList> byGroup = new NumberMap<>();
+
+    /** The consumer of each group with omitted messages. */
+    private NumberMap<Consumer> omitted = new NumberMap<>();
+
+    private final Set<Consumer> takersOfOmitted = new HashSet<>();
 
     /** Whether an exclusive consumer overrides the consumers that the groups stick to. */
     private boolean exclusive;
@@ -63,6 +73,30 @@ final class GroupLists {
         }
         list.messages.add(sequence);
         file(list);
+    }
+
+    /**
+     * Saves a list if the group belongs to a consumer with another selector. The selection reads the message again when that changes.
+     *
+     * @return whether the message was omitted
+     */
+    boolean omit(InLane place, long group, long sequence) {
+        Consumer taker = holdings.takerOf(group, exclusive);
+        if (taker == null || Objects.equals(taker.selector(), place.selection.selector)) {
+            return false;
+        }
+        omitted.put(group, taker);
+        takersOfOmitted.add(taker);
+        place.omittedFrom = Math.min(place.omittedFrom, sequence);
+        return true;
+    }
+
+    private void restoreOmitted() {
+        if (!omitted.isEmpty()) {
+            omitted = new NumberMap<>();
+            takersOfOmitted.clear();
+            listener.onOmittedMoved();
+        }
     }
 
     /** The list with the lowest head below a sequence that a consumer may take; null if there is none. */
@@ -110,12 +144,19 @@ final class GroupLists {
 
     /** A group's holders or its consumer have changed.  */
     void onChanged(long group) {
+        Consumer taker = omitted.get(group);
+        if (taker != null && taker != holdings.takerOf(group, exclusive)) {
+            restoreOmitted();
+        }
         for (GroupList list = byGroup.get(group); list != null; list = list.sibling) {
             file(list);
         }
     }
 
     void onClosed(Consumer consumer) {
+        if (takersOfOmitted.contains(consumer)) {
+            restoreOmitted();
+        }
         consumer.groupLists.values().stream().flatMap(TreeSet::stream).toList().forEach(this::file);
     }
 
@@ -127,6 +168,7 @@ final class GroupLists {
     }
 
     void fileAll() {
+        restoreOmitted();
         byGroup.forEach(first -> onChanged(first.group));
     }
 

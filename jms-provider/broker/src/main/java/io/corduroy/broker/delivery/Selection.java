@@ -34,6 +34,9 @@ final class Selection {
         /** The groups that any of its consumers may be able to take. */
         final TreeSet<GroupList> unbound = new TreeSet<>(BY_HEAD);
 
+        /** The first message that was {@linkplain GroupLists#omit omitted}. */
+        long omittedFrom = WaitingList.NONE;
+
         private ReadCursors.Cursor cursor;
 
         InLane(Selection selection, ReadCursors.Cursor cursor, ListMemory memory) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * message that a selection may accept is unread for it, or in one of its lists. The lists are a cache on the leader, and only propose
  * messages: {@link DispatchStep} checks each. See {@code dispatch.md} in this module.
  */
-final class WaitingLists {
+final class WaitingLists implements GroupLists.Listener {
     /** How long a selection outlives its last consumer, for containers that reopen theirs, and how many may. */
     private static final long UNUSED_MS = 10_000;
 
@@ -87,7 +87,7 @@ final class WaitingLists {
         this.consumers = consumers;
         this.memory = dispatcher.listMemory;
         this.index = new SelectorIndex(dispatcher.indexMemory);
-        this.groups = new GroupLists(holdings, memory, this::onFiled);
+        this.groups = new GroupLists(holdings, memory, this);
     }
 
     // Consumers
@@ -209,11 +209,29 @@ final class WaitingLists {
         return reading.returned.next(0) < reading.cursors.end() || progress.nextAvailable(reading.cursors.end()) >= 0;
     }
 
-    private void onFiled(Selection selection, @Nullable Consumer taker) {
+    @Override
+    public void onFiled(Selection selection, @Nullable Consumer taker) {
         if (taker == null) {
             changed.add(selection);
         } else if (taker.selection == selection) {
             consumers.turns.wakeIfIdle(taker);
+        }
+        schedule.run();
+    }
+
+    @Override
+    public void onOmittedMoved() {
+        for (Selection each : selections.values()) {
+            for (int lane = 0; lane < LaneRange.LANES; lane++) {
+                InLane place = each.lanes[lane];
+                if (place != null && place.omittedFrom != WaitingList.NONE) {
+                    stayBehind(
+                            place,
+                            lane,
+                            Math.min(place.omittedFrom, place.cursor().position()));
+                    place.omittedFrom = WaitingList.NONE;
+                }
+            }
         }
         schedule.run();
     }
@@ -434,14 +452,23 @@ final class WaitingLists {
         if (group == Groups.NONE) {
             place.ungrouped.add(sequence);
             changed.add(place.selection);
-        } else if (isReader || !memory.isFull() || groups.find(place, group) != null) {
+        } else if (!memory.isFull() || groups.find(place, group) != null) {
             groups.add(place, group, sequence);
-        } else { // it stays behind until one of its own consumers reads on
-            ReadCursors cursors = reading(lane).cursors;
-            cursors.leave(place.cursor());
-            place.setCursor(cursors.share(cursors.open(sequence)));
-            changed.add(place.selection);
+        } else if (!groups.omit(place, group, sequence)) {
+            if (isReader) {
+                groups.add(place, group, sequence);
+            } else {
+                stayBehind(place, lane, sequence);
+            }
         }
+    }
+
+    /** Leaves the messages from a sequence on unread for a selection, until one of its own consumers reads on. */
+    private void stayBehind(InLane place, int lane, long from) {
+        ReadCursors cursors = reading(lane).cursors;
+        cursors.leave(place.cursor());
+        place.setCursor(cursors.share(cursors.open(from)));
+        changed.add(place.selection);
     }
 
     /** How many selectors {@link #onRead} has evaluated since the last call. */
