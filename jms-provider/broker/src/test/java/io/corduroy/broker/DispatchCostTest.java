@@ -17,6 +17,7 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,13 +37,20 @@ class DispatchCostTest {
 
     /** One partition with one client. */
     private static final class Rig {
-        final TestPartition partition = new TestPartition();
-        final TestClient client = TestClient.attached(partition);
-        final long producer = client.producer(1);
+        final TestPartition partition;
+        final TestClient client;
+        final long producer;
         long mostPerStep;
         private long visitsBefore;
 
         Rig() {
+            this(new TestPartition());
+        }
+
+        Rig(TestPartition partition) {
+            this.partition = partition;
+            client = TestClient.attached(partition);
+            producer = client.producer(1);
             partition.checking = false;
             partition.afterTurn = () -> {
                 mostPerStep = Math.max(mostPerStep, visits() - visitsBefore);
@@ -219,12 +227,17 @@ class DispatchCostTest {
         return visits;
     }
 
-    @Test
-    void aBurstToManySubscriptionsIsAppliedInSlices() {
-        Rig rig = new Rig();
-        int topic = rig.topicWith(200, i -> "shop > " + (i - 1) + " AND shop < " + (i + 1));
+    @ParameterizedTest
+    @CsvSource({"7, shop >= # AND shop <= #", "7, country = 1 AND shop + 0 = #", "6, shop = #"})
+    void aBurstToManySubscriptionsIsAppliedInSlices(int level, String selector) {
+        Rig rig = new Rig(TestPartition.atLevel(level));
+        int topic = rig.topicWith(200, i -> selector.replace("#", Integer.toString(i)));
 
-        rig.send(topic, 2_000, 2_000, i -> new MessageFields().property("shop", i % 200));
+        rig.send(
+                topic,
+                2_000,
+                2_000,
+                i -> new MessageFields().property("country", 1).property("shop", i % 200));
 
         assertThat(rig.depth(topic)).isEqualTo(2_000);
         assertThat(rig.mostPerStep).isLessThan(2L * PartitionState.VISITS_PER_TURN);

@@ -35,8 +35,35 @@ public final class SelectorTable<T> {
         /** That of the current message's value. */
         int hash;
 
+        /** For each index, how many lists reach it. Its size is therefore that of the longest list. */
+        final List<Integer> reaching = new ArrayList<>(1);
+
         List<T> listed(int withHash) {
             return byHash.getOrDefault(withHash, List.of());
+        }
+
+        void add(int withHash, T member) {
+            List<T> listed = byHash.computeIfAbsent(withHash, any -> new ArrayList<>(1));
+            if (listed.size() == reaching.size()) {
+                reaching.add(0);
+            }
+            reaching.set(listed.size(), reaching.get(listed.size()) + 1);
+            listed.add(member);
+        }
+
+        void remove(int withHash, T member) {
+            List<T> listed = byHash.get(withHash);
+            if (listed == null || !listed.remove(member)) {
+                return;
+            }
+            int freed = listed.size();
+            reaching.set(freed, reaching.get(freed) - 1);
+            if (reaching.get(freed) == 0) {
+                reaching.remove(freed);
+            }
+            if (listed.isEmpty()) {
+                byHash.remove(withHash);
+            }
         }
     }
 
@@ -68,10 +95,7 @@ public final class SelectorTable<T> {
                 Comparator.comparingInt(
                         term -> column(term).listed(term.hash(0)).size()));
         for (int i = 0; i < rarest.count(); i++) {
-            column(rarest)
-                    .byHash
-                    .computeIfAbsent(rarest.hash(i), any -> new ArrayList<>(1))
-                    .add(member);
+            column(rarest).add(rarest.hash(i), member);
         }
     }
 
@@ -84,8 +108,7 @@ public final class SelectorTable<T> {
         for (RequiredValues term : terms) {
             Column<T> column = column(term);
             for (int i = 0; i < term.count(); i++) {
-                column.byHash.computeIfPresent(
-                        term.hash(i), (any, listed) -> listed.remove(member) && listed.isEmpty() ? null : listed);
+                column.remove(term.hash(i), member);
             }
             if (--column.terms == 0) {
                 columns.remove(term.identifier());
@@ -101,6 +124,15 @@ public final class SelectorTable<T> {
     /** The members without a selector, or with one that has no required values, in order. */
     public List<T> unindexed() {
         return unindexed;
+    }
+
+    /** The most members that one message makes a caller visit, unless one of its values has the hash {@link RequiredValues#ANY}. */
+    public int mostVisited() {
+        int count = unindexed.size();
+        for (Column<T> column : columns.values()) {
+            count += column.reaching.size();
+        }
+        return count;
     }
 
     /** The other members whose required values the message may have, in order. The list is valid until the next call. */

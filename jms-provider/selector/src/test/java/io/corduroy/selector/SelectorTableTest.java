@@ -90,10 +90,15 @@ class SelectorTableTest {
             List<Member> candidates = candidates(table, message);
 
             assertThat(candidates).doesNotHaveDuplicates().isSubsetOf(members).isEqualTo(candidates(rebuilt, message));
+            if (message.values().stream().noneMatch(value -> RequiredValues.hashOf(value) == RequiredValues.ANY)) {
+                assertThat(candidates).hasSizeLessThanOrEqualTo(table.mostVisited());
+            }
             assertThat(members)
                     .as("%s", message)
                     .allMatch(each -> candidates.contains(each) || !each.selector.matches(message::get));
         }
+        List.copyOf(members.subList(1, members.size())).forEach(table::remove);
+        assertThat(table.mostVisited()).isEqualTo(1);
     }
 
     private static SelectorTable<Member> tableOf(List<Member> members) {

@@ -548,9 +548,9 @@ public final class Destination {
         return bySelector;
     }
 
-    /** How many subscriptions a send visits at least. */
-    public int fanOut() {
-        return unindexed().size();
+    /** How many subscriptions a send visits at most, if it looks them up. */
+    int fanOut() {
+        return bySelector == null ? subscriptions.size() : bySelector.mostVisited();
     }
 
     /** The subscriptions that {@link #bySelector} cannot rule out, which include all that have no selector. */

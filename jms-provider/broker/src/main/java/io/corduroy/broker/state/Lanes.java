@@ -45,9 +45,6 @@ final class Lanes {
     /** The subscriptions of a topic that get the message which is being appended. */
     private final List<Subscription> wanted = new ArrayList<>();
 
-    /** Whether the cluster level lets a topic skip the subscriptions that its index rules out. */
-    boolean looksUp;
-
     /** How often a subscription was considered for a message, or an entry was removed. */
     long visits;
 
@@ -186,7 +183,7 @@ final class Lanes {
     /** Leaves out a forwarded message, because only the sweep shows its origin to selectors. */
     private @Nullable MessageRecord readIfAtHand(int lane, long position, int index) {
         RecordBatch batch = isTransient(lane) ? transientBatches.apply(position) : applying;
-        if (!looksUp || batch == null || batch.position() != position || KafkaBatchRecord.isIn(batch)) {
+        if (!routes.looksUp || batch == null || batch.position() != position || KafkaBatchRecord.isIn(batch)) {
             return null;
         }
         reread.read(batch.record(index), batch.baseTimestampMs());
@@ -390,7 +387,7 @@ final class Lanes {
             view.of(message, logId.getAsLong());
         }
         SelectorTable<Subscription> table = topic.bySelector();
-        if (table == null || message == null || !looksUp) {
+        if (table == null || message == null || !routes.looksUp) {
             consider(topic.subscriptions(), lane, addressed, message != null);
         } else {
             consider(table.unindexed(), lane, addressed, true);

@@ -329,7 +329,7 @@ public final class PartitionState {
         }
         level = Math.max(level, newLevel);
         lanes.view.atLevel(level);
-        lanes.looksUp = Feature.SELECTOR_LOOKUP.isAt(level);
+        lanes.routes.looksUp = Feature.SELECTOR_LOOKUP.isAt(level);
         if (Feature.RESENDS_BY_USER.isAt(level)) {
             duplicates.resends.keepByUser();
         }

@@ -26,6 +26,9 @@ public final class TopicRoutes {
     private int cachedReferences;
     private boolean enabled;
 
+    /** Whether the cluster level lets a topic skip the subscriptions that its index rules out. */
+    boolean looksUp;
+
     TopicRoutes() {}
 
     /** Cluster level 2 is reached: every replica routes from here on. */
@@ -113,9 +116,9 @@ public final class TopicRoutes {
         return found;
     }
 
-    /** How many subscriptions a message visits at least, in a destination and the wildcard topics that match it. */
+    /** How many subscriptions a message visits at most, in a destination and the wildcard topics that match it. */
     public long fanOut(Destination destination) {
-        return sum(destination, Destination::fanOut);
+        return looksUp ? sum(destination, Destination::fanOut) : subscriptionCount(destination);
     }
 
     /** How many it visits if it cannot be read. */
