@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -252,6 +253,28 @@ class DeferredFanOutTest {
         rig.client.subscribe(100, rig.topic, Rig.spec(3), "shop = 3");
         atOnce.addAll(delayed);
         assertThat(rig.client.takeTexts()).isEqualTo(atOnce);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void dueMessagesWhoseBatchesExceedTheCacheAreReadAFewTimesOnly(int smallBatches) {
+        int messages = 200;
+        LogConfig smallCache = TestPartition.SMALL.withCacheBytes(64 << 10, 256 << 10);
+        Rig rig = new Rig(
+                new TestPartition(BrokerConfig.defaults(), smallCache, 1), false, 4 * SHOPS, i -> "shop = " + i);
+        int queue = rig.client.open(TestClient.ORDERS);
+        long dueMs = rig.partition.nowMs + DELAY_MS;
+        for (int i = 0; i < messages; i++) {
+            rig.client.tell(
+                    rig.draft(i).deliveryDelayMs(dueMs - rig.partition.nowMs).frame());
+            rig.client.send(rig.producer, queue, i < smallBatches ? "x" : "x".repeat(30_000));
+        }
+        int before = rig.partition.reads;
+
+        rig.partition.advance(2 * DELAY_MS);
+
+        assertThat(rig.partition.reads - before).isLessThanOrEqualTo(2 * messages);
+        assertThat(rig.depth()).isEqualTo(messages);
     }
 
     @Test

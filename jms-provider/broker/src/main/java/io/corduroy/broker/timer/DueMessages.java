@@ -8,7 +8,9 @@ import io.corduroy.broker.schedule.ScheduleCursor;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Appends the records that end delivery delays, in rounds that are cheap to apply. A message for a topic with many selectors is read
@@ -25,8 +27,8 @@ public final class DueMessages {
     private boolean releasing;
     private int pendingReads;
 
-    /** Whether this round has had its reads. A message that is still not cached is released without a copy. */
-    private boolean hasRead;
+    /** The batches that were read for this round. If one has left the cache again, its messages are released without a copy. */
+    private final Set<Long> read = new HashSet<>(); // for look-ups only
 
     public DueMessages(PartitionState state, Journal journal, DeliveryPort port, Dispatcher dispatcher) {
         this.state = state;
@@ -42,11 +44,11 @@ public final class DueMessages {
 
     void run() {
         List<DelayedMessage> due = nextDueMs() > journal.wallClockMs() ? List.of() : findDue();
-        if (due.isEmpty() || (!hasRead && beginReads(due))) {
+        if (due.isEmpty() || (read.isEmpty() && beginReads(due))) {
             return;
         }
-        hasRead = false;
         release(due);
+        read.clear();
         releasing = true;
         journal.whenApplied(() -> releasing = false); // the end of the turn checks for more
     }
@@ -71,25 +73,19 @@ public final class DueMessages {
         return destination != null && journal.copies.isWanted(destination, message.recordBytes());
     }
 
-    private boolean isCached(DelayedMessage message) {
-        return port.isCached(message.lane(), message.position());
-    }
-
-    /** Returns whether anything has to be read. */
+    /** Reads no more batches than the cache can hold. Returns whether anything has to be read. */
     private boolean beginReads(List<DelayedMessage> due) {
-        long lastPosition = -1;
+        int most = Math.min(READS_PER_ROUND, port.maxBatchesAhead(due.get(0).lane()));
         for (DelayedMessage each : due) {
-            if (pendingReads < READS_PER_ROUND
-                    && each.position() != lastPosition
+            if (read.size() < most
                     && wantsCopy(each)
-                    && !isCached(each)) {
-                lastPosition = each.position();
+                    && !port.isCached(each.lane(), each.position())
+                    && read.add(each.position())) {
                 dispatcher.awaitRead(() -> pendingReads--, each.lane(), each.position(), false);
                 pendingReads++;
             }
         }
-        hasRead = pendingReads > 0;
-        return hasRead;
+        return !read.isEmpty();
     }
 
     /** Each copy follows the release of the earlier messages, so that the schedule finds the original at its head. */
@@ -98,12 +94,12 @@ public final class DueMessages {
         int count = 0;
         for (int i = 0; i < due.size() && visits < PartitionState.VISITS_PER_TURN; i++, count++) {
             DelayedMessage next = due.get(i);
-            boolean copied = wantsCopy(next) && isCached(next);
+            boolean copied = wantsCopy(next) && port.cached(next.lane(), next.position()) != null;
             if (copied) {
                 appendDue(count);
                 count = 0;
                 journal.copies.appendForRelease(next);
-            } else if (i > 0 && wantsCopy(next)) {
+            } else if (i > 0 && wantsCopy(next) && !read.contains(next.position())) {
                 break; // the next round reads it
             }
             visits += visitsOf(next, copied);
