@@ -70,7 +70,7 @@ public final class ClusterSimulation implements Run {
 
     public ClusterSimulation(long seed, int nodes, int partitions, boolean keepsTrace, ClusterMutant mutant, Mix mix) {
         this.mix = mix;
-        world = new World(seed, keepsTrace);
+        world = Workloads.worldOf(mix, seed, keepsTrace);
         chance = world.chance("scenario");
         network = new SimulatedNetwork(world, chance.pick(List.of(20L, 200L, 2_000L)), false);
         ledger = new Ledger(world, totals);

@@ -56,7 +56,7 @@ public final class Simulation implements Run {
 
     public Simulation(long seed, int partitions, boolean keepsTrace, Mutant mutant, Mix mix) {
         this.mix = mix;
-        world = new World(seed, keepsTrace);
+        world = Workloads.worldOf(mix, seed, keepsTrace);
         Chance chance = world.chance("scenario");
         troubleUs = chance.between(1, 4) * SECOND_US + mix.extraTroubleUs();
         network = new SimulatedNetwork(world, chance.pick(List.of(20L, 200L, 2_000L)), chance.oneIn(4));

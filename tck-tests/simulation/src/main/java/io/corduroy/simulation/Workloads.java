@@ -25,6 +25,14 @@ final class Workloads {
 
     private Workloads() {}
 
+    static World worldOf(Mix mix, long seed, boolean keepsTrace) {
+        World world = new World(seed, keepsTrace);
+        if (mix == Mix.SELECTORS) {
+            world.upgradeEarly();
+        }
+        return world;
+    }
+
     /** The longest record of a run's logs. */
     static int longestRecord(World world, Mix mix) {
         return mix.has(Feature.GROUPS, world.seed()) || mix == Mix.CONSUMERS || mix.has(Feature.KAFKA, world.seed())
@@ -36,7 +44,9 @@ final class Workloads {
      * The Kafka workload never empties its streams. With the smallest heap, a burst would exceed the limit of the message index
      * for good, so it gets twice that heap and the chunk size that needs the least of it.
      */
-    static NodeSettings fit(NodeSettings settings, Mix mix, long seed) {
+    static NodeSettings fit(NodeSettings given, Mix mix, long seed) {
+        // A commit copies only the messages that are still cached.
+        NodeSettings settings = mix == Mix.SELECTORS && seed % 4 != 0 ? given.withTailCache(1 << 20) : given;
         if (mix == Mix.RULES) {
             return RulesWorkload.configure(settings);
         }

@@ -197,6 +197,12 @@ public final class Scenario {
     /** The last step: removes the applications that a mix does not have. */
     public Scenario in(Mix given) {
         mix = given;
+        if (mix == Mix.SELECTORS) {
+            if (topics.isEmpty()) {
+                topics.add(new DestinationName(DestinationName.Kind.TOPIC, "topic 1"));
+            }
+            addManySelectors(chance.pick(topics));
+        }
         if (mix.isOfOneWorkload()) {
             roles.clear();
             hasLimitedQueue = false;
@@ -205,6 +211,35 @@ public final class Scenario {
             }
         }
         return this;
+    }
+
+    /** Adds durable subscriptions, most of which match nothing, and producers that commit and delay their messages. */
+    private void addManySelectors(DestinationName topic) {
+        String clientId = "client " + ++named;
+        List<SessionRole> sessions = new ArrayList<>();
+        for (int colour = chance.between(32, 40); colour >= 0; colour--) {
+            ConsumerPlan consumer = new ConsumerPlan(
+                    topic,
+                    Kind.UNSHARED_DURABLE,
+                    "subscription " + ++named,
+                    OpenConsumer.Mode.SHARED,
+                    colour,
+                    prefetch());
+            sessions.add(
+                    new SessionRole(plan(chance.pick(List.of(SessionPlan.Mode.values())), false), List.of(consumer)));
+        }
+        roles.add(new Role(clientId, -1, sessions, true));
+        roles.add(publisher(topic, SessionPlan.Mode.AUTO, ApplicationKind.ORDINARY));
+        roles.add(publisher(topic, SessionPlan.Mode.TRANSACTED, ApplicationKind.ORDINARY));
+        roles.add(publisher(topic, SessionPlan.Mode.TRANSACTED, ApplicationKind.GLOBAL));
+    }
+
+    /** Some of its transactions also send to a queue, which may be on another partition. */
+    private Role publisher(DestinationName topic, SessionPlan.Mode mode, ApplicationKind kind) {
+        List<DestinationName> targets = List.of(topic, topic, topic, queues.get(0));
+        int unit = mode == SessionPlan.Mode.AUTO ? 1 : chance.between(1, 10);
+        SessionPlan plan = new SessionPlan(mode, targets, chance.between(4, 32), unit, 5_000, true, groups, 200);
+        return new Role("", -1, List.of(new SessionRole(plan, List.of())), kind == ApplicationKind.GLOBAL, kind, 1);
     }
 
     boolean mayHaveReplays() {

@@ -50,6 +50,12 @@ public record NodeSettings(
         return new NodeSettings(partitions, caching, log, transientLog, usualTurnUs, usualFlushUs);
     }
 
+    /** The same settings, except for the size of the durable log's tail cache. */
+    public NodeSettings withTailCache(long bytes) {
+        LogConfig changed = log.withCacheBytes(bytes, log.readCacheBytes());
+        return new NodeSettings(partitions, broker, changed, transientLog, usualTurnUs, usualFlushUs);
+    }
+
     /** The chunk size; 0 if chunks do not fit into a record. */
     public int chunkBytes() {
         return log.maxRecordBytes() > 2 * CHUNK_BYTES - 1 ? CHUNK_BYTES : 0;

@@ -48,6 +48,7 @@ public final class SimulatedPartition {
     private final Optional<Forwarder> forwarder;
 
     private final PassFaults passes;
+    private final CopyCounter copies;
     private @Nullable PartitionEngine engine;
     private @Nullable PartitionLog log;
     private @Nullable ScheduledEvent alarm;
@@ -59,6 +60,7 @@ public final class SimulatedPartition {
         this.number = number;
         this.watch = watch;
         passes = new PassFaults(process.world, process.totals);
+        copies = new CopyCounter(process.totals);
         forwarder = process.forwards() ? Optional.of(process.clients) : Optional.empty();
     }
 
@@ -197,6 +199,7 @@ public final class SimulatedPartition {
                 }
                 countFullness();
                 passes.look(engine().state());
+                copies.look(log());
                 if (process.chance.oneIn(TURNS_PER_CHECK)) {
                     engine().assertInvariants();
                     countBacklogs();

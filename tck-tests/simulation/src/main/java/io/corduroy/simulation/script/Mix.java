@@ -18,6 +18,8 @@ public enum Mix {
     GATEWAY,
     /** Slow OpenWire, AMQP and STOMP workers on a gateway with tiny budgets. */
     OVERLOAD,
+    /** Like {@link #ORDINARY}, with so many selective subscriptions that committed and due messages are copied. */
+    SELECTORS,
     /** Bindings, and destinations that are deleted after milliseconds; other applications as in {@link #KAFKA}. */
     RULES,
 

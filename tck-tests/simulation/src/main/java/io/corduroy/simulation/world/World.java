@@ -26,7 +26,7 @@ public final class World {
     private long clockErrorMs;
     private long happened;
     private Runnable aimedFault = () -> {};
-    private final long upgradeAtUs;
+    private long upgradeAtUs;
     private final int firstLevel;
 
     public World(long seed, boolean keepsTrace) {
@@ -68,6 +68,11 @@ public final class World {
     /** The highest cluster level allowed now: each older level starts one run in eight, which is upgraded on the way. */
     public int clusterLevel() {
         return nowUs < upgradeAtUs ? firstLevel : ClusterLevel.NEWEST;
+    }
+
+    /** Moves the upgrade into the first second, for a run whose subject needs the newest level. Call it before the run. */
+    public void upgradeEarly() {
+        upgradeAtUs /= 5;
     }
 
     public long nowUs() {
