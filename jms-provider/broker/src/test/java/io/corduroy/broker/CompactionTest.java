@@ -20,6 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What compaction removes from one stream partition, and when. */
 @Tag("slow")
@@ -149,6 +151,24 @@ class CompactionTest {
         assertThat(stream.messages()).containsExactly("a=2", "a=3", "a=4");
         partition.advance(1_800_000);
         assertThat(stream.messages()).containsExactly("a=4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8000, false", "60000, true", "9223372036854775807, true"})
+    void oneMessageBeyondKafkasMaximumLagStartsAPassOverALargeStream(long maxLagMs, boolean oldValueStays) {
+        KeyedStream stream = compacted("kafka-configs", "max.compaction.lag.ms=" + maxLagMs);
+        stream.append("a=1");
+        for (int key = 0; key < 1_000; key++) {
+            stream.append(key + "=" + "x".repeat(10_000));
+        }
+        stream.run(PASS_S);
+
+        stream.append("a=2");
+        stream.run(7);
+        assertThat(stream.destination().traffic().compacted()).isZero();
+        stream.run(5);
+
+        assertThat(stream.destination().traffic().compacted()).isEqualTo(oldValueStays ? 0 : 1);
     }
 
     @Test

@@ -111,7 +111,8 @@ public enum KafkaConfig {
     public boolean hasEffect() {
         return switch (this) {
             case CLEANUP_POLICY, RETENTION_MS, RETENTION_BYTES, MIN_COMPACTION_LAG_MS, DELETE_RETENTION_MS -> true;
-            case MAX_MESSAGE_BYTES,
+            case MAX_COMPACTION_LAG_MS,
+                    MAX_MESSAGE_BYTES,
                     COMPRESSION_TYPE,
                     MESSAGE_TIMESTAMP_TYPE,
                     MIN_INSYNC_REPLICAS,

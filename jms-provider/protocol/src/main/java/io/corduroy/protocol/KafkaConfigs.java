@@ -22,6 +22,7 @@ public final class KafkaConfigs {
 
     private final String text;
     private final long maxBatchBytes;
+    private final long maxCompactionLagMs;
     private final boolean logAppendTime;
     private final boolean uncompressed;
     private final long timestampBeforeMaxMs;
@@ -32,6 +33,7 @@ public final class KafkaConfigs {
                 .map(each -> each.getKey().key() + "=" + each.getValue())
                 .collect(Collectors.joining(SEPARATOR));
         maxBatchBytes = number(values, KafkaConfig.MAX_MESSAGE_BYTES, Long.MAX_VALUE);
+        maxCompactionLagMs = number(values, KafkaConfig.MAX_COMPACTION_LAG_MS, Long.MAX_VALUE);
         logAppendTime = "LogAppendTime".equals(values.get(KafkaConfig.MESSAGE_TIMESTAMP_TYPE));
         uncompressed = "uncompressed".equals(values.get(KafkaConfig.COMPRESSION_TYPE));
         long eitherMs = number(values, KafkaConfig.MESSAGE_TIMESTAMP_DIFFERENCE_MAX_MS, Long.MAX_VALUE);
@@ -102,6 +104,11 @@ public final class KafkaConfigs {
     /** The limit of a Kafka record batch as its producer has sent it. */
     public long maxBatchBytes() {
         return maxBatchBytes;
+    }
+
+    /** The age at which a single uncompacted message starts a compaction pass; {@code Long.MAX_VALUE} if it is not set. */
+    public long maxCompactionLagMs() {
+        return maxCompactionLagMs;
     }
 
     /** Whether the leader replaces the timestamps of Kafka producers by its own time. */

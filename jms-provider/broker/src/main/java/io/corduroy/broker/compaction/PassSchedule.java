@@ -8,6 +8,7 @@ import io.corduroy.protocol.Compaction;
 /**
  * Decides when a pass is worth its cost. A pass reads the compacted part again, so it needs enough new messages: at first
  * as many messages or bytes as that part has, then fewer the longer ago the last pass was, and finally one.
+ * One is also enough once it is older than Kafka's {@code max.compaction.lag.ms}.
  */
 final class PassSchedule {
     /** The least time between passes, and the least age of a message, so that readers at the end see every value. */
@@ -49,10 +50,17 @@ final class PassSchedule {
                 && mark.hasDueTombstones(stream.settings().compaction().tombstoneRetentionMs(), wallClockMs)) {
             return true;
         }
-        long needed = demand < LEAST_DEMAND
+        long needed = demand < LEAST_DEMAND || isOverdue(stream, lane, from, wallClockMs)
                 ? 0
                 : (long) (demand * Math.min((double) oldCount, newCount * oldBytes / newBytes));
         return canCover(stream, lane, from, wallClockMs) && canCover(stream, lane, from + needed, wallClockMs);
+    }
+
+    private static boolean isOverdue(Destination stream, Lane lane, long from, long wallClockMs) {
+        long oldest = lane.nextRetained(from);
+        return oldest >= 0
+                && wallClockMs - lane.cameMs(oldest)
+                        >= stream.settings().kafkaConfigs().maxCompactionLagMs();
     }
 
     /** Whether a pass would get beyond an offset, which may be in a gap. */

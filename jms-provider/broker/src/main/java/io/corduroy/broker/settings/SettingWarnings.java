@@ -112,6 +112,7 @@ public record SettingWarnings(PartitionSettings config, boolean alwaysFsyncs) {
                         Long.parseLong(value) == settings.compaction().lagMs(),
                         DestinationSetting.COMPACTION_LAG,
                         settings);
+            case MAX_COMPACTION_LAG_MS -> when(!settings.compacts(), "has no effect without compact");
             case DELETE_RETENTION_MS ->
                 unless(
                         Long.parseLong(value) == settings.compaction().tombstoneRetentionMs(),
