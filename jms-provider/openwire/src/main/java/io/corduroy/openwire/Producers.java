@@ -153,7 +153,9 @@ final class Producers {
                     boolean gone = announcements.retractIfGone(sent.destination(), failure);
                     if (sent.reply().responseRequired() || (transaction == null && !gone)) {
                         replies.fail(sent.reply(), failure);
-                    } else if (transaction != null && !gone) {
+                    } else if (gone) {
+                        replies.logDropped(failure);
+                    } else if (transaction != null) {
                         transaction.fail(failure);
                     }
                 });

@@ -74,6 +74,16 @@ record Replies(Link<Command> link, Negotiation negotiation, long maxFrameBytes, 
         send(errorOf(error));
     }
 
+    /** Logs a send to a deleted temporary destination, of which the client is not told. */
+    void logDropped(Failure failure) {
+        refusals.admit(ErrorCode.DELIVERY_UNKNOWN, link.loop().nowNs())
+                .ifPresent(suppressed -> LOG.warn(
+                        "a reply was dropped: protocol=openwire peer={} suppressed={} reason={}",
+                        link.peer(),
+                        suppressed,
+                        Printable.line(failure.text())));
+    }
+
     Command errorOf(Exception error) {
         return new Command.ConnectionError(negotiation.failure(error));
     }

@@ -8,7 +8,11 @@ import ch.qos.logback.core.AppenderBase;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.OpenWireClient;
 import io.corduroy.harness.Sizes;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import jakarta.jms.TemporaryQueue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -20,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Bad input harms only its own connection. {@code -Dseeds} and {@code -Dfirst} choose the random sequences. */
@@ -49,6 +55,27 @@ class BadInputTest extends ListenerFixture {
     private void assertRefused(OpenWireClient client, String reason) throws IOException {
         assertThat(client.awaitClose()).contains(reason);
         assertThat(log).anyMatch(line -> line.contains("connection refused") && line.contains(reason));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Session.AUTO_ACKNOWLEDGE, Session.SESSION_TRANSACTED})
+    void aDroppedReplyIsLogged(int mode) throws Exception {
+        TemporaryQueue replies = session().createTemporaryQueue();
+        String name = replies.getQueueName();
+        Session service = session("jms.watchTopicAdvisories=false", mode);
+        MessageProducer replying = service.createProducer(replies);
+        replying.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+        replies.delete();
+
+        replying.send(service.createMessage());
+        if (service.getTransacted()) {
+            service.commit();
+        }
+
+        Await.until(
+                "the warning names the destination",
+                () -> log.stream()
+                        .anyMatch(line -> line.startsWith("WARN a reply was dropped") && line.contains(name)));
     }
 
     @Test
