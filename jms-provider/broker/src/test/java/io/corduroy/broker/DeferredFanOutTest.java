@@ -83,6 +83,11 @@ class DeferredFanOutTest {
             return new Rig(level, stream, subscriptions, i -> "shop = " + i);
         }
 
+        static Rig withReadCache(long bytes) {
+            LogConfig log = TestPartition.SMALL.withCacheBytes(64 << 10, bytes);
+            return new Rig(new TestPartition(BrokerConfig.defaults(), log, 1), false, 4 * SHOPS, i -> "shop = " + i);
+        }
+
         static SubscriptionSpec spec(int number) {
             return new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "s" + number, false);
         }
@@ -259,9 +264,7 @@ class DeferredFanOutTest {
     @ValueSource(ints = {0, 100})
     void dueMessagesWhoseBatchesExceedTheCacheAreReadAFewTimesOnly(int smallBatches) {
         int messages = 200;
-        LogConfig smallCache = TestPartition.SMALL.withCacheBytes(64 << 10, 256 << 10);
-        Rig rig = new Rig(
-                new TestPartition(BrokerConfig.defaults(), smallCache, 1), false, 4 * SHOPS, i -> "shop = " + i);
+        Rig rig = Rig.withReadCache(256 << 10);
         int queue = rig.client.open(TestClient.ORDERS);
         long dueMs = rig.partition.nowMs + DELAY_MS;
         for (int i = 0; i < messages; i++) {
@@ -275,6 +278,51 @@ class DeferredFanOutTest {
 
         assertThat(rig.partition.reads - before).isLessThanOrEqualTo(2 * messages);
         assertThat(rig.depth()).isEqualTo(messages);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10_000, 50_000})
+    void dueMessagesThatAreTooLongToCopyAreNotReadForEachSubscription(int bodyBytes) {
+        int messages = 5_000_000 / bodyBytes;
+        Rig rig = Rig.withReadCache(4 << 20);
+        long dueMs = rig.partition.nowMs + DELAY_MS;
+        for (int i = 0; i < messages; i++) {
+            rig.client.tell(rig.draft(i)
+                    .message(Rig.fields(i).text("x".repeat(bodyBytes)))
+                    .deliveryDelayMs(dueMs - rig.partition.nowMs)
+                    .frame());
+            rig.partition.settle();
+        }
+
+        rig.partition.advance(2 * DELAY_MS);
+
+        assertThat(rig.depth()).isEqualTo(messages);
+        assertThat(rig.partition.readBytes).isLessThan(3L * messages * bodyBytes);
+    }
+
+    @Test
+    void theSweepAfterARestartDoesNotReadAheadForSparseSubscriptions() {
+        int messages = 200;
+        int bodyBytes = 20_000;
+        Rig rig = Rig.withReadCache(256 << 10);
+        for (int i = 0; i < messages; i++) {
+            MessageFields fields = new MessageFields().property("shop", i % (4 * SHOPS));
+            rig.client.tell(rig.draft(i)
+                    .message(fields.text("x".repeat(bodyBytes)))
+                    .transaction(2L * i + 1)
+                    .frame());
+            rig.partition.settle();
+            rig.client.done(rig.client.commit(2L * i + 1, 1, 0));
+        }
+        rig.partition.engine.checkpoint();
+        rig.partition.settle();
+        long before = rig.partition.readBytes;
+
+        rig.partition.crash();
+        rig.partition.advance(1);
+
+        assertThat(rig.depth()).isEqualTo(messages);
+        assertThat(rig.partition.readBytes - before).isBetween(1L, 2L * messages * bodyBytes);
     }
 
     @Test

@@ -112,6 +112,8 @@ final class TestPartition implements PartitionShell {
     boolean neighbourIsOutOfSpace;
     /** The number of log reads submitted so far. */
     int reads;
+    /** The length of the batches that they have returned. */
+    long readBytes;
 
     TestPartition() {
         this(BrokerConfig.defaults());
@@ -458,6 +460,7 @@ final class TestPartition implements PartitionShell {
                 engine.onReadFailed(name, task, e);
                 return;
             }
+            result.batches().forEach(batch -> readBytes += batch.lengthBytes());
             engine.onRead(name, result);
         });
     }

@@ -1,5 +1,6 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.LargeMessage;
@@ -197,6 +198,12 @@ public final class Dispatcher {
     /** Reads an uncached batch, and the following ones if {@code onwards}. */
     public void awaitRead(ReadWaiter waiter, int lane, long position, boolean onwards) {
         reads.await(waiter, lane, position, onwards);
+    }
+
+    /** Reads the uncached batch of an entry, and the following ones if the subscription needs several of them. */
+    public void awaitEntry(ReadWaiter waiter, int lane, LaneProgress progress, long sequence) {
+        Lookahead ahead = Lookahead.from(progress, sequence, port.readAheadBytes());
+        reads.await(waiter, lane, ahead.position(0), ahead.isDense());
     }
 
     /** Notifies the waiters of a completed or failed read. */

@@ -141,8 +141,10 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
             long position = progress.lane().positionOf(sequence);
             RecordBatch batch = port.cached(number, position);
             if (batch == null) {
-                reading = true;
-                dispatcher.awaitRead(this, number, position);
+                if (looked == 0) { // otherwise the other subscriptions look at the cached batches first
+                    reading = true;
+                    dispatcher.awaitEntry(this, number, progress, sequence);
+                }
                 break;
             }
             Verdict verdict = test(span, progress.lane(), sequence, batch);
