@@ -57,6 +57,13 @@ public final class Driver {
         });
     }
 
+    /** The workload that these options, each {@code key=value}, give a driver. */
+    public static Workload workloadOf(List<String> words) {
+        Map<String, String> all = options(words);
+        all.remove(PATTERN);
+        return Workload.of(all);
+    }
+
     private static Map<String, String> options(List<String> words) {
         Map<String, String> options = new LinkedHashMap<>();
         for (String option : words) {

@@ -134,6 +134,8 @@ public final class Bench implements Callable<Integer> {
     }
 
     private final PrintStream out = System.out;
+    private final long startNs = System.nanoTime();
+    private TimeLeft timeLeft = new TimeLeft(0);
 
     /** Runs the command line. */
     public static void main(String[] args) {
@@ -171,25 +173,45 @@ public final class Bench implements Callable<Integer> {
         delays.prepare();
         BenchSettings round = new BenchSettings(classPaths, directory, vm, options, delays);
         boolean right = true;
-        for (List<Scenario> group :
-                reuse ? List.of(Scenario.sharingProcesses(scenarios)) : Scenario.groups(scenarios)) {
+        List<List<Scenario>> groups =
+                reuse ? List.of(Scenario.sharingProcesses(scenarios)) : Scenario.groups(scenarios);
+        timeLeft = new TimeLeft(groups.stream()
+                .flatMap(List::stream)
+                .mapToLong(each -> plannedMs(round, each, all))
+                .sum());
+        for (List<Scenario> group : groups) {
             try (ScenarioRunner runner = new ScenarioRunner(round, this::failed)) {
                 for (Scenario named : group) {
-                    right &= compare(runner, named.needsHalfRate() ? named.at(halfRate(round, all)) : named, all);
+                    right &=
+                            compare(round, runner, named.needsHalfRate() ? named.at(halfRate(round, all)) : named, all);
                 }
             }
         }
         return right ? 0 : 1;
     }
 
+    private long plannedMs(BenchSettings round, Scenario scenario, List<Contender> all) {
+        return all.stream()
+                .filter(each -> each.can(scenario))
+                .mapToLong(each -> ScenarioRunner.warmUpMs(round, scenario, each)
+                        + rounds * ScenarioRunner.turnMs(round, scenario, each))
+                .sum();
+    }
+
+    private void announce(Scenario scenario, String step) {
+        out.printf("%-20s %s; %s%n", scenario.name(), step, timeLeft.text((System.nanoTime() - startNs) / 1_000_000));
+    }
+
     /** Prints a scenario's table, and returns whether every message arrived once and in order. */
-    private boolean compare(ScenarioRunner runner, Scenario scenario, List<Contender> all)
+    private boolean compare(BenchSettings round, ScenarioRunner runner, Scenario scenario, List<Contender> all)
             throws IOException, InterruptedException {
         List<Contender> able = new ArrayList<>();
         for (Contender contender : all) {
             if (contender.can(scenario)) {
                 able.add(contender);
+                announce(scenario, "preparing " + contender.name());
                 runner.warmUp(scenario, contender);
+                timeLeft.onDone(ScenarioRunner.warmUpMs(round, scenario, contender));
             } else {
                 out.printf("%-20s         %-14s does not support this scenario%n", scenario.name(), contender.name());
             }
@@ -197,8 +219,10 @@ public final class Bench implements Callable<Integer> {
         boolean right = true;
         List<Measurement> measured = new ArrayList<>();
         for (int number = 1; number <= rounds; number++) {
+            announce(scenario, "round " + number + " of " + rounds);
             for (Contender contender : able) {
                 Optional<Measurement> one = runner.measure(scenario, contender, number);
+                timeLeft.onDone(ScenarioRunner.turnMs(round, scenario, contender));
                 one.ifPresent(measured::add);
                 one.ifPresent(this::report);
                 right &= one.isPresent() && one.get().result().isRight();
@@ -235,13 +259,14 @@ public final class Bench implements Callable<Integer> {
 
     private void report(Measurement one) {
         out.printf(
-                "%-20s round %d  %-14s %,10.0f/s  p50 %,8.0f µs  p99 %,8.0f µs%s%n",
+                "%-20s round %d  %-14s %,10.0f/s  p50 %,8.0f µs  p99 %,8.0f µs%s%s%n",
                 one.scenario(),
                 one.round(),
                 one.contender(),
                 one.result().perSecond(),
                 one.p(50),
                 one.p(99),
+                one.isSaturated() ? "  SATURATED: " + one.offered() + "/s were offered" : "",
                 one.result().isRight()
                         ? ""
                         : "  WRONG: lost " + one.result().lost() + ", duplicates "

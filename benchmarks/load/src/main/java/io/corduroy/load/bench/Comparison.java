@@ -14,10 +14,13 @@ final class Comparison {
         this.all = List.copyOf(all);
     }
 
-    /** One line per contender. Ratios compare the first with each other one. */
+    /** One line per contender. Ratios compare the first with each other one: by p99 at a fixed rate, and otherwise by throughput. */
     String table(List<String> contenders) {
+        boolean atRate = all.stream().anyMatch(m -> m.offered() > 0);
+        ToDoubleFunction<Measurement> compared =
+                m -> atRate ? m.p(99) : m.result().perSecond();
         StringBuilder table = new StringBuilder(String.format(
-                "%-14s %12s %9s %9s %9s %9s %10s %10s %10s %10s %10s %9s %9s%n",
+                "%-14s %12s %9s %9s %9s %9s %10s %10s %10s %10s %10s %9s %11s%n",
                 "",
                 "messages/s",
                 "p50 µs",
@@ -30,11 +33,11 @@ final class Comparison {
                 "fsyncs/msg",
                 "bytes/msg",
                 "RSS MiB",
-                "ratio"));
+                atRate ? "p99 ratio" : "rate ratio"));
         for (String contender : contenders) {
             table.append(String.format(
                     Locale.ROOT,
-                    "%-14s %,12.0f %,9.0f %,9.0f %,9.0f %,9.0f %10.1f %10.1f %10.2f %10s %10s %,9.0f %9s%n",
+                    "%-14s %,12.0f %,9.0f %,9.0f %,9.0f %,9.0f %10.1f %10.1f %10.2f %10s %10s %,9.0f %11s%n",
                     contender,
                     median(contender, m -> m.result().perSecond()),
                     median(contender, m -> m.p(50)),
@@ -49,7 +52,7 @@ final class Comparison {
                     median(contender, m -> m.server().residentKib() / 1024.0),
                     contender.equals(contenders.get(0))
                             ? ""
-                            : String.format(Locale.ROOT, "%.2f ×", ratio(contenders.get(0), contender))));
+                            : String.format(Locale.ROOT, "%.2f ×", ratio(contenders.get(0), contender, compared))));
         }
         return table.toString();
     }
@@ -79,13 +82,12 @@ final class Comparison {
         return counted.length == 0 ? "?" : String.format(Locale.ROOT, format, Median.of(counted));
     }
 
-    /** The median ratio of the first contender's throughput to the second's. */
-    double ratio(String first, String second) {
+    /** The median ratio of the first contender's value to the second's. */
+    private double ratio(String first, String second, ToDoubleFunction<Measurement> metric) {
         return Median.of(of(first).stream()
                 .mapToDouble(mine -> of(second).stream()
                         .filter(theirs -> theirs.round() == mine.round())
-                        .mapToDouble(theirs ->
-                                mine.result().perSecond() / theirs.result().perSecond())
+                        .mapToDouble(theirs -> metric.applyAsDouble(mine) / metric.applyAsDouble(theirs))
                         .findFirst()
                         .orElse(Double.NaN))
                 .filter(ratio -> !Double.isNaN(ratio))

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 /**
  * The result of one contender in one round.
  *
+ * @param offered the fixed rate of the load, or 0
  * @param server the server's resource use during the measurement
  * @param driver the client process's resource use
  * @param calls the server's system calls, if they could be counted
@@ -18,6 +19,7 @@ record Measurement(
         String scenario,
         String contender,
         int round,
+        int offered,
         Result result,
         ResourceUsage server,
         ResourceUsage driver,
@@ -25,8 +27,15 @@ record Measurement(
         OptionalLong writtenBytes,
         String settings) {
 
+    private static final double KEPT_UP = 0.95;
+
     double p(double percentile) {
         return result.latencies().getValueAtPercentile(percentile) / 1e3;
+    }
+
+    /** Whether the broker fell behind the fixed rate, which makes latency depend on the length of the turn. */
+    boolean isSaturated() {
+        return result.perSecond() < KEPT_UP * offered;
     }
 
     double sendP99() {
@@ -40,7 +49,7 @@ record Measurement(
                 "{\"scenario\":\"%s\",\"contender\":\"%s\",\"round\":%d,\"perSecond\":%.1f,\"received\":%d,"
                         + "\"p50us\":%.1f,\"p99us\":%.1f,\"p999us\":%.1f,\"maxus\":%.1f,\"lost\":%d,\"duplicates\":%d,"
                         + "\"disordered\":%d,\"serverCpuMs\":%d,\"serverResidentKib\":%d,"
-                        + "\"serverWaits\":%d,\"driverCpuMs\":%d,\"driverResidentKib\":%d,\"driverWaits\":%d,%s%s%s\"settings\":\"%s\"}",
+                        + "\"serverWaits\":%d,\"driverCpuMs\":%d,\"driverResidentKib\":%d,\"driverWaits\":%d,%s%s%s%s\"settings\":\"%s\"}",
                 scenario,
                 contender,
                 round,
@@ -59,6 +68,7 @@ record Measurement(
                 driver.cpuMs(),
                 driver.residentKib(),
                 driver.waits(),
+                offered == 0 ? "" : "\"offered\":" + offered + ",\"saturated\":" + isSaturated() + ",",
                 result.sends().getTotalCount() == 0 ? "" : "\"sendP99us\":" + sendP99() + ",",
                 calls.map(each -> String.format(
                                 "\"forces\":%d,\"writes\":%d,\"submits\":%d,",

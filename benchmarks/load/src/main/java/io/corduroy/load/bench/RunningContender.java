@@ -132,6 +132,7 @@ record RunningContender(
                 scenario.name() + settings.delays().suffix(),
                 contender.name(),
                 round,
+                Driver.workloadOf(options).ratePerSecond(),
                 result,
                 stage.server(),
                 stage.driver(),

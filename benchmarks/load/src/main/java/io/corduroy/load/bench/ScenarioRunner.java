@@ -1,10 +1,13 @@
 package io.corduroy.load.bench;
 
+import io.corduroy.load.Driver;
+import io.corduroy.load.Workload;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Runs all contenders of a scenario. If it is repeatable, they stay running, warm up one after the other and then take
@@ -85,6 +88,24 @@ final class ScenarioRunner implements AutoCloseable {
             leave(contender);
             return Optional.empty();
         }
+    }
+
+    /** How long {@link #warmUp} takes, without starting and filling. */
+    static long warmUpMs(BenchSettings settings, Scenario scenario, Contender contender) {
+        int runs = !scenario.isRepeatable() ? 0 : scenario.hasRate() ? 2 : 1;
+        return runs * lengthMs(settings.options(scenario, contender), WARM_UP);
+    }
+
+    /** How long a turn takes, likewise. */
+    static long turnMs(BenchSettings settings, Scenario scenario, Contender contender) {
+        return lengthMs(
+                settings.options(scenario, contender), scenario.isRepeatable() ? turnOptions(scenario) : List.of());
+    }
+
+    private static long lengthMs(List<String> options, List<String> more) {
+        Workload workload =
+                Driver.workloadOf(Stream.concat(options.stream(), more.stream()).toList());
+        return (long) workload.warmupMs() + workload.measureMs();
     }
 
     private static List<String> turnOptions(Scenario scenario) {

@@ -65,7 +65,7 @@ record Ratio(
         return Comparator.comparingDouble(ratio -> advantage(metric, ratio.median()));
     }
 
-    private static Ratio of(Results results, String scenario, Metric metric, String peer) {
+    static Ratio of(Results results, String scenario, Metric metric, String peer) {
         List<Double> rounds = results.ratios(scenario, peer, metric);
         Optional<Target> target = Target.of(scenario, metric, peer);
         double median = Median.of(rounds.stream().mapToDouble(each -> each).toArray());

@@ -61,6 +61,9 @@ public final class Report implements Callable<Integer> {
             description = "Also write its latency plot, as SCENARIO.svg beside the first file.")
     private List<String> plots = new ArrayList<>();
 
+    @Option(names = "--latency", description = "End with a table of the latency ratios at fixed rates.")
+    private boolean latency;
+
     @Option(names = "--caveat", paramLabel = "TEXT", description = "An additional caveat to print in the report.")
     private List<String> caveats = new ArrayList<>();
 
@@ -113,6 +116,9 @@ public final class Report implements Callable<Integer> {
             Path file = files.get(0).resolveSibling(scenario + ".svg");
             Files.writeString(file, PercentilePlot.document(PercentilePlot.of(results, scenario)));
             console.println(file);
+        }
+        if (latency) {
+            console.print("\n" + LatencyTable.of(results));
         }
         return 0;
     }

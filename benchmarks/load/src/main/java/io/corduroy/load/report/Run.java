@@ -35,6 +35,10 @@ record Run(String scenario, String contender, String round, Map<String, Object> 
         return count("lost") == 0 && count("duplicates") == 0 && count("disordered") == 0;
     }
 
+    boolean isSaturated() {
+        return text("saturated").equals("true");
+    }
+
     /** What was wrong, in words. */
     String wrongs() {
         return "lost " + count("lost") + ", duplicates " + count("duplicates") + ", out of order "

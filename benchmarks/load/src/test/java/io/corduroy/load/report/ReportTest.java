@@ -54,6 +54,22 @@ class ReportTest {
     }
 
     @Test
+    void theLatencyTableHasRatiosWithRangesAndNamesSaturatedBrokers() throws IOException {
+        String line =
+                "{\"scenario\":\"offered-8000\",\"contender\":\"%s\",\"round\":%d,\"offered\":8000,\"saturated\":%b,"
+                        + "\"p50us\":500,\"p99us\":%d}";
+        for (int round = 1; round <= 3; round++) {
+            written.append(line.formatted("corduroy", round, false, 1_000 * round))
+                    .append(line.formatted("artemis-nio", round, round > 1, 8_000));
+        }
+
+        assertThat(LatencyTable.of(written.read("corduroy")).replaceAll(" +", " "))
+                .contains("offered-8000 artemis-nio 2.00 ms 8.00 ms 1.00 × (1.00–1.00) 0.25 × (0.13–0.38) –"
+                        + " saturated: artemis-nio in 2 of 3\n")
+                .doesNotContain("blocking-1");
+    }
+
+    @Test
     void aPageHasAPlotAndBarsForEachScenarioAndALineForEachProvider() throws Exception {
         Document page = parsed(page());
 
