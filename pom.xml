@@ -786,13 +786,60 @@
             </properties>
         </profile>
         <profile>
-            <!-- mvn -q -Pdemo [-Dfile=TEXT]: builds everything without its tests and runs benchmarks/demo. -->
+            <!-- mvn -q -Pdemo -pl benchmarks/demo -am [-Dfile=TEXT]: builds the command without any tests, and runs the demo. -->
             <id>demo</id>
             <properties>
                 <skipTests>true</skipTests>
+                <enforcer.skip>true</enforcer.skip>
+                <demo.progress>building ${project.artifactId}${line.separator}</demo.progress>
             </properties>
             <build>
                 <defaultGoal>package</defaultGoal>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>org.apache.maven.plugins</groupId>
+                            <artifactId>maven-compiler-plugin</artifactId>
+                            <executions>
+                                <execution>
+                                    <id>default-testCompile</id>
+                                    <phase>none</phase>
+                                </execution>
+                            </executions>
+                        </plugin>
+                        <plugin>
+                            <groupId>org.apache.maven.plugins</groupId>
+                            <artifactId>maven-surefire-plugin</artifactId>
+                            <executions>
+                                <execution>
+                                    <id>default-test</id>
+                                    <phase>none</phase>
+                                </execution>
+                            </executions>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+                <plugins>
+                    <plugin>
+                        <!-- Prints also with -q. Newer versions need Maven 3.9. -->
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-help-plugin</artifactId>
+                        <version>3.5.2</version>
+                        <executions>
+                            <execution>
+                                <id>progress</id>
+                                <phase>validate</phase>
+                                <goals>
+                                    <goal>evaluate</goal>
+                                </goals>
+                                <configuration>
+                                    <expression>demo.progress</expression>
+                                    <forceStdout>true</forceStdout>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
             </build>
         </profile>
         <profile>

@@ -19,12 +19,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
 /**
- * Runs {@link DemoClient} against a broker process, kills the broker with −9 halfway, restarts it and accounts for every
- * message. The exit status is 1 if a message was lost, duplicated or reordered.
+ * Runs {@link DemoClient} against a broker process. It warms up and measures latency, then kills the broker with −9 under load,
+ * restarts it and accounts for every message. The exit status is 1 if a message was lost, duplicated or reordered.
  */
 public final class Demo {
 
-    private static final int SENDS = 8_000;
+    private static final int WARM_UP_LINES = 20_000;
+    private static final int MEASURED_LINES = 5_000;
+    private static final int LINES_AROUND_KILL = 4_000;
     private static final long DRAIN_S = 30;
 
     private Demo() {}
@@ -50,17 +52,20 @@ public final class Demo {
     }
 
     private static boolean killInTheMiddle(Path directory, List<String> lines) throws Exception {
-        int rounds = Math.max(2, SENDS / lines.size());
         try (BrokerProcess broker = new BrokerProcess(directory.resolve("data"), List.of("-Xmx512m"), List.of())) {
             say("broker started in %d ms at %s", broker.start(), broker.url());
             try (DemoClient post = new DemoClient(new CorduroyConnectionFactory(broker.url()), lines)) {
                 post.openConsumers();
-                say(
-                        "sending %,d lines to a queue with 3 consumers and to a topic with a durable subscriber",
-                        rounds * lines.size());
-                post.send(rounds, () -> killAndRestart(broker));
-                drain(post);
+                say("4 producers send each line to a queue with 3 consumers and to a topic with a durable subscriber");
+                say("warming up with %,d lines", WARM_UP_LINES);
+                send(post, WARM_UP_LINES, () -> {});
+                say("measuring with %,d lines", MEASURED_LINES);
+                send(post, MEASURED_LINES, () -> {});
                 printLatencies(post);
+                int count = Math.max(LINES_AROUND_KILL, lines.size());
+                say("sending %,d lines, and killing the broker halfway", count);
+                send(post, count, () -> killAndRestart(broker));
+                say("the longest send waited for %,d ms", TimeUnit.NANOSECONDS.toMillis(post.sendNs.getMaxValue()));
                 return account(post);
             }
         }
@@ -80,7 +85,10 @@ public final class Demo {
         }
     }
 
-    private static void drain(DemoClient post) {
+    /** Sends lines and waits for their receipts. The histograms then have only these. */
+    private static void send(DemoClient post, int count, Runnable halfTime) throws JMSException, InterruptedException {
+        List.of(post.sendNs, post.queueNs, post.topicNs).forEach(Histogram::reset);
+        post.send(count, halfTime);
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(DRAIN_S);
         while (post.outstanding() > 0 && System.nanoTime() < deadlineNs) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
@@ -105,7 +113,7 @@ public final class Demo {
         printRow("persistent send with fsync", post.sendNs);
         printRow("send to receive, queue", post.queueNs);
         printRow("send to receive, durable topic", post.topicNs);
-        System.out.println("(the largest values are the broker's downtime)\n");
+        System.out.println("(at full load, while the JVMs still compile; benchmarks/latency compares warm brokers)\n");
     }
 
     private static void printRow(String what, Histogram ns) {

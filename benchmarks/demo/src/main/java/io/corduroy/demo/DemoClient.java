@@ -37,6 +37,8 @@ final class DemoClient implements AutoCloseable {
     private final ConnectionFactory factory;
     private final List<String> lines;
     private final List<Connection> connections = new ArrayList<>();
+    private final List<Session> sending = new ArrayList<>();
+    private int sentLines;
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
 
     DemoClient(ConnectionFactory factory, List<String> lines) {
@@ -61,17 +63,21 @@ final class DemoClient implements AutoCloseable {
     }
 
     /**
-     * Sends the text {@code rounds} times and returns when all producers are done.
+     * Sends the next lines of the text, which repeats, and returns when all producers are done.
      *
      * @param halfTime runs when about half is sent
      */
-    void send(int rounds, Runnable halfTime) throws JMSException, InterruptedException {
-        CountDownLatch half = new CountDownLatch(rounds / 2 + 1);
+    void send(int count, Runnable halfTime) throws JMSException, InterruptedException {
+        while (sending.size() < PRODUCERS) {
+            sending.add(open("").createSession(Session.AUTO_ACKNOWLEDGE));
+        }
+        int from = sentLines;
+        sentLines += count;
+        CountDownLatch half = new CountDownLatch(count / 2);
         List<Thread> producers = new ArrayList<>();
         for (int i = 0; i < PRODUCERS; i++) {
             int share = i;
-            Session session = open("").createSession(Session.AUTO_ACKNOWLEDGE);
-            producers.add(new Thread(() -> sendShare(session, share, rounds, half), "writer-" + (i + 1)));
+            producers.add(new Thread(() -> sendShare(share, from, from + count, half), "writer-" + (i + 1)));
         }
         producers.forEach(Thread::start);
         half.await();
@@ -96,19 +102,17 @@ final class DemoClient implements AutoCloseable {
         }
     }
 
-    private void sendShare(Session session, int share, int rounds, CountDownLatch half) {
+    private void sendShare(int share, int fromLine, int endLine, CountDownLatch half) {
         String name = Thread.currentThread().getName();
-        long number = 0;
-        try {
-            MessageProducer toQueue = session.createProducer(session.createQueue("lines"));
-            MessageProducer toTopic = session.createProducer(session.createTopic("news"));
-            for (int round = 0; round < rounds; round++) {
-                for (int line = share; line < lines.size(); line += PRODUCERS) {
-                    number++;
-                    send(session, toQueue, queueHistory, name, number, lines.get(line));
-                    send(session, toTopic, topicHistory, name, number, lines.get(line));
-                }
-                if (share == 0) {
+        Session session = sending.get(share);
+        try (MessageProducer toQueue = session.createProducer(session.createQueue("lines"));
+                MessageProducer toTopic = session.createProducer(session.createTopic("news"))) {
+            for (int line = fromLine; line < endLine; line++) {
+                if (line % PRODUCERS == share) {
+                    long number = line / PRODUCERS + 1L;
+                    String text = lines.get(line % lines.size());
+                    send(session, toQueue, queueHistory, name, number, text);
+                    send(session, toTopic, topicHistory, name, number, text);
                     half.countDown();
                 }
             }
