@@ -438,6 +438,11 @@ public final class PartitionLog {
         return reads.begin(batchPosition, readAheadBytes);
     }
 
+    /** As {@link #read(long, int)}, for a caller that knows about how many bytes those batches have. A wrong number costs only time. */
+    public ReadTask read(long batchPosition, int readAheadBytes, int expectedBytes) {
+        return new ReadTask(reads.begin(batchPosition, readAheadBytes), expectedBytes);
+    }
+
     /**
      * A task that passes written batches on, to be run like a {@link #read}. It stops before a batch that is in another segment,
      * is longer than expected or is damaged. A {@link #read} of that batch reports the damage.

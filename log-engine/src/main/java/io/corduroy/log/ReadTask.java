@@ -23,6 +23,7 @@ public final class ReadTask {
     private final long position;
     private final long endPosition;
     private final int readAheadBytes;
+    private final int firstReadBytes;
     private final int truncations;
     private final List<RecordBatch> stored;
     private final @Nullable BatchDecoder decoder;
@@ -45,7 +46,30 @@ public final class ReadTask {
      * @param truncations the log's truncation count when the read began
      */
     ReadTask(Segment segment, long position, long endPosition, int readAheadBytes, int truncations) {
-        this(segment, position, endPosition, readAheadBytes, truncations, List.of(), null, null);
+        this(
+                segment,
+                position,
+                endPosition,
+                readAheadBytes,
+                Math.max(readAheadBytes, ONE_BATCH_BYTES),
+                truncations,
+                List.of(),
+                null,
+                null);
+    }
+
+    /** Sets the length of a read's first system call. */
+    ReadTask(ReadTask read, int expectedBytes) {
+        this(
+                read.segment,
+                read.position,
+                read.endPosition,
+                read.readAheadBytes,
+                expectedBytes,
+                read.truncations,
+                List.of(),
+                null,
+                null);
     }
 
     /** Turns a read into a transfer, which reads its read-ahead beyond the records of each batch. */
@@ -55,6 +79,7 @@ public final class ReadTask {
                 read.position,
                 read.endPosition,
                 read.readAheadBytes,
+                0,
                 read.truncations,
                 List.of(),
                 null,
@@ -63,7 +88,7 @@ public final class ReadTask {
 
     /** A task that decodes batches which are in memory. */
     ReadTask(Segment segment, int truncations, List<RecordBatch> stored, BatchDecoder decoder) {
-        this(segment, stored.get(0).position(), 0, 0, truncations, List.copyOf(stored), decoder, null);
+        this(segment, stored.get(0).position(), 0, 0, 0, truncations, List.copyOf(stored), decoder, null);
     }
 
     private ReadTask(
@@ -71,6 +96,7 @@ public final class ReadTask {
             long position,
             long endPosition,
             int readAheadBytes,
+            int firstReadBytes,
             int truncations,
             List<RecordBatch> stored,
             @Nullable BatchDecoder decoder,
@@ -84,6 +110,7 @@ public final class ReadTask {
         this.position = position;
         this.endPosition = endPosition;
         this.readAheadBytes = readAheadBytes;
+        this.firstReadBytes = firstReadBytes;
         this.truncations = truncations;
     }
 
@@ -179,7 +206,7 @@ public final class ReadTask {
 
     private List<RecordBatch> read(LongConsumer reserve) throws IOException {
         long limit = Math.min(endPosition, position + Math.max(readAheadBytes, 1));
-        int window = (int) Math.min(Math.max(readAheadBytes, ONE_BATCH_BYTES), endPosition - position);
+        int window = (int) Math.min(firstReadBytes, endPosition - position);
         reserve.accept(window);
         ByteBuffer ahead = file.open().borrow(position - base, window);
         List<RecordBatch> batches = new ArrayList<>();

@@ -178,6 +178,20 @@ class StoredKafkaBatchTest {
     }
 
     @Test
+    void aBatchThatAnOlderNodeCannotDecodeIsKeptWholeOnlyFromLevel7() {
+        partition = withDecoder(TestPartition.atLevel(6));
+        appender = new StreamAppender(partition);
+        Supplier<String> padding = () -> "x".repeat(25_000);
+        assertThatThrownBy(() -> append(padding)).hasMessageContaining("MESSAGE_TOO_LARGE");
+
+        partition.level = 7;
+        partition.advance(1_000);
+
+        assertThat(append(padding)).isLessThan(25_000);
+        assertThat(appender.readAll()).isEqualTo(sent);
+    }
+
+    @Test
     void staysCompressedAndIsReadAsMessagesBeyondEveryCache() {
         partition.checking = false;
         for (int i = 0; i < 50; i++) { // more than a chunk of the lane

@@ -34,6 +34,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -112,7 +113,8 @@ final class TestPartition implements PartitionShell {
     boolean neighbourIsOutOfSpace;
     /** The number of log reads submitted so far. */
     int reads;
-    /** The length of the batches that they have returned. */
+
+    /** What those have read from the disk. */
     long readBytes;
 
     TestPartition() {
@@ -455,12 +457,16 @@ final class TestPartition implements PartitionShell {
         tasks.add(() -> {
             ReadTask.Result result;
             try {
-                result = task.run();
+                LongSummaryStatistics reserved = new LongSummaryStatistics();
+                result = task.run(reserved);
+                long batchBytes = result.batches().stream()
+                        .mapToLong(RecordBatch::lengthBytes)
+                        .sum();
+                readBytes += task.decodes() ? 0 : Math.max(reserved.getMax(), batchBytes);
             } catch (IOException e) {
                 engine.onReadFailed(name, task, e);
                 return;
             }
-            result.batches().forEach(batch -> readBytes += batch.lengthBytes());
             engine.onRead(name, result);
         });
     }

@@ -34,6 +34,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Record batches stay as their producer compressed them, and every reader gets the same records. */
@@ -191,6 +192,51 @@ class StoredBatchTest extends SharedBroker {
 
         try (RawClient client = new RawClient(broker.bootstrap())) {
             assertThat(client.send(request, 11).receive().errorCounts()).isEqualTo(Map.of(Errors.NONE, 60));
+        }
+    }
+
+    private static MemoryRecords expandingTo(int megabytes, CompressionType codec, Header... headers) {
+        return MemoryRecords.withRecords(
+                Compression.of(codec).build(),
+                IntStream.range(0, 1_000 * megabytes)
+                        .mapToObj(i -> new SimpleRecord(1_000, null, utf8("%1000d".formatted(i)), headers))
+                        .toArray(SimpleRecord[]::new));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GZIP, false", "SNAPPY, true", "LZ4, false", "ZSTD, true"})
+    void aBatchThatExpandsBeyondALogRecordStaysCompressed(CompressionType codec, boolean withHeader) throws Exception {
+        String topic = "expanding-" + codec;
+        Clients.create(admin, topic, 1);
+        MemoryRecords produced =
+                withHeader ? expandingTo(7, codec, new RecordHeader("h", utf8("v"))) : expandingTo(7, codec);
+
+        produce(broker, topic, produced);
+
+        assertThat(fetch(topic, 0, 12).sizeInBytes()).isEqualTo(produced.sizeInBytes());
+        assertThat(fetch(topic, 6_999, 11).records())
+                .map(Record::value)
+                .containsExactly(utf8Buffer("%1000d".formatted(6_999)));
+    }
+
+    private static ByteBuffer utf8Buffer(String text) {
+        return ByteBuffer.wrap(utf8(text));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"17, producer", "5, uncompressed"})
+    void aBatchThatExpandsTooFarIsRefusedWithTheLimit(int megabytes, String compression) throws Exception {
+        String topic = "too-far-" + compression;
+        admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(Map.of("compression.type", compression))))
+                .all()
+                .get();
+
+        try (RawClient client = new RawClient(broker.bootstrap())) {
+            var response = client.send(RawClient.produce(topic, 0, expandingTo(megabytes, CompressionType.ZSTD)), 9)
+                    .produced();
+
+            assertThat(response.errorCode()).isEqualTo(Errors.MESSAGE_TOO_LARGE.code());
+            assertThat(response.errorMessage()).contains("uncompressed bytes");
         }
     }
 

@@ -27,6 +27,11 @@ final class BatchReads {
         request(lane, position, onwards).add(waiter);
     }
 
+    /** Notifies the waiter after a read that {@code start} submits, unless one for that position is pending. */
+    void await(ReadWaiter waiter, int lane, long position, Runnable start) {
+        request(lane, position, start).add(waiter);
+    }
+
     /**
      * Reads the batch of an entry and the lane's next batches. Notifies the waiter when the entry is cached.
      *
@@ -64,10 +69,14 @@ final class BatchReads {
 
     /** Returns the waiters of a read, starting the read if necessary. */
     private List<ReadWaiter> request(int lane, long position, boolean onwards) {
+        return request(lane, position, () -> port.requestRead(lane, position, onwards));
+    }
+
+    private List<ReadWaiter> request(int lane, long position, Runnable start) {
         ReadKey key = new ReadKey(lane >= SubscriptionDelivery.FIRST_TRANSIENT, position);
         List<ReadWaiter> waiting = waitingForReads.get(key);
         if (waiting == null) {
-            port.requestRead(lane, position, onwards); // first: if it throws, no later reader may wait for it
+            start.run(); // first: if it throws, no later reader may wait for it
             waiting = new ArrayList<>(1);
             waitingForReads.put(key, waiting);
         }

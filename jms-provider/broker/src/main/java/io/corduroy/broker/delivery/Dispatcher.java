@@ -206,6 +206,11 @@ public final class Dispatcher {
         reads.await(waiter, lane, ahead.position(0), ahead.isDense());
     }
 
+    /** Notifies the waiter after a read that {@code start} submits, unless one for that position is pending. */
+    public void awaitRead(ReadWaiter waiter, int lane, long position, Runnable start) {
+        reads.await(waiter, lane, position, start);
+    }
+
     /** Notifies the waiters of a completed or failed read. */
     public void onRead(boolean transientLog, long position) {
         reads.onRead(transientLog, position);

@@ -354,6 +354,11 @@ public final class Journal {
         return log.reserve(wallClockMs, recordCount, totalBytes);
     }
 
+    /** Ends the open log batch, so that what is appended next can be read without it. */
+    public void endBatch() {
+        log.sealForRead();
+    }
+
     /** Appends a further record after {@link #reserve}. The first record sets the durability of their batch. */
     public void appendReserved(ByteBuffer head, ByteBuffer body) {
         log.append(wallClockMs, head, body, Durability.WRITTEN);

@@ -60,6 +60,7 @@ public enum Feature {
     FORWARDED_STREAM_ORDER(7, "keeping the order of a stream's messages in a queue on another log partition"),
     SELECTOR_LOOKUP(7, "ruling out subscriptions by the values that their selectors require"),
     SELECTOR_CHANGES(7, "changing the selector of a binding"),
+    LARGE_KAFKA_BATCHES(7, "storing a Kafka batch compressed that expands to more than 2 MiB"),
     SETTING_SOURCES(7, "unsetting a setting, or applying changed rules,");
 
     private final int since;

@@ -94,6 +94,11 @@ public record KafkaBatchRecord(
 
     /** An upper bound of the bytes that all records of its log batch take. */
     public int logBytes() {
+        return logBytes(kafkaBatch, count);
+    }
+
+    /** The same, before the record exists. */
+    public static int logBytes(ByteBuffer kafkaBatch, int count) {
         return OVERHEAD_BYTES + kafkaBatch.remaining() + count;
     }
 

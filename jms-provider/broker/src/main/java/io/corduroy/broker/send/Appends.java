@@ -42,13 +42,16 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Checks batches for streams, appends each within one log batch, and responds when it is applied. */
+/** Checks batches for streams, appends each as one log batch, and responds when it is applied. */
 final class Appends {
     /** A log batch holds 65,535 records, and one is the {@link BatchRecord}. */
     private static final int MAX_MESSAGES = 65_534;
 
     /** Bounds a message's length prefix and record head, without its group ID. */
     private static final int MESSAGE_OVERHEAD_BYTES = 40;
+
+    /** A node before {@link Feature#LARGE_KAFKA_BATCHES} decodes no larger batch. */
+    private static final int FORMER_MAX_EXPANDED_BYTES = 2 << 20;
 
     private static final int MIN_PRODUCERS = 1_000;
 
@@ -153,7 +156,8 @@ final class Appends {
                 append.transactional(),
                 AccessState.ownerOf(client.info.user()),
                 Feature.PACKED_KAFKA_STATE.isAt(journal.level()) && append.producerId() >= 0 ? maxProducerBytes : 0);
-        Refusal refusal = check(client, stream, batch, contents);
+        boolean whole = keepsWhole(stream, append, contents.count);
+        Refusal refusal = check(client, stream, batch, contents, whole);
         if (refusal != null) {
             refuse(request, batch, refusal);
             return;
@@ -176,16 +180,16 @@ final class Appends {
             refuse(request, batch, () -> respond(request, AppendStatus.INVALID_TIMESTAMP, -1));
             return;
         }
-        String full = admit(
-                stream,
-                batch,
-                keepsWhole(stream, append) ? append.kafkaBatch().orElseThrow().remaining() : append.messageBytes());
+        String full =
+                admit(stream, batch, whole ? append.kafkaBatch().orElseThrow().remaining() : append.messageBytes());
         if (full != null) {
             refuse(request, batch, new Refusal(ErrorCode.RESOURCE_EXHAUSTED, full));
             return;
         }
         try {
-            if (!writeKafkaBatch(stream, batch, append, contents)) {
+            if (whole) {
+                writeKafkaBatch(stream, batch, append, contents);
+            } else {
                 ByteBuffer messages = messagesOf(append);
                 write(
                         request,
@@ -231,7 +235,8 @@ final class Appends {
         return contents;
     }
 
-    private @Nullable Refusal check(AttachedClient client, Destination stream, BatchRecord batch, Contents contents) {
+    private @Nullable Refusal check(
+            AttachedClient client, Destination stream, BatchRecord batch, Contents contents, boolean whole) {
         Optional<String> denial = client.access.sendDenial(state, stream, journal.nowMs());
         if (denial.isPresent()) {
             return new Refusal(ErrorCode.NOT_AUTHORIZED, denial.get());
@@ -260,7 +265,7 @@ final class Appends {
                     ErrorCode.MESSAGE_TOO_LARGE,
                     "a message has " + contents.longestBytes + " bytes, the limit is " + longest);
         }
-        if (batch.count() > MAX_MESSAGES || contents.logBytes > journal.maxRecordBytes()) {
+        if (batch.count() > MAX_MESSAGES || (!whole && contents.logBytes > journal.maxRecordBytes())) {
             return new Refusal(
                     ErrorCode.MESSAGE_TOO_LARGE,
                     "a batch is limited to " + MAX_MESSAGES + " messages and " + journal.maxRecordBytes()
@@ -297,19 +302,18 @@ final class Appends {
      * Whether the stream stores the producer's own batch. Compaction would leave few batches whole, and their survivors could
      * take more space than they did. Selectors cannot see into such a batch, so it would enter every subscription.
      */
-    private boolean keepsWhole(Destination stream, Append append) {
+    private boolean keepsWhole(Destination stream, Append append, int count) {
         return append.kafkaBatch().isPresent()
+                && KafkaBatchRecord.logBytes(append.kafkaBatch().get(), count) <= journal.maxRecordBytes()
+                && (append.messageBytes() <= FORMER_MAX_EXPANDED_BYTES
+                        || Feature.LARGE_KAFKA_BATCHES.isAt(journal.level()))
                 && Feature.KAFKA_BATCHES.isAt(journal.level())
                 && !stream.settings().compacts()
                 && !state.routes().isSelective(stream)
                 && stream.settings().kafkaConfigs().keepsBatches();
     }
 
-    /** Stores the producer's own batch, if the stream allows that. */
-    private boolean writeKafkaBatch(Destination stream, BatchRecord batch, Append append, Contents contents) {
-        if (!keepsWhole(stream, append)) {
-            return false;
-        }
+    private void writeKafkaBatch(Destination stream, BatchRecord batch, Append append, Contents contents) {
         KafkaBatchRecord record = new KafkaBatchRecord(
                 stream.id(),
                 batch.count(),
@@ -320,15 +324,12 @@ final class Appends {
                 contents.hasGroups,
                 append.messageBytes(),
                 append.kafkaBatch().orElseThrow());
-        if (record.logBytes() > journal.maxRecordBytes()) {
-            return false;
-        }
         journal.appendKafkaBatch(batch.encode(), record, quotas.durabilityOf(stream));
         quotas.onAppended(stream, record.count(), (long) record.count() * record.bytesPerMessage(), LogKind.DURABLE);
-        return true;
     }
 
     private void write(Request request, BatchRecord batch, ByteBuffer entries, Contents contents) {
+        journal.endBatch();
         long baseMs = journal.reserve(1 + batch.count(), (int) contents.logBytes);
         // The batch producer and this number form the JMSMessageID. It is unique, since each record advances the
         // position.
@@ -338,6 +339,7 @@ final class Appends {
         for (int i = 0; messages.next(); i++) {
             write(request, messages, sequence + i, contents.groupIds.get(i), baseMs);
         }
+        journal.endBatch();
         quotas.onAppended(request.stream, batch.count(), entries.remaining(), LogKind.DURABLE);
     }
 

@@ -2,34 +2,51 @@ package io.corduroy.broker.stream;
 
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.MessageLog;
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.stream.Streams;
+import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Loads the log batches of a stream into the read cache, ahead of its readers. */
+/** Loads the log batches of a stream into the read cache, ahead of its readers. See {@code decisions/0135-reading-a-shared-log.md}. */
 final class BatchLoader {
     private static final int MAX_READS = 64;
-    private static final int MIN_READ_BYTES = 16 << 10;
+
+    /** What a log batch has besides its messages, about. */
+    private static final int BATCH_OVERHEAD_BYTES = 96;
 
     /** One reader reads ahead by no more than this part of the cache. */
     private static final int CACHE_PART = 8;
 
+    private static final int REMEMBERED_STARTS = 256;
+
     private final PartitionLog log;
     private final Dispatcher dispatcher;
+    private final Effects shell;
     private final int readAheadBytes;
+    final LogWindows windows;
 
     /** The reads in progress: from their position to the position below which they load batches. */
     private final TreeMap<Long, Long> reading = new TreeMap<>();
 
-    BatchLoader(PartitionLog log, Dispatcher dispatcher, int readAheadBytes) {
+    /** Where the latest sequential reads have begun, by position and by age. */
+    private final TreeSet<Long> starts = new TreeSet<>();
+
+    private final ArrayDeque<Long> startsByAge = new ArrayDeque<>();
+
+    BatchLoader(PartitionLog log, Dispatcher dispatcher, Effects shell, int readAheadBytes) {
         this.log = log;
         this.dispatcher = dispatcher;
+        this.shell = shell;
         this.readAheadBytes = readAheadBytes;
+        this.windows = new LogWindows(log.config().readCacheBytes() / CACHE_PART / 2);
     }
 
     /** A batch with a record for each message. */
@@ -63,28 +80,65 @@ final class BatchLoader {
         dispatcher.awaitRead(waiter, Streams.LANE, covering < 0 ? position : covering, false);
     }
 
-    /** Starts the reads for about the given number of bytes from an offset on. */
+    /** Starts the reads for about the given number of a stream's bytes from an offset on. */
     void prefetch(Lane lane, long fromOffset, long endOffset, long bytes) {
-        long left = Math.min(bytes, log.config().readCacheBytes() / CACHE_PART);
-        long offset = lane.nextRetained(fromOffset);
-        while (offset >= 0 && offset < endOffset && left > 0 && reading.size() < MAX_READS) {
-            long position = lane.positionOf(offset);
-            long following = lane.nextOutside(offset, position);
-            long next = following < 0 ? endOffset : Math.min(following, endOffset);
-            long gap = next < endOffset ? lane.positionOf(next) - position : -1;
-            boolean dense = gap > 0 && gap < readAheadBytes / 4;
-            if (!log.isCached(position) && readCovering(position) < 0) {
-                reading.put(position, position + (dense ? readAheadBytes : 1));
-                dispatcher.awaitRead(() -> reading.remove(position), Streams.LANE, position, dense);
+        StreamBatches batches = new StreamBatches(lane, fromOffset, endOffset);
+        boolean sequential = batches.hasBatch() && windows.isMuchRead(batches.position());
+        long wanted = bytes;
+        long room = log.config().readCacheBytes() / CACHE_PART;
+        for (; batches.hasBatch() && wanted > 0 && room > 0 && reading.size() < MAX_READS; batches.advance()) {
+            RecordBatch loaded = log.peek(batches.position());
+            if (loaded == null && readCovering(batches.position()) < 0) {
+                if (sequential) {
+                    readOnwards(batches.position());
+                } else {
+                    readRun(new StreamBatches(lane, batches.offset(), endOffset));
+                }
             }
-            left -= dense ? gap : batchBytes(lane.lengthOf(offset), next - offset);
-            offset = next;
+            wanted -= batches.bytes();
+            room -= Math.max(batches.bytes(), sequential ? batches.gap() : loaded == null ? 0 : loaded.lengthBytes());
         }
     }
 
-    /** Estimates the length of a batch from one message and its offsets, which may include gaps. */
-    private long batchBytes(long messageBytes, long offsets) {
-        return Math.max(Math.max(MIN_READ_BYTES, messageBytes), Math.min(readAheadBytes, offsets * messageBytes));
+    /** Reads everything from a batch on, but not what the next sequential read has loaded. */
+    private void readOnwards(long position) {
+        Long next = starts.higher(position);
+        boolean stops = next != null && (reading.containsKey(next) || log.isCached(next));
+        int bytes = (int) Math.min(readAheadBytes, next != null && stops ? next - position : Long.MAX_VALUE);
+        if (starts.add(position)) {
+            startsByAge.add(position);
+        }
+        if (starts.size() > REMEMBERED_STARTS) {
+            starts.remove(startsByAge.remove());
+        }
+        read(position, bytes, bytes);
+    }
+
+    /** Reads a batch of a stream, and its next ones for as long as they make up most of what is read. */
+    private void readRun(StreamBatches run) {
+        long first = run.position();
+        long wanted = 0;
+        while (true) {
+            long bytes = run.bytes() + BATCH_OVERHEAD_BYTES;
+            wanted += bytes;
+            long last = run.position() - first;
+            long next = last + run.gap();
+            if (next == last || next >= readAheadBytes || 3 * wanted < 2 * next || log.isCached(first + next)) {
+                long lastBytes = Math.min(bytes, next == last ? readAheadBytes : Math.min(run.gap(), readAheadBytes));
+                read(first, (int) last + 1, (int) (last + lastBytes));
+                return;
+            }
+            run.advance();
+        }
+    }
+
+    private void read(long position, int aheadBytes, int expectedBytes) {
+        dispatcher.awaitRead(
+                () -> reading.remove(position),
+                Streams.LANE,
+                position,
+                () -> shell.submitRead(LogKind.DURABLE, log.read(position, aheadBytes, expectedBytes)));
+        reading.put(position, position + Math.max(1, aheadBytes));
     }
 
     private long readCovering(long position) {

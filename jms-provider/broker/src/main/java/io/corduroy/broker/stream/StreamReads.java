@@ -20,6 +20,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.frame.StoredMessages;
 import io.corduroy.protocol.stream.Streams;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
@@ -104,7 +105,7 @@ public final class StreamReads {
         this.access = access;
         this.log = log;
         this.shell = context.shell();
-        this.loader = new BatchLoader(log, dispatcher, context.config().readAheadBytes());
+        this.loader = new BatchLoader(log, dispatcher, shell, context.config().readAheadBytes());
         this.maxResponseBytes = Math.min(MAX_RESPONSE_BYTES, context.config().maxMessageBytes());
         resize(context.config().memoryBytes());
     }
@@ -351,10 +352,15 @@ public final class StreamReads {
             awaitWritable(read);
             return;
         }
+        int bytes = response.stored()
+                .map(StoredMessages::sizeBytes)
+                .orElse(response.messages().remaining());
+        loader.windows.onServed(new StreamBatches(lane, offset, offset + response.count()));
         // Once only without progress: in a small cache, reading ahead can evict the awaited batch.
         if (!evicted && (response.count() > 0 || !read.prefetched)) {
             read.prefetched = true;
-            loader.prefetch(lane, offset + response.count(), lane.nextSequence(), 3L * maxBytes);
+            int nextBytes = read.command.inPlace() ? Math.max(bytes, LogWindows.MIN_RESPONSE_BYTES) : maxBytes;
+            loader.prefetch(lane, offset + response.count(), lane.nextSequence(), 3L * nextBytes);
         }
         if (response.count() > 0) {
             end(read, response);
@@ -385,6 +391,7 @@ public final class StreamReads {
         long end = Math.min(read.endOffset(), offset + MAX_RESPONSE_OFFSETS);
         Selector selector = read.selector;
         if (read.command.inPlace() && selector == null) {
+            end = loader.windows.endOffset(new StreamBatches(lane, offset, end), maxBytes, end);
             RecordRuns runs = scanner(read, lane).locate(offset, end, maxBytes, takesKafkaBatches(read));
             if (!runs.isSparse()) {
                 return fetched(read, runs.count(), ByteBuffer.allocate(0), runs);

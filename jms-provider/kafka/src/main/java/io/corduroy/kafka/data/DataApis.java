@@ -2,6 +2,7 @@ package io.corduroy.kafka.data;
 
 import io.corduroy.kafka.api.Apis;
 import io.corduroy.kafka.api.Call;
+import io.corduroy.kafka.record.StoredBatch;
 import io.corduroy.kafka.topic.TopicIds;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.NodeConfig;
@@ -21,14 +22,18 @@ public final class DataApis {
 
     private static final int MAX_POOLED_BUFFERS = 32;
 
+    /** Decoding a batch takes three times its expanded size. */
+    private static final int EXPANDED_HEAP_PART = 32;
+
     private DataApis() {}
 
     public static void register(Apis apis, NodeConfig config) {
-        ProduceHandler produce = new ProduceHandler(Math.toIntExact(config.get(KafkaSettings.MAX_REQUEST_SIZE)));
+        Heap heap = Heap.of(config);
+        ProduceHandler produce = new ProduceHandler(Math.toIntExact(config.get(KafkaSettings.MAX_REQUEST_SIZE)), (int)
+                Math.min(StoredBatch.MAX_MESSAGE_BYTES, heap.bytes() / EXPANDED_HEAP_PART));
         // Clients use version 3 or later, but librdkafka compresses only if version 0 is advertised.
         // Version 12 lets a Produce request add its partition to a transaction (KIP-890).
         apis.add(ApiKeys.PRODUCE, 0, 11, ProduceRequestData.class, produce);
-        Heap heap = Heap.of(config);
         int batches = (int) (heap.bytes(Share.KAFKA_READ_AHEAD) / PartitionFetch.MAX_BYTES);
         Semaphore permits = new Semaphore(batches);
         BufferPool pool = new BufferPool(Math.min(batches, MAX_POOLED_BUFFERS));

@@ -24,6 +24,8 @@ import org.apache.kafka.common.protocol.Errors;
  * One Fetch request. It reads its partitions a few at a time, which bounds the memory in use. If all are at their end and
  * the response is below the client's minimum, it waits on each and reads those again that get records. While
  * the memory for responses is full, it waits likewise for room.
+ *
+ * <p>A read of a backlog ends with a window of the log, so that the partitions advance together. A small response gets further rounds of reads.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // failures of the callbacks complete the response
 final class FetchOperation {
@@ -32,6 +34,9 @@ final class FetchOperation {
     private static final int ENOUGH_BYTES = 2 * 1024 * 1024;
 
     private static final int PARALLEL_READS = 4;
+
+    /** How long a request goes on with further rounds, which a slow disk could make last. */
+    private static final long ROUNDS_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** The size of a response when memory is low. It halves for each further multiple of the budget that is in use. */
     private static final int LOW_MEMORY_BYTES = 128 * 1024;
@@ -48,12 +53,14 @@ final class FetchOperation {
     private final int minBytes;
     private final ResponseMemory memory;
     private final ResponseMemory.Account records;
+    private final long startNs;
     private final long deadlineNs;
     private final FetchResponseData response = new FetchResponseData();
     private final CompletableFuture<FetchResponseData> done = new CompletableFuture<>();
     private final List<PartitionFetch> partitions = new ArrayList<>();
     private final ArrayDeque<PartitionFetch> toRead = new ArrayDeque<>();
     private final ArrayDeque<PartitionFetch> toAwait = new ArrayDeque<>();
+    private final List<PartitionFetch> nextRound = new ArrayList<>();
     private final List<PartitionFetch> withoutRoom = new ArrayList<>();
     private CompletableFuture<?> lastRead = Futures.done();
     private int reading;
@@ -73,7 +80,8 @@ final class FetchOperation {
         minBytes = Math.min(request.minBytes(), Math.min(maxBytes, ENOUGH_BYTES));
         int waitMs =
                 Math.min(request.maxWaitMs(), call.memory().exhaustsParsed() ? CROWDED_WAIT_MS : Integer.MAX_VALUE);
-        deadlineNs = loop.nowNs() + TimeUnit.MILLISECONDS.toNanos(waitMs);
+        startNs = loop.nowNs();
+        deadlineNs = startNs + TimeUnit.MILLISECONDS.toNanos(waitMs);
         boolean uncommitted = request.isolationLevel() == IsolationLevel.READ_UNCOMMITTED.id();
         for (FetchTopic topic : request.topics()) {
             FetchableTopicResponse ofTopic =
@@ -100,6 +108,14 @@ final class FetchOperation {
     }
 
     private void advance() {
+        if (reading == 0 && toRead.isEmpty()) {
+            if (records.sizeBytes() < ENOUGH_BYTES / 2
+                    && !connection.isMemoryLow()
+                    && loop.nowNs() - startNs < ROUNDS_NS) {
+                toRead.addAll(nextRound);
+            }
+            nextRound.clear();
+        }
         while (reading < (connection.isMemoryLow() ? 1 : PARALLEL_READS) && !toRead.isEmpty()) {
             read(toRead.remove());
         }
@@ -135,7 +151,11 @@ final class FetchOperation {
             reading--;
             hold(-bytes);
             if (failure == null) {
-                hold(records.fill((roomBytes, atLeastOne) -> partition.add(fetched, roomBytes, atLeastOne)));
+                int added = records.fill((roomBytes, atLeastOne) -> partition.add(fetched, roomBytes, atLeastOne));
+                hold(added);
+                if (added > 0 && partition.wantsMore()) {
+                    nextRound.add(partition);
+                }
             } else {
                 partition.fail(failure);
             }

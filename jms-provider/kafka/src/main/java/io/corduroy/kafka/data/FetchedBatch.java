@@ -51,6 +51,10 @@ final class FetchedBatch {
         return writer == null ? 0 : writer.sizeBytes();
     }
 
+    boolean isFull() {
+        return full;
+    }
+
     /**
      * Adds the messages of a read, as far as the batch stays within a limit.
      *
@@ -143,7 +147,7 @@ final class FetchedBatch {
     }
 
     private void allocate(BatchWriter into, int bytes) {
-        pooled = bytes >= MIN_POOLED_BYTES ? pool.take().orElse(null) : null;
+        pooled = into.sizeBytes() + bytes >= MIN_POOLED_BYTES ? pool.take().orElse(null) : null;
         if (pooled == null) {
             into.reserve(bytes);
         } else {

@@ -65,7 +65,8 @@ final class PartitionFetch {
 
     /** Reads what is there now; only the offsets if there is no room. */
     CompletableFuture<Fetched> read(int roomBytes) {
-        int bytes = Math.min(roomBytes, Math.max(1, maxBytes - batch.sizeBytes()));
+        // Not only the room that is left: the broker would decompress a stored batch that exceeds that.
+        int bytes = Math.min(roomBytes, Math.max(1, maxBytes));
         if (batch.nextOffset() < 0) {
             return CompletableFuture.failedFuture(Errors.OFFSET_OUT_OF_RANGE.exception());
         }
@@ -188,6 +189,11 @@ final class PartitionFetch {
     /** Whether the partition has records beyond those collected. */
     boolean hasMore() {
         return !failed && !isAtEnd();
+    }
+
+    /** Whether a further read would add much. */
+    boolean wantsMore() {
+        return hasMore() && !batch.isFull() && batch.sizeBytes() < maxBytes / 2;
     }
 
     void finish() {

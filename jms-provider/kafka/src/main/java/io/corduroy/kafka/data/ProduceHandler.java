@@ -24,8 +24,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.ApiError;
 
-/** Appends each partition's batch with one frame. Requests of a connection overlap, and are appended in their order. */
-record ProduceHandler(int maxRequestBytes) implements ApiHandler<ProduceRequestData> {
+/**
+ * Appends each partition's batch with one frame. Requests of a connection overlap, and are appended in their order.
+ *
+ * @param maxExpandedBytes how far a batch may expand, if that is more than a frame holds
+ */
+record ProduceHandler(int maxRequestBytes, int maxExpandedBytes) implements ApiHandler<ProduceRequestData> {
 
     @Override
     public CompletableFuture<ProduceResponseData> handle(Call call, ProduceRequestData request) {
@@ -34,7 +38,10 @@ record ProduceHandler(int maxRequestBytes) implements ApiHandler<ProduceRequestD
         }
         ServerFrame.Welcome login = call.session().welcome();
         BatchReader reader = new BatchReader(
-                maxRequestBytes, login.maxFrameBytes(), login.wholeBytes(), login.userIdRequired() ? login.user() : "");
+                maxRequestBytes,
+                Math.max(maxExpandedBytes, login.maxFrameBytes()),
+                login.wholeBytes(),
+                login.userIdRequired() ? login.user() : "");
         Conversion conversion = new Conversion(call.session().loop(), call.memory(), reader);
         ProduceResponseData response = new ProduceResponseData();
         List<CompletableFuture<PartitionProduceResponse>> results = new ArrayList<>();

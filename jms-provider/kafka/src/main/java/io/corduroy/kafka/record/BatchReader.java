@@ -75,8 +75,8 @@ public final class BatchReader {
     /** @param stores whether a result may include the batch as a {@link StoredBatch} */
     BatchReader(int maxBytes, int maxBatchBytes, int maxRecordBytes, String sender, boolean stores) {
         this.stores = stores;
-        this.decompression = new Decompression(maxBytes, maxBatchBytes);
-        this.maxBatchBytes = maxBatchBytes;
+        this.maxBatchBytes = Math.min(maxBatchBytes, StoredBatch.MAX_MESSAGE_BYTES);
+        this.decompression = new Decompression(maxBytes, this.maxBatchBytes);
         this.maxRecordBytes = maxRecordBytes;
         this.sender = sender;
     }
@@ -109,9 +109,7 @@ public final class BatchReader {
             in = plain;
             out = NOTHING;
             // Kafka's header cannot be written with a lower base timestamp.
-            boolean storable = stores
-                    && StoredBatch.mayHold(plain.remaining())
-                    && batch.baseTimestamp() >= RecordBatch.NO_TIMESTAMP;
+            boolean storable = stores && batch.baseTimestamp() >= RecordBatch.NO_TIMESTAMP;
             produced = storable ? body : NOTHING;
             compression = batch.compressionType();
             maxTimestampMs = RecordBatch.NO_TIMESTAMP;

@@ -12,8 +12,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** A record batch in the form that the log keeps: the producer's records, with a header that fetches can return. */
 public final class StoredBatch implements KafkaBatchDecoder {
-    /** Larger batches are stored as messages, which bounds the time and memory that decoding one takes. */
-    private static final int MAX_MESSAGE_BYTES = 2 << 20;
+    /** The limit on expansion, which bounds the time and memory that decoding a batch takes. */
+    public static final int MAX_MESSAGE_BYTES = 16 << 20;
 
     /** From this many records on, storing a batch whole saves work even if it saves no space. */
     static final int MANY_RECORDS = 32;
@@ -28,13 +28,7 @@ public final class StoredBatch implements KafkaBatchDecoder {
 
     /** Whether to store a batch whose records take {@code recordBytes} as produced, and {@code messageBytes} as messages. */
     static boolean isWorthwhile(int count, int recordBytes, int messageBytes) {
-        return messageBytes <= MAX_MESSAGE_BYTES
-                && (count >= MANY_RECORDS || recordBytes + OVERHEAD_BYTES < messageBytes);
-    }
-
-    /** Whether a batch is small enough that it may become worthwhile. */
-    static boolean mayHold(int uncompressedBytes) {
-        return uncompressedBytes <= MAX_MESSAGE_BYTES;
+        return count >= MANY_RECORDS || recordBytes + OVERHEAD_BYTES < messageBytes;
     }
 
     /** Copies what follows a batch's header, and leaves room for a new one. */

@@ -223,7 +223,7 @@ final class KafkaInputs implements Catalogue {
     private static String compressed(Target target) throws Exception {
         String topic = create(target, "kafka-compressed", 1);
         Compression gzip = Compression.gzip().build();
-        ask(target, produce(topic, 64, records(gzip, 15, 1_000_000)), 8).is("MESSAGE_TOO_LARGE");
+        ask(target, produce(topic, 64, records(gzip, 17, 1_000_000)), 8).is("MESSAGE_TOO_LARGE");
         // At full size, this one request decompresses to more than the heap.
         ask(target, produce(topic, size(20, 256), records(gzip, 2, 1_000_000)), 8)
                 .is("NONE");
@@ -236,7 +236,7 @@ final class KafkaInputs implements Catalogue {
     /** Each client begins at another batch, which the server has to decode for it. */
     private static String expanding(Target target) throws Exception {
         String topic = create(target, "kafka-expanding", 1);
-        int count = 20;
+        int count = 40; // the limit of a heap of 128 MiB
         MemoryRecords batch = records(Compression.gzip().build(), count, 100_000);
         int clients = size(8, 32);
         for (int i = 0; i < clients; i++) {
