@@ -125,4 +125,20 @@ class SharedLogReadsTest {
         assertThat(catchUp(streams.stream().filter(each -> each.id % 8 == 0).toList(), true))
                 .isLessThanOrEqualTo(1.5);
     }
+
+    @Test
+    void smallBatchesShareTheirPaddingInAnAlignedLog() {
+        TestPartition aligned =
+                new TestPartition(BrokerConfig.defaults(), TestPartition.SMALL.withAlignmentBytes(4_096), 1);
+        StreamAppender appender = new StreamAppender(aligned);
+        long before = aligned.log.endPosition();
+
+        for (int i = 0; i < 50; i++) {
+            appender.client.tell(appender.batch(-1, 0, 0, List.of("small")));
+        }
+        aligned.settle();
+
+        assertThat(appender.readAll()).hasSize(50);
+        assertThat(aligned.log.endPosition() - before).isLessThanOrEqualTo(3 * 4_096);
+    }
 }

@@ -354,9 +354,11 @@ public final class Journal {
         return log.reserve(wallClockMs, recordCount, totalBytes);
     }
 
-    /** Ends the open log batch, so that what is appended next can be read without it. */
-    public void endBatch() {
-        log.sealForRead();
+    /** Ends the open log batch before or after records that are to be read alone, unless padding could add a quarter to them. */
+    public void separate(long recordBytes) {
+        if (recordBytes >= 4L * log.config().alignmentBytes()) {
+            log.sealForRead();
+        }
     }
 
     /** Appends a further record after {@link #reserve}. The first record sets the durability of their batch. */

@@ -329,7 +329,7 @@ final class Appends {
     }
 
     private void write(Request request, BatchRecord batch, ByteBuffer entries, Contents contents) {
-        journal.endBatch();
+        journal.separate(entries.remaining());
         long baseMs = journal.reserve(1 + batch.count(), (int) contents.logBytes);
         // The batch producer and this number form the JMSMessageID. It is unique, since each record advances the
         // position.
@@ -339,7 +339,7 @@ final class Appends {
         for (int i = 0; messages.next(); i++) {
             write(request, messages, sequence + i, contents.groupIds.get(i), baseMs);
         }
-        journal.endBatch();
+        journal.separate(entries.remaining());
         quotas.onAppended(request.stream, batch.count(), entries.remaining(), LogKind.DURABLE);
     }
 
