@@ -483,8 +483,8 @@ public final class PartitionState {
 
     // Leader-only changes
 
-    public Promises promises() {
-        return attachments.promises;
+    public PendingOpens pendingOpens() {
+        return attachments.pendingOpens;
     }
 
     /** Whether the next epoch will skip the numbers that this one may promise. */
