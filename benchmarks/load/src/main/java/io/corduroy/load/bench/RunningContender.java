@@ -125,9 +125,6 @@ record RunningContender(
             }
         }
         String reached = beside.isPresent() ? "; " + neighbour.stop() : "";
-        if (scenario.isDispatch()) {
-            server.awaitIdle();
-        }
         return new Measurement(
                 scenario.name() + settings.delays().suffix(),
                 contender.name(),

@@ -80,13 +80,29 @@ final class ScenarioRunner implements AutoCloseable {
                 return Optional.of(round.run(scenario, contender, number, profiler));
             }
             RunningContender sitting = sittings.get(contender.name());
-            return sitting == null
-                    ? Optional.empty()
-                    : Optional.of(sitting.measure(scenario, number, turnOptions(scenario), profiler));
+            if (sitting == null) {
+                return Optional.empty();
+            }
+            try {
+                pauseOthers(scenario, contender, true);
+                return Optional.of(sitting.measure(scenario, number, turnOptions(scenario), profiler));
+            } finally {
+                pauseOthers(scenario, contender, false);
+            }
         } catch (IOException e) {
             failures.failed(scenario, contender, number, e);
             leave(contender);
             return Optional.empty();
+        }
+    }
+
+    /** A server that holds a backlog can keep working without a load: with groups, Classic takes half of the processor. */
+    private void pauseOthers(Scenario scenario, Contender measured, boolean paused)
+            throws IOException, InterruptedException {
+        for (RunningContender each : sittings.values()) {
+            if (scenario.isDispatch() && !each.contender().name().equals(measured.name())) {
+                each.server().setPaused(paused);
+            }
         }
     }
 

@@ -17,8 +17,6 @@ final class Server implements AutoCloseable {
 
     private static final int PROCESSOR = 0;
     private static final long START_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final long IDLE_MS = 200;
-    private static final long IDLE_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final List<List<String>> commands;
     private final int port;
@@ -85,14 +83,13 @@ final class Server implements AutoCloseable {
         }
     }
 
-    /** Waits, for a limited time, until the work left from a turn no longer takes the processor from the next contender. */
-    void awaitIdle() throws IOException, InterruptedException {
-        long deadlineNs = System.nanoTime() + IDLE_LIMIT_NS;
-        long beforeMs;
-        do {
-            beforeMs = cost().cpuMs();
-            Thread.sleep(IDLE_MS);
-        } while (cost().cpuMs() - beforeMs > IDLE_MS / 10 && System.nanoTime() < deadlineNs);
+    /** Stops or continues its processes. */
+    void setPaused(boolean paused) throws IOException, InterruptedException {
+        for (ChildProcess each : children) {
+            new ProcessBuilder("sh", "-c", "kill -s " + (paused ? "STOP " : "CONT ") + each.pid())
+                    .start()
+                    .waitFor();
+        }
     }
 
     /** Kills the first server with −9 and restarts it without waiting. */
