@@ -25,6 +25,13 @@ public final class SelectorView implements MessageView {
 
     private final EncodedMessage encoded = new EncodedMessage();
     private final MessageView encodedProperties = encoded::property;
+
+    /** The first values that selectors have read of the current message, which many selectors usually share. */
+    private final String[] knownNames = new String[FEW_IDENTIFIERS];
+
+    private final @Nullable Object[] knownValues = new Object[FEW_IDENTIFIERS];
+    private int knownCount;
+
     private @Nullable MessageRecord message;
     private long logId;
     private int encodedHeaderBytes;
@@ -51,6 +58,7 @@ public final class SelectorView implements MessageView {
         message = newMessage;
         logId = newLogId;
         encodedHeaderBytes = -1;
+        knownCount = 0;
         origin = Origin.HERE;
         encoded.wrap(newMessage.message());
         return this;
@@ -59,6 +67,7 @@ public final class SelectorView implements MessageView {
     /** Sets the origin of the current message. */
     public SelectorView movedFrom(Origin newOrigin) {
         origin = newOrigin.reason().equals(Origin.WILDCARD) ? Origin.HERE : newOrigin;
+        knownCount = 0;
         return this;
     }
 
@@ -102,7 +111,17 @@ public final class SelectorView implements MessageView {
 
     @Override
     public @Nullable Object value(String identifier) {
-        return value(identifier, encodedProperties);
+        for (int i = 0; i < knownCount; i++) {
+            if (knownNames[i].equals(identifier)) {
+                return knownValues[i];
+            }
+        }
+        Object value = value(identifier, encodedProperties);
+        if (knownCount < FEW_IDENTIFIERS) {
+            knownNames[knownCount] = identifier;
+            knownValues[knownCount++] = value;
+        }
+        return value;
     }
 
     private @Nullable Object value(String identifier, MessageView properties) {
