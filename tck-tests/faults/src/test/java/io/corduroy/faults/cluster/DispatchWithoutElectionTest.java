@@ -57,6 +57,11 @@ class DispatchWithoutElectionTest {
         servers = Servers.onLoopback(directory, WatchedCluster.NODES.size(), JVM_OPTIONS, "node.partitions=3");
         servers.start();
         WatchedCluster.awaitHealthy(servers.urls());
+        Await.until("the preferred replicas lead, so that no handover is due", () -> {
+            Delay.forMs(500); // each look opens a connection
+            return Leaders.ask(servers.urls(), AdminVerb.CLUSTER_PARTITIONS).stream()
+                    .allMatch(row -> String.valueOf(row.get("replicas")).startsWith(row.get("leader") + " "));
+        });
         leaderships = leaderships();
         connection = new CorduroyConnectionFactory(servers.url() + "?prefetch=32").createConnection();
         connection.setClientID("shops");
