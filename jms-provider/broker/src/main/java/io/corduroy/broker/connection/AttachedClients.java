@@ -267,7 +267,7 @@ public final class AttachedClients {
         Client durable = client.client;
         // A client whose attachment was never committed has nothing in the log that could have expired.
         boolean known = (durable != null && durable.number() == command.client())
-                || (command.early() && state.pendingOpens().wasLost(command.client()));
+                || (command.early() && state.promises().wasLost(command.client()));
         client.link.early = command.early() && !client.instance.isInternal();
         client.consumers.forEach(consumer -> {
             Consumer older = client.stale.get(consumer.id());
@@ -331,7 +331,7 @@ public final class AttachedClients {
                 && !client.reattached
                 && journal.mayPromise()
                 && state.client(client.instance) == null;
-        return state.pendingOpens().onAttaching(client.instance, resumable, client.info.clientId(), wanted);
+        return state.promises().onAttaching(client.instance, resumable, client.info.clientId(), wanted);
     }
 
     /** Ends a client that claims deliveries of a replaced log: it would acknowledge new messages that it never received. */

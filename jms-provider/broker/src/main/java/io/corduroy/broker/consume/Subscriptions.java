@@ -387,7 +387,7 @@ public final class Subscriptions {
                 subscription.isDurable() && subscription.destination().owner() == 0;
         if (subscription.isDurable()
                 && (client.unappliedUnregistrations > 0
-                        || state.pendingOpens().contains(client.client())
+                        || state.promises().contains(client.client())
                         || !state.dispatchHistory().mayHold(client.client(), subscription))) {
             consumer.setRegistered(false);
             journal.appendLingering(

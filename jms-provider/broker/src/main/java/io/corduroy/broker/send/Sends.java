@@ -116,7 +116,7 @@ public final class Sends {
                             ? journal.write.producerOpened(number, command.sessionId(), command.previous())
                             : journal.write.producerOpened(number, command.sessionId()));
             boolean wanted = client.link.early && !reopens && journal.mayPromise();
-            Producer promised = state.pendingOpens().onOpening(client.client(), command.sessionId(), wanted);
+            Producer promised = state.promises().onOpening(client.client(), command.sessionId(), wanted);
             if (promised != null) {
                 client.link.send(new ServerFrame.ProducerOpened(partition, command.requestId(), promised.number(), 0));
                 return;

@@ -20,7 +20,7 @@ final class ClientTable {
     private final Lanes lanes;
     final Numbering clientNumbers = new Numbering();
     final Numbering producerNumbers = new Numbering();
-    final PendingOpens pendingOpens = new PendingOpens(clientNumbers, producerNumbers);
+    final Promises promises = new Promises(clientNumbers, producerNumbers);
 
     /** Separates the client and producer numbers before the latest restore from those after it; 0 if there was none. */
     long restoreNumber;
@@ -42,7 +42,7 @@ final class ClientTable {
     @Nullable
     Producer producer(long number) {
         Producer producer = producers.get(number);
-        return producer != null ? producer : pendingOpens.producers.get(number);
+        return producer != null ? producer : promises.producers.get(number);
     }
 
     /** @param predictable whether even a record without effect takes a number */
@@ -52,7 +52,7 @@ final class ClientTable {
         String clientId = Varints.getString(record);
         boolean isNew = !clientsByInstance.containsKey(instance);
         long number = clientNumbers.onApplied(isNew || predictable);
-        Client promised = pendingOpens.onAttached(instance, number);
+        Client promised = promises.onAttached(instance, number);
         if (isNew) {
             Client client = promised != null ? promised : new Client(number, instance, resumable, clientId);
             add(client);
@@ -139,7 +139,7 @@ final class ClientTable {
         long previous = predictable && record.hasRemaining() ? Varints.get(record) : 0;
         boolean isNew = client != null && client.producersBySession.get(session) == null;
         long number = producerNumbers.onApplied(isNew || predictable);
-        Producer promised = pendingOpens.onOpened(owner, session, number);
+        Producer promised = promises.onOpened(owner, session, number);
         if (client != null && isNew) {
             add(
                     promised != null

@@ -483,8 +483,8 @@ public final class PartitionState {
 
     // Leader-only changes
 
-    public PendingOpens pendingOpens() {
-        return attachments.pendingOpens;
+    public Promises promises() {
+        return attachments.promises;
     }
 
     /** Whether the next epoch will skip the numbers that this one may promise. */

@@ -6,7 +6,7 @@
  * <p>{@link io.corduroy.broker.state.PartitionState} is the entry point. The other types, by job:
  *
  * <ul>
- *   <li>Clients: ClientTable, Client, Producer, PendingOpens, DispatchHistory, AccessState.
+ *   <li>Clients: ClientTable, Client, Producer, Promises, DispatchHistory, AccessState.
  *   <li>Destinations and routing: Destinations, Destination, Subscription, TopicRoutes, TopicHistory, Traffic.
  *   <li>Storing messages: MessageApplier, Lanes, Schedules, LargeMessages, DuplicateDetector and its DuplicateWindow.
  *   <li>Consuming them: SettlementApplier, Moves, Origins, VolatileChanges.

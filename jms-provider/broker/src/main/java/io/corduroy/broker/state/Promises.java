@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The clients and producers that the leader serves before their records are applied (decisions/0090). Applying adopts these
  * objects. Until then they are no part of the durable state.
  */
-public final class PendingOpens {
+public final class Promises {
 
     private record Session(long client, int id) {}
 
@@ -21,7 +21,7 @@ public final class PendingOpens {
     /** Unapplied records by client instance or session. Only the first creates anything. For look-ups only. */
     private final Map<Object, Integer> unapplied = new HashMap<>();
 
-    PendingOpens(Numbering clientNumbers, Numbering producerNumbers) {
+    Promises(Numbering clientNumbers, Numbering producerNumbers) {
         this.clientNumbers = clientNumbers;
         this.producerNumbers = producerNumbers;
     }
