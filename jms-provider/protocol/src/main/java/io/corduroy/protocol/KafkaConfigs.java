@@ -106,6 +106,11 @@ public final class KafkaConfigs {
         return maxBatchBytes;
     }
 
+    /** The same, or a default if {@code max.message.bytes} is not set. */
+    public long maxBatchBytesOr(long defaultBytes) {
+        return maxBatchBytes == Long.MAX_VALUE ? defaultBytes : maxBatchBytes;
+    }
+
     /** The age at which a single uncompacted message starts a compaction pass; {@code Long.MAX_VALUE} if it is not set. */
     public long maxCompactionLagMs() {
         return maxCompactionLagMs;

@@ -44,9 +44,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks batches for streams, appends each as one log batch, and responds when it is applied. */
 final class Appends {
-    /** A log batch holds 65,535 records, and one is the {@link BatchRecord}. */
-    private static final int MAX_MESSAGES = 65_534;
-
     /** Bounds a message's length prefix and record head, without its group ID. */
     private static final int MESSAGE_OVERHEAD_BYTES = 40;
 
@@ -93,7 +90,7 @@ final class Appends {
 
         /** Checks the next message. Returns false if there is none, or the batch is already refused. */
         boolean addNext(MessageBatch messages, ClientIdentity client) {
-            if (invalid != null || count > MAX_MESSAGES || !messages.next()) {
+            if (invalid != null || count > MessageBatch.MAX_MESSAGES || !messages.next()) {
                 return false;
             }
             ByteBuffer message = messages.message();
@@ -156,7 +153,7 @@ final class Appends {
                 append.transactional(),
                 AccessState.ownerOf(client.info.user()),
                 Feature.PACKED_KAFKA_STATE.isAt(journal.level()) && append.producerId() >= 0 ? maxProducerBytes : 0);
-        boolean whole = keepsWhole(stream, append, contents.count);
+        boolean whole = keepsWhole(stream, append, contents);
         Refusal refusal = check(client, stream, batch, contents, whole);
         if (refusal != null) {
             refuse(request, batch, refusal);
@@ -166,14 +163,15 @@ final class Appends {
             refuse(request, batch, () -> respond(request, AppendStatus.KEY_MISSING, -1));
             return;
         }
-        if (append.producedBytes() > configs.maxBatchBytes()) {
+        long maxProducedBytes = configs.maxBatchBytesOr(append.defaultMaxBytes());
+        if (append.producedBytes() > maxProducedBytes) {
             refuse(
                     request,
                     batch,
                     new Refusal(
                             ErrorCode.MESSAGE_TOO_LARGE,
                             "the batch has " + append.producedBytes() + " bytes; max.message.bytes of " + stream.name()
-                                    + " allows " + configs.maxBatchBytes()));
+                                    + " allows " + maxProducedBytes));
             return;
         }
         if (contents.hasInvalidTimestamp) {
@@ -265,10 +263,10 @@ final class Appends {
                     ErrorCode.MESSAGE_TOO_LARGE,
                     "a message has " + contents.longestBytes + " bytes, the limit is " + longest);
         }
-        if (batch.count() > MAX_MESSAGES || (!whole && contents.logBytes > journal.maxRecordBytes())) {
+        if (batch.count() > MessageBatch.MAX_MESSAGES || (!whole && !fitsAsMessages(contents))) {
             return new Refusal(
                     ErrorCode.MESSAGE_TOO_LARGE,
-                    "a batch is limited to " + MAX_MESSAGES + " messages and " + journal.maxRecordBytes()
+                    "a batch is limited to " + MessageBatch.MAX_MESSAGES + " messages and " + journal.maxRecordBytes()
                             + " uncompressed bytes; send smaller batches");
         }
         return null;
@@ -300,17 +298,22 @@ final class Appends {
 
     /**
      * Whether the stream stores the producer's own batch. Compaction would leave few batches whole, and their survivors could
-     * take more space than they did. Selectors cannot see into such a batch, so it would enter every subscription.
+     * take more space than they did, so a compacted stream does it only for a batch that it would have to refuse.
+     * Selectors cannot see into such a batch, so it would enter every subscription.
      */
-    private boolean keepsWhole(Destination stream, Append append, int count) {
+    private boolean keepsWhole(Destination stream, Append append, Contents contents) {
         return append.kafkaBatch().isPresent()
-                && KafkaBatchRecord.logBytes(append.kafkaBatch().get(), count) <= journal.maxRecordBytes()
+                && KafkaBatchRecord.logBytes(append.kafkaBatch().get(), contents.count) <= journal.maxRecordBytes()
                 && (append.messageBytes() <= FORMER_MAX_EXPANDED_BYTES
                         || Feature.LARGE_KAFKA_BATCHES.isAt(journal.level()))
                 && Feature.KAFKA_BATCHES.isAt(journal.level())
-                && !stream.settings().compacts()
+                && !(stream.settings().compacts() && fitsAsMessages(contents))
                 && !state.routes().isSelective(stream)
                 && stream.settings().kafkaConfigs().keepsBatches();
+    }
+
+    private boolean fitsAsMessages(Contents contents) {
+        return contents.logBytes <= journal.maxRecordBytes();
     }
 
     private void writeKafkaBatch(Destination stream, BatchRecord batch, Append append, Contents contents) {

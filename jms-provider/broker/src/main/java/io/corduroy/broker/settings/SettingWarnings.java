@@ -129,7 +129,7 @@ public record SettingWarnings(PartitionSettings config, boolean alwaysFsyncs) {
             case MAX_MESSAGE_BYTES ->
                 when(
                         Long.parseLong(value) > longest,
-                        "is capped by the server's message.whole-size and message.max-size, at about " + longest
+                        "is capped by the size of a log record and by message.max-size, at about " + longest
                                 + " bytes");
             case COMPRESSION_TYPE ->
                 when(

@@ -22,6 +22,7 @@ import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceRespo
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.common.requests.ApiError;
 
 /**
@@ -124,7 +125,18 @@ record ProduceHandler(int maxRequestBytes, int maxExpandedBytes) implements ApiH
                                 batch.transactional(),
                                 producedBytes,
                                 batch.stored(),
-                                batch.summary()));
+                                batch.summary(),
+                                defaultMaxBytes(call, batch)));
+    }
+
+    /**
+     * Without {@code max.message.bytes}, a batch with a large record must be as small as Kafka's default asks: 1 MiB and the
+     * batch's offset and length. Any other batch may be larger.
+     */
+    private static int defaultMaxBytes(Call call, ProducedBatch batch) {
+        return batch.hasLargeRecord()
+                ? call.session().welcome().wholeBytes() + Records.LOG_OVERHEAD
+                : Integer.MAX_VALUE;
     }
 
     /** UNKNOWN_PRODUCER_ID aborts a transaction, and for librdkafka it is fatal after any other error. */

@@ -36,7 +36,7 @@ public final class BatchReader {
 
     private final Decompression decompression;
     private final int maxBatchBytes;
-    private final int maxRecordBytes;
+    private final int wholeBytes;
     private final String sender;
     private final boolean stores;
 
@@ -57,6 +57,7 @@ public final class BatchReader {
     private int producerEpoch;
     private int baseSequence;
     private boolean transactional;
+    private boolean hasLargeRecord;
     private int recordCount;
     private int recordsLeft;
     private int expectedBytes;
@@ -66,18 +67,19 @@ public final class BatchReader {
      *
      * @param maxBytes a further limit for a compressed batch, after decompression
      * @param maxBatchBytes the limit for one batch, after decompression and again after conversion
+     * @param wholeBytes a longer record is {@linkplain ProducedBatch#hasLargeRecord reported}
      * @param sender the value of JMSXUserID; empty for none
      */
-    public BatchReader(int maxBytes, int maxBatchBytes, int maxRecordBytes, String sender) {
-        this(maxBytes, maxBatchBytes, maxRecordBytes, sender, sender.isEmpty());
+    public BatchReader(int maxBytes, int maxBatchBytes, int wholeBytes, String sender) {
+        this(maxBytes, maxBatchBytes, wholeBytes, sender, sender.isEmpty());
     }
 
     /** @param stores whether a result may include the batch as a {@link StoredBatch} */
-    BatchReader(int maxBytes, int maxBatchBytes, int maxRecordBytes, String sender, boolean stores) {
+    BatchReader(int maxBytes, int maxBatchBytes, int wholeBytes, String sender, boolean stores) {
         this.stores = stores;
         this.maxBatchBytes = Math.min(maxBatchBytes, StoredBatch.MAX_MESSAGE_BYTES);
         this.decompression = new Decompression(maxBytes, this.maxBatchBytes);
-        this.maxRecordBytes = maxRecordBytes;
+        this.wholeBytes = wholeBytes;
         this.sender = sender;
     }
 
@@ -90,6 +92,12 @@ public final class BatchReader {
     public boolean begin(MemoryRecords records, int allowedBytes) {
         try {
             DefaultRecordBatch batch = onlyBatch(records);
+            int count = batch.countOrNull();
+            require(count > 0 && batch.lastOffset() - batch.baseOffset() + 1 == count, "its record count is wrong");
+            if (count > MessageBatch.MAX_MESSAGES) {
+                throw Errors.MESSAGE_TOO_LARGE.exception("a batch has " + count + " records, the limit is "
+                        + MessageBatch.MAX_MESSAGES + "; lower batch.size, or send fewer records at once");
+            }
             ByteBuffer body = records.buffer()
                     .slice()
                     .position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD)
@@ -98,12 +106,7 @@ public final class BatchReader {
             if (plain == null) {
                 return false;
             }
-            int count = batch.countOrNull();
-            require(
-                    count > 0
-                            && count <= plain.remaining() / MIN_RECORD_BYTES
-                            && batch.lastOffset() - batch.baseOffset() + 1 == count,
-                    "its record count is wrong");
+            require(count <= plain.remaining() / MIN_RECORD_BYTES, "its record count is wrong");
             expectedBytes =
                     (int) Math.min(maxBatchBytes, plain.remaining() + (long) count * MessageBatch.ENTRY_HEAD_BYTES);
             in = plain;
@@ -120,6 +123,7 @@ public final class BatchReader {
             baseSequence = batch.hasProducerId() ? batch.baseSequence() : 0;
             recordCount = count;
             transactional = batch.isTransactional();
+            hasLargeRecord = false;
             recordsLeft = count;
             return true;
         } catch (IOException | RuntimeException e) {
@@ -139,7 +143,7 @@ public final class BatchReader {
             return Optional.empty();
         }
         copyInput();
-        PlainRecords plain = new PlainRecords(in, baseTimestampMs, maxRecordBytes);
+        PlainRecords plain = new PlainRecords(in, baseTimestampMs, wholeBytes);
         if (!plain.scan(recordCount)
                 || plain.messageBytes() > maxBatchBytes
                 || !StoredBatch.isWorthwhile(recordCount, produced.remaining(), plain.messageBytes())) {
@@ -157,7 +161,8 @@ public final class BatchReader {
                 transactional,
                 NOTHING,
                 Optional.of(stored),
-                Optional.of(summary)));
+                Optional.of(summary),
+                false));
     }
 
     /** Converts validated records later, without decompressing them again. */
@@ -196,7 +201,14 @@ public final class BatchReader {
             }
             require(!in.hasRemaining(), "bytes follow its last record");
             ProducedBatch batch = new ProducedBatch(
-                    producerId, producerEpoch, baseSequence, recordCount, transactional, out.flip(), stored());
+                    producerId,
+                    producerEpoch,
+                    baseSequence,
+                    recordCount,
+                    transactional,
+                    out.flip(),
+                    stored(),
+                    hasLargeRecord);
             dropBuffers();
             return Optional.of(batch);
         } catch (RuntimeException e) {
@@ -271,10 +283,7 @@ public final class BatchReader {
     /** Returns whether it was a plain one, which costs little. */
     private boolean readRecord() {
         int length = ByteUtils.readVarint(in);
-        if (length > maxRecordBytes) {
-            throw Errors.MESSAGE_TOO_LARGE.exception(
-                    "a record has " + length + " bytes; message.whole-size allows " + maxRecordBytes);
-        }
+        hasLargeRecord |= length > wholeBytes;
         int start = in.position();
         in.get(); // attributes, unused
         long timestampMs = baseTimestampMs + ByteUtils.readVarlong(in);

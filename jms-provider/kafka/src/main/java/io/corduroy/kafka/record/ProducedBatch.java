@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param producerId -1 unless the producer is idempotent
  * @param stored the {@link StoredBatch} that the broker may keep instead of the messages
  * @param summary stands for the messages, which are then empty
+ * @param hasLargeRecord whether a record exceeds the large-message threshold
  */
 public record ProducedBatch(
         long producerId,
@@ -19,7 +20,8 @@ public record ProducedBatch(
         boolean transactional,
         ByteBuffer messages,
         Optional<ByteBuffer> stored,
-        Optional<BatchSummary> summary) {
+        Optional<BatchSummary> summary,
+        boolean hasLargeRecord) {
 
     /** A batch that has been converted. */
     public ProducedBatch(
@@ -29,8 +31,18 @@ public record ProducedBatch(
             int count,
             boolean transactional,
             ByteBuffer messages,
-            Optional<ByteBuffer> stored) {
-        this(producerId, producerEpoch, baseSequence, count, transactional, messages, stored, Optional.empty());
+            Optional<ByteBuffer> stored,
+            boolean hasLargeRecord) {
+        this(
+                producerId,
+                producerEpoch,
+                baseSequence,
+                count,
+                transactional,
+                messages,
+                stored,
+                Optional.empty(),
+                hasLargeRecord);
     }
 
     /** The messages, which are converted now if a summary stands for them. */

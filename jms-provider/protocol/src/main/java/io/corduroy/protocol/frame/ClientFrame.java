@@ -1291,6 +1291,7 @@ public sealed interface ClientFrame extends Frame {
      * @param producedBytes the size of the Kafka record batch that the messages come from; not encoded, so 0 over a socket
      * @param kafkaBatch that batch, if the broker may store it instead of the messages; not encoded, so empty over a socket
      * @param summary stands for the messages of that batch, and {@code messages} is then empty; not encoded either
+     * @param defaultMaxBytes limits {@code producedBytes} if the stream has no {@code max.message.bytes}; not encoded either
      */
     record Append(
             int partition,
@@ -1304,10 +1305,41 @@ public sealed interface ClientFrame extends Frame {
             boolean transactional,
             int producedBytes,
             Optional<ByteBuffer> kafkaBatch,
-            Optional<BatchSummary> summary)
+            Optional<BatchSummary> summary,
+            int defaultMaxBytes)
             implements Command {
         /** The producer ID of a batch that is not idempotent. */
         public static final long NO_PRODUCER = -1;
+
+        /** A batch without a default limit. */
+        public Append(
+                int partition,
+                long requestId,
+                int destinationId,
+                long producerId,
+                int producerEpoch,
+                int baseSequence,
+                ByteBuffer messages,
+                boolean resumes,
+                boolean transactional,
+                int producedBytes,
+                Optional<ByteBuffer> kafkaBatch,
+                Optional<BatchSummary> summary) {
+            this(
+                    partition,
+                    requestId,
+                    destinationId,
+                    producerId,
+                    producerEpoch,
+                    baseSequence,
+                    messages,
+                    resumes,
+                    transactional,
+                    producedBytes,
+                    kafkaBatch,
+                    summary,
+                    Integer.MAX_VALUE);
+        }
 
         /** A batch without a summary. */
         public Append(

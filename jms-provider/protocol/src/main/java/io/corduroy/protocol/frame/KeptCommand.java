@@ -65,7 +65,9 @@ public final class KeptCommand {
                     append.resumes(),
                     append.transactional(),
                     append.producedBytes(),
-                    append.kafkaBatch().map(KeptCommand::copyOf));
+                    append.kafkaBatch().map(KeptCommand::copyOf),
+                    append.summary(),
+                    append.defaultMaxBytes());
         }
         if (command instanceof ClientFrame.GroupCall call) {
             return new ClientFrame.GroupCall(call.partition(), call.requestId(), copyOf(call.request()));

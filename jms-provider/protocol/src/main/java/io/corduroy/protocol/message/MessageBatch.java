@@ -4,6 +4,9 @@ import java.nio.ByteBuffer;
 
 /** A cursor over packed messages. Each entry is {@code timestampMs:8 length:4 message}, big endian. */
 public final class MessageBatch {
+    /** The most messages of one append. A log batch holds 65,535 records, and one of them describes the others. */
+    public static final int MAX_MESSAGES = 65_534;
+
     /** The bytes of an entry before its message. */
     public static final int ENTRY_HEAD_BYTES = Long.BYTES + Integer.BYTES;
 

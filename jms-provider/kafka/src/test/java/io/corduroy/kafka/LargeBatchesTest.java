@@ -1,0 +1,125 @@
+package io.corduroy.kafka;
+
+import static io.corduroy.kafka.Clients.utf8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.CorduroyConnectionFactory;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Size limits count a batch as it was sent, as on Kafka, up to the stated limits on its contents. */
+class LargeBatchesTest extends SharedBroker {
+
+    private static void create(String topic, Map<String, String> configs) throws Exception {
+        admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(configs)))
+                .all()
+                .get();
+    }
+
+    private static PartitionProduceResponse produce(String topic, Compression codec, SimpleRecord... records)
+            throws IOException {
+        try (RawClient client = new RawClient(broker.bootstrap())) {
+            return client.send(RawClient.produce(topic, 0, MemoryRecords.withRecords(codec, records)), 9)
+                    .produced();
+        }
+    }
+
+    private static void assertTooLarge(PartitionProduceResponse response, String limit) {
+        assertThat(response.errorCode()).isEqualTo(Errors.MESSAGE_TOO_LARGE.code());
+        assertThat(response.errorMessage()).contains(limit);
+    }
+
+    private static byte[] randomBytes(int length) {
+        byte[] bytes = new byte[length];
+        new Random(1).nextBytes(bytes);
+        return bytes;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "compressible, cleanup.policy, delete",
+        "compressible, cleanup.policy, compact",
+        "random, max.message.bytes, 4194304"
+    })
+    void aRecordAboveTheLargeMessageThresholdReachesKafkaAndJmsConsumers(String kind, String config, String setTo)
+            throws Exception {
+        String topic = "record-" + setTo;
+        create(topic, Map.of(config, setTo));
+        byte[] value = kind.equals("random") ? randomBytes(4_000_000) : utf8("document".repeat(500_000));
+        try (JMSContext jms = new CorduroyConnectionFactory(broker.jmsUrl()).createContext();
+                JMSConsumer subscriber = jms.createConsumer(jms.createTopic(topic));
+                var consumer = broker.consumer()) {
+
+            var response = produce(topic, Compression.zstd().build(), new SimpleRecord(1, utf8("key"), value));
+
+            assertThat(response.errorMessage()).isNull();
+            assertThat(Clients.read(consumer, topic, 1).get(0).value()).isEqualTo(value);
+            assertThat(subscriber.receiveBody(byte[].class, 60_000)).isEqualTo(value);
+        }
+    }
+
+    @Test
+    void suchARecordIsRefusedByDefaultIfItIsAlsoLargeAsSent() throws Exception {
+        create("incompressible", Map.of());
+
+        assertTooLarge(
+                produce("incompressible", Compression.zstd().build(), new SimpleRecord(randomBytes(1_100_000))),
+                "max.message.bytes of topic \"incompressible\" allows 1048588");
+    }
+
+    @Test
+    void aRecordThatExceedsALogRecordIsRefusedWithTheLimit() throws Exception {
+        create("huge", Map.of());
+
+        assertTooLarge(
+                produce("huge", Compression.zstd().build(), new SimpleRecord(new byte[5_000_000])),
+                "the limit is 4128768");
+    }
+
+    @Test
+    void aCompactedTopicTakesABatchThatFitsOnlyCompressed() throws Exception {
+        create("table", Map.of("cleanup.policy", "compact"));
+        SimpleRecord[] rows = IntStream.range(0, 6_000)
+                .mapToObj(i -> new SimpleRecord(1, utf8("key-" + i), utf8("%1000d".formatted(i))))
+                .toArray(SimpleRecord[]::new);
+
+        assertThat(produce("table", Compression.gzip().build(), rows).errorMessage())
+                .isNull();
+
+        try (var consumer = broker.consumer()) {
+            assertThat(Clients.read(consumer, "table", rows.length))
+                    .map(record -> new SimpleRecord(1, record.key(), record.value()))
+                    .isEqualTo(List.of(rows));
+        }
+    }
+
+    private static SimpleRecord[] tiny(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> new SimpleRecord(1, null, ByteBuffer.allocate(1)))
+                .toArray(SimpleRecord[]::new);
+    }
+
+    @Test
+    void aBatchHasAtMost65534Records() throws Exception {
+        create("counted", Map.of());
+
+        assertTooLarge(produce("counted", Compression.lz4().build(), tiny(65_535)), "a batch has 65535 records");
+        assertThat(produce("counted", Compression.lz4().build(), tiny(65_534)).baseOffset())
+                .isZero();
+    }
+}
