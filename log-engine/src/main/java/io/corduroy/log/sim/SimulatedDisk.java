@@ -79,7 +79,7 @@ public final class SimulatedDisk {
         return crashed;
     }
 
-    /** Limits the sum of all file sizes. */
+    /** Limits {@link #usedBytes}. */
     public void setCapacityBytes(long capacityBytes) {
         this.capacityBytes = capacityBytes;
     }
@@ -89,7 +89,7 @@ public final class SimulatedDisk {
         this.fault = fault;
     }
 
-    /** Sets {@link Storage#hasSparseFiles}. Holes still count as used space, so only a fault can fail a write into one. */
+    /** Sets {@link Storage#hasSparseFiles}. Holes then take no space, so a write into one can find the disk full. */
     public void setSparseFiles(boolean value) {
         hasSparseFiles = value;
     }
@@ -126,12 +126,12 @@ public final class SimulatedDisk {
         directory.fsync();
     }
 
-    /** Sum of all file sizes. */
+    /** Sum of all file sizes, without the holes of sparse files. */
     public long usedBytes() {
         return directories.values().stream()
                 .map(d -> d.entries().values())
                 .flatMap(Collection::stream)
-                .mapToLong(SimulatedInode::size)
+                .mapToLong(inode -> inode.size() - (hasSparseFiles ? inode.holeBytes() : 0))
                 .sum();
     }
 
@@ -204,7 +204,9 @@ public final class SimulatedDisk {
     }
 
     void write(SimulatedInode inode, String path, long offset, byte[] bytes) throws IOException {
-        long growth = Math.max(0, offset + bytes.length - inode.size());
+        long growth = hasSparseFiles
+                ? inode.allocationOf(offset, bytes.length)
+                : Math.max(0, offset + bytes.length - inode.size());
         if (growth > 0 && usedBytes() + growth > capacityBytes) {
             throw new DiskFullException("no space left for " + path);
         }

@@ -2,12 +2,15 @@ package io.corduroy.log.sim;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 
 /** A simulated file: its visible bytes, its durable bytes and the unsynced writes. */
 final class SimulatedInode {
+    private static final int SECTOR_BYTES = 512;
+
     private Content visible = new Content();
     private Content durable = new Content();
     private final List<Write> unsynced = new ArrayList<>();
@@ -40,9 +43,16 @@ final class SimulatedInode {
     private static final class Content {
         byte[] bytes = new byte[0];
         int size;
+        /** The sectors below the size that were never written. */
+        final BitSet holes = new BitSet();
 
         void put(long offset, byte[] source, int from, int length) {
             int end = Math.toIntExact(offset + length);
+            if (length > 0) {
+                int first = (int) offset / SECTOR_BYTES;
+                holes.set(Math.min(first, sectorsOf(size)), first);
+                holes.clear(first, sectorsOf(end));
+            }
             if (end > bytes.length) {
                 bytes = Arrays.copyOf(bytes, Math.max(end, Math.min(2 * bytes.length, 1 << 24)));
             }
@@ -54,12 +64,28 @@ final class SimulatedInode {
             Content copy = new Content();
             copy.bytes = Arrays.copyOf(bytes, size);
             copy.size = size;
+            copy.holes.or(holes);
             return copy;
         }
     }
 
     int size() {
         return visible.size;
+    }
+
+    int holeBytes() {
+        return visible.holes.cardinality() * SECTOR_BYTES;
+    }
+
+    /** The space that a write takes if holes take none. */
+    long allocationOf(long offset, int length) {
+        int first = (int) offset / SECTOR_BYTES;
+        long filled = visible.holes.get(first, sectorsOf(offset + length)).cardinality();
+        return filled * SECTOR_BYTES + Math.max(0, offset + length - Math.max(visible.size, first * SECTOR_BYTES));
+    }
+
+    private static int sectorsOf(long bytes) {
+        return (int) ((bytes + SECTOR_BYTES - 1) / SECTOR_BYTES);
     }
 
     void write(long offset, byte[] bytes) {
@@ -129,6 +155,7 @@ final class SimulatedInode {
         for (Content content : List.of(visible, durable)) {
             content.size = Math.min(content.size, size);
             Arrays.fill(content.bytes, content.size, content.bytes.length, (byte) 0);
+            content.holes.clear(content.size / SECTOR_BYTES, Integer.MAX_VALUE);
         }
         unsynced.clear();
     }

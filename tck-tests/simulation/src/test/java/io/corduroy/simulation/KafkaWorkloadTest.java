@@ -39,6 +39,7 @@ class KafkaWorkloadTest {
                 "producers fenced by a timeout",
                 "late requests",
                 "batches DUPLICATE",
+                "batches that expand beyond a log record",
                 "uncommitted records skipped",
                 "undecided records read uncommitted",
                 "records processed",
@@ -57,6 +58,25 @@ class KafkaWorkloadTest {
                     .isPositive();
         }
         assertThat(runs.totals().of("Kafka batches decoded")).isPositive();
+    }
+
+    @Test
+    void aClusterFetchesStoredBatchesAndRecoversSparseSegments() {
+        Seeds runs = Seeds.run(1, 30L * SimulationTest.SCALE, new Shape(3, 1, Mix.KAFKA));
+
+        System.out.println("simulation of Kafka clients on 3 nodes: " + runs.totals());
+        assertThat(runs.failures()).isEmpty();
+        for (String event : List.of(
+                "kafka: batches that expand beyond a log record",
+                "records fetched in place",
+                "Kafka batches fetched from memory",
+                "Kafka batches fetched from files",
+                "sparse segments recovered",
+                "sparse segments moved on a full disk")) {
+            assertThat(runs.totals().of(event))
+                    .as(event + " in " + runs.totals())
+                    .isPositive();
+        }
     }
 
     @Test

@@ -67,12 +67,28 @@ public final class ClusterFaults {
             cluster.mayLoseAReplica = true;
             repeat(2_000, this::flipABit);
         }
+        Chance holes = world.chance("faults in sparse segments");
+        for (Machine machine : cluster.machines()) {
+            machine.diskTrouble.whenSegmentIsSparse(() -> aimAtHoles(machine, holes));
+        }
         if (stalls.oneIn(3)) {
             stallFlushes();
         }
         if (world.chance("runs with wrong views").oneIn(8)) {
             cluster.totals().count("runs whose views stay wrong");
             cluster.views.stayWrong(false);
+        }
+    }
+
+    /** A sparse segment lasts for a few flushes, so faults would rarely meet one by chance. */
+    private void aimAtHoles(Machine machine, Chance holes) {
+        if (calm) {
+            return;
+        }
+        switch (holes.between(0, 3)) {
+            case 0 -> machine.crashSoon();
+            case 1 -> world.after(0, machine.diskTrouble::fill);
+            default -> {}
         }
     }
 

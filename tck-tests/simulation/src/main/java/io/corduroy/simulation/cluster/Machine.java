@@ -195,6 +195,7 @@ final class Machine {
             disk.crashAfter(chance.between(0, MOST_OPERATIONS_OF_RECOVERY));
             totals.count("crashes planned during recovery");
         }
+        diskTrouble.countSparseSegments();
         lives++;
         startedUs = world.nowUs();
         wallClockErrorMs = chance.between(-world.clockErrorMs() / 2, world.clockErrorMs() / 2);

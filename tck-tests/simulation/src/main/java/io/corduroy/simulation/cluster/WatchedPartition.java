@@ -29,6 +29,7 @@ import io.corduroy.server.partition.PartitionDoor;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.simulation.history.TestMessage;
 import io.corduroy.simulation.node.DispatchChecker;
+import io.corduroy.simulation.node.InPlaceReads;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionFinalCheck;
 import io.corduroy.simulation.node.PassFaults;
@@ -56,6 +57,7 @@ final class WatchedPartition implements PartitionDoor {
     private final SimulatedCluster cluster;
     private final PartitionRunner runner;
     private final PassFaults passes;
+    private final InPlaceReads fetches;
     private final IdentityHashMap<ClientPort, Port> ports = new IdentityHashMap<>();
 
     /** Frames that the engine has sent and that have not reached a port: a cut holds them. */
@@ -109,6 +111,7 @@ final class WatchedPartition implements PartitionDoor {
         this.runner = runner;
         this.number = runner.number();
         this.cluster = process.machine.cluster;
+        fetches = new InPlaceReads(cluster.totals());
         passes = new PassFaults(process.world, cluster.totals());
     }
 
@@ -239,7 +242,7 @@ final class WatchedPartition implements PartitionDoor {
                 cluster.totals().count("parts to prepare");
             }
         }
-        runner.execute(client, StoredBatches.attachTo(command));
+        runner.execute(client, fetches.onCommand(client, StoredBatches.attachTo(command)));
     }
 
     @Override
@@ -288,7 +291,7 @@ final class WatchedPartition implements PartitionDoor {
             if (!underWay.remove(frame)) {
                 check(client, frame);
             }
-            port.send(frame);
+            port.send(fetches.onResponse(client, frame));
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.corduroy.simulation.kafka;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.simulation.groups.GroupWorkload;
 import io.corduroy.simulation.records.FencingModel;
 import io.corduroy.simulation.records.Write;
 import java.nio.ByteBuffer;
@@ -80,6 +81,9 @@ final class Appender {
                 stage.count("batches " + appended.status());
                 switch (appended.status()) {
                     case STORED, DUPLICATE -> {
+                        if (Records.batchOf(writes, 0).remaining() > GroupWorkload.RECORD_BYTES) {
+                            stage.count("batches that expand beyond a log record");
+                        }
                         for (int i = 0; i < writes.size(); i++) {
                             partition.model().onStored(writes.get(i), appended.baseOffset() + i, response.epoch());
                         }

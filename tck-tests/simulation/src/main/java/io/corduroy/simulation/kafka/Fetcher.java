@@ -3,6 +3,7 @@ package io.corduroy.simulation.kafka;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.stream.StreamCursor;
+import io.corduroy.simulation.node.InPlaceReads;
 import io.corduroy.simulation.records.Fetch;
 import io.corduroy.simulation.records.PartitionModel;
 import io.corduroy.simulation.world.Sizes;
@@ -34,7 +35,7 @@ final class Fetcher {
                         partition.log(),
                         id,
                         partition.destinationId(),
-                        0,
+                        InPlaceReads.READER,
                         offset,
                         maxBytes,
                         waitMs,

@@ -39,21 +39,23 @@ final class IdempotentWriter {
             return;
         }
         int burst = chance.oneIn(3) ? traffic.takeBurst(false) : 0;
-        client.after(
-                traffic.pauseUs(chance),
-                () -> send(traffic.anyPartition(chance), burst > 0 ? burst : chance.between(1, 6)));
+        client.after(traffic.pauseUs(chance), () -> {
+            Topic.Partition partition = traffic.anyPartition(chance);
+            int size = burst > 0 ? Records.MAX_BATCH : chance.between(1, Traffic.MAX_PADDED_RECORDS);
+            send(partition, burst > 0 ? burst : size * traffic.seriesLength(), size);
+        });
     }
 
-    private void send(Topic.Partition partition, int count) {
+    private void send(Topic.Partition partition, int count, int batchSize) {
         if (count == 0) {
             next();
             return;
         }
         batches++;
         Unit unit = stage.model.begin(client.name);
-        List<Write> writes = traffic.batch(unit, partition, Math.min(count, Records.MAX_BATCH), chance);
+        List<Write> writes = traffic.batch(unit, partition, Math.min(count, batchSize), chance);
         unit.onCommitRequested();
-        appender.append(partition, writes, count <= Records.MAX_BATCH, result -> {
+        appender.append(partition, writes, count <= batchSize, result -> {
             switch (result) {
                 case STORED -> unit.onCommitConfirmed();
                 case REJECTED -> unit.onAborted("rejected");
@@ -63,7 +65,7 @@ final class IdempotentWriter {
             if (result != Appender.Result.STORED) {
                 appender = newAppender();
             }
-            send(partition, count - writes.size());
+            send(partition, count - writes.size(), batchSize);
         });
     }
 }

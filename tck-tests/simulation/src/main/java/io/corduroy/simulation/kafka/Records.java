@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 
 /** Encodes writes as the Kafka listener does, and recognizes them again. */
 final class Records {
@@ -36,11 +37,16 @@ final class Records {
         return write.tombstone ? fields : fields.body(BodyType.BYTES, valueOf(write));
     }
 
-    /** One value in four is empty, which is not a tombstone. */
+    /** One small value in four is empty, which is not a tombstone. */
     private static ByteBuffer valueOf(Write write) {
-        return write.number % 4 == 0
-                ? ByteBuffer.allocate(0)
-                : ByteBuffer.allocate(Long.BYTES).putLong(0, ~write.number);
+        if (write.number % 4 == 0 && write.padding.lengthBytes() == 0) {
+            return ByteBuffer.allocate(0);
+        }
+        byte[] value = new byte[Long.BYTES + write.padding.lengthBytes()];
+        if (!write.padding.compressible()) {
+            new Random(write.number).nextBytes(value);
+        }
+        return ByteBuffer.wrap(value).putLong(0, ~write.number);
     }
 
     static ByteBuffer batchOf(List<Write> writes, long timestampMs) {

@@ -13,17 +13,24 @@ final class Traffic {
     /** A chunk of a lane, and the records of an outcome that one log batch settles. */
     private static final List<Integer> LARGE = List.of(Sizes.CHUNK, Sizes.CHUNK, 8_192);
 
+    /** Only batches of so few records are padded. */
+    static final int MAX_PADDED_RECORDS = 6;
+
     final List<Topic> topics;
     private final KafkaStage stage;
     private final int keys;
     private final int tombstoneOneIn;
     private final long longestPauseUs;
     private final boolean burstIsTransaction;
+    private final Chance padding;
+    private final boolean pads;
     private int burst;
 
     Traffic(KafkaStage stage, List<Topic> topics, Chance chance) {
         this.stage = stage;
         this.topics = topics;
+        padding = stage.world.chance("padding");
+        pads = padding.oneIn(2);
         int threshold = Sizes.thresholdOf(stage.world.seed());
         threshold = threshold == 0 && chance.oneIn(50) ? chance.pick(LARGE) : threshold;
         burst = threshold == 0 ? 0 : Sizes.around(threshold, chance);
@@ -56,12 +63,30 @@ final class Traffic {
         return size;
     }
 
+    /** How many small batches a producer sends without a pause: in a run with large values, often enough to fill segments. */
+    int seriesLength() {
+        return pads && !stage.isCalm() && padding.oneIn(2) ? padding.between(5, 40) : 1;
+    }
+
     Write write(Unit unit, Topic.Partition partition, Chance chance) {
         return stage.model.write(
                 unit, partition.model(), "key " + chance.between(1, keys), chance.oneIn(tombstoneOneIn));
     }
 
     List<Write> batch(Unit unit, Topic.Partition partition, int size, Chance chance) {
-        return Stream.generate(() -> write(unit, partition, chance)).limit(size).toList();
+        List<Write> writes = Stream.generate(() -> write(unit, partition, chance))
+                .limit(size)
+                .toList();
+        if (pads && size <= MAX_PADDED_RECORDS && !padding.oneIn(3)) {
+            pad(writes);
+        }
+        return writes;
+    }
+
+    /** The batch then either takes most of the longest log record, or is small and expands to up to four times that. */
+    private void pad(List<Write> writes) {
+        boolean compressible = padding.oneIn(3);
+        int bytes = padding.between(5 << 10, 8 << 10) / (compressible ? 1 : writes.size());
+        writes.forEach(write -> write.padding = new Write.Padding(bytes, compressible));
     }
 }

@@ -17,6 +17,9 @@ public final class DiskTrouble {
 
     private static final long SOON_US = 5_000_000;
 
+    /** Ends the name of the spare that reserves the space of a sparse segment. */
+    private static final String STANDBY = ".standby.tmp";
+
     private final World world;
     private final SimulatedDisk disk;
     private final Totals totals;
@@ -27,6 +30,7 @@ public final class DiskTrouble {
     private boolean hasFailed;
     private boolean readOnly;
     private Consumer<String> whenChanged = path -> {};
+    private Runnable whenSparse = () -> {};
 
     /**
      * @param name a unique name for the disk
@@ -37,6 +41,7 @@ public final class DiskTrouble {
         this.totals = totals;
         chance = world.chance(name + " trouble");
         disk.setFault(this::before);
+        disk.setSparseFiles(world.chance(name + " file system").oneIn(2));
     }
 
     /** Leaves little or no free space for a while. */
@@ -80,6 +85,13 @@ public final class DiskTrouble {
                 throw new IOException("simulated read-only file system: " + path);
             }
         }
+        if (path.endsWith(STANDBY) && operation == DiskFault.Operation.OPEN) {
+            totals.count("sparse segments moved on a full disk");
+        }
+        if (path.endsWith(".log.tmp") && operation == DiskFault.Operation.CREATE) {
+            totals.count("sparse segments");
+            whenSparse.run();
+        }
         boolean fsyncs = operation == DiskFault.Operation.FORCE || operation == DiskFault.Operation.FORCE_DIRECTORY;
         if (fsyncs && fsyncsToFail > 0) {
             fsyncsToFail--;
@@ -87,6 +99,18 @@ public final class DiskTrouble {
             totals.count("failed forces");
             world.note("failed to force", path, path.hashCode());
             throw new IOException("simulated input/output error: force of " + path);
+        }
+    }
+
+    /** Sets the observer of a sparse segment's creation, which is still under way when it is called. */
+    public void whenSegmentIsSparse(Runnable observer) {
+        whenSparse = observer;
+    }
+
+    /** Call it before a process starts. */
+    public void countSparseSegments() {
+        if (disk.files().stream().anyMatch(file -> file.endsWith(STANDBY))) {
+            totals.count("sparse segments recovered");
         }
     }
 

@@ -74,6 +74,7 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
             disk.crashAfter(chance.between(0, MOST_OPERATIONS_OF_RECOVERY));
             totals.count("crashes planned during recovery");
         }
+        diskTrouble.countSparseSegments();
         NodeProcess starting =
                 new NodeProcess(world, settings, chance, mutant.storage(disk.storage()), this, totals, mutant);
         process = starting;

@@ -49,6 +49,7 @@ public final class SimulatedPartition {
 
     private final PassFaults passes;
     private final CopyCounter copies;
+    private final InPlaceReads fetches;
     private @Nullable PartitionEngine engine;
     private @Nullable PartitionLog log;
     private @Nullable ScheduledEvent alarm;
@@ -61,6 +62,7 @@ public final class SimulatedPartition {
         this.watch = watch;
         passes = new PassFaults(process.world, process.totals);
         copies = new CopyCounter(process.totals);
+        fetches = new InPlaceReads(process.totals);
         forwarder = process.forwards() ? Optional.of(process.clients) : Optional.empty();
     }
 
@@ -146,7 +148,10 @@ public final class SimulatedPartition {
         }
         process.mutant.onCommand(
                 command,
-                heard -> engine().onCommand(client, StoredBatches.attachTo(heard), process.world.nowMs()),
+                heard -> engine().onCommand(
+                                client,
+                                fetches.onCommand(client, StoredBatches.attachTo(heard)),
+                                process.world.nowMs()),
                 response -> say(client, response));
         endTurnSoon();
     }
@@ -346,7 +351,7 @@ public final class SimulatedPartition {
 
         @Override
         public void send(ClientInstanceId client, ServerFrame frame) {
-            process.mutant.onFrame(frame, heard -> say(client, heard));
+            process.mutant.onFrame(fetches.onResponse(client, frame), heard -> say(client, heard));
         }
 
         /** Sometimes drops or duplicates the message, as can happen between nodes. */

@@ -7,11 +7,19 @@ public final class Write {
 
     static final long UNKNOWN = -1;
 
+    /** Bytes that make a value large: zeros, or noise that does not compress. */
+    public record Padding(int lengthBytes, boolean compressible) {
+        static final Padding NONE = new Padding(0, false);
+    }
+
     public final long number;
     public final PartitionModel partition;
     public final Unit unit;
     public final String key;
     public final boolean tombstone;
+    /** What follows the number in its value. Set before it is sent. */
+    public Padding padding = Padding.NONE;
+
     final long sentUs;
     /** An end offset that the partition had reached before the record was sent. */
     final long lowestOffset;
