@@ -444,6 +444,14 @@ public final class PartitionLog {
     }
 
     /**
+     * As {@link #read(long, int)} for the first of some batches. The task also reads the others that are in its segment, and what
+     * lies between those that are close together.
+     */
+    public ReadTask read(WantedBatches wanted) {
+        return new ReadTask(reads.begin(wanted.position(0), 0), wanted);
+    }
+
+    /**
      * A task that passes written batches on, to be run like a {@link #read}. It stops before a batch that is in another segment,
      * is longer than expected or is damaged. A {@link #read} of that batch reports the damage.
      */

@@ -9,7 +9,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads consecutive batches from one segment, or transfers or decodes batches. Immutable. Run it on a reader thread and pass the outcome to
+ * Reads consecutive or selected batches from one segment, or transfers or decodes batches. Immutable. Run it on a reader thread and pass the outcome to
  * {@link PartitionLog#onRead} or {@link PartitionLog#onReadFailed} on the owner's thread. The segment is not deleted
  * until then.
  */
@@ -24,6 +24,7 @@ public final class ReadTask {
     private final long endPosition;
     private final int readAheadBytes;
     private final int firstReadBytes;
+    private final @Nullable WantedBatches wanted;
     private final int truncations;
     private final List<RecordBatch> stored;
     private final @Nullable BatchDecoder decoder;
@@ -52,6 +53,7 @@ public final class ReadTask {
                 endPosition,
                 readAheadBytes,
                 Math.max(readAheadBytes, ONE_BATCH_BYTES),
+                null,
                 truncations,
                 List.of(),
                 null,
@@ -60,12 +62,22 @@ public final class ReadTask {
 
     /** Sets the length of a read's first system call. */
     ReadTask(ReadTask read, int expectedBytes) {
+        this(read, null, expectedBytes);
+    }
+
+    /** Limits a read to some batches. */
+    ReadTask(ReadTask read, WantedBatches wanted) {
+        this(read, wanted, 0);
+    }
+
+    private ReadTask(ReadTask read, @Nullable WantedBatches wanted, int expectedBytes) {
         this(
                 read.segment,
                 read.position,
                 read.endPosition,
                 read.readAheadBytes,
                 expectedBytes,
+                wanted,
                 read.truncations,
                 List.of(),
                 null,
@@ -80,6 +92,7 @@ public final class ReadTask {
                 read.endPosition,
                 read.readAheadBytes,
                 0,
+                null,
                 read.truncations,
                 List.of(),
                 null,
@@ -88,7 +101,7 @@ public final class ReadTask {
 
     /** A task that decodes batches which are in memory. */
     ReadTask(Segment segment, int truncations, List<RecordBatch> stored, BatchDecoder decoder) {
-        this(segment, stored.get(0).position(), 0, 0, 0, truncations, List.copyOf(stored), decoder, null);
+        this(segment, stored.get(0).position(), 0, 0, 0, null, truncations, List.copyOf(stored), decoder, null);
     }
 
     private ReadTask(
@@ -97,6 +110,7 @@ public final class ReadTask {
             long endPosition,
             int readAheadBytes,
             int firstReadBytes,
+            @Nullable WantedBatches wanted,
             int truncations,
             List<RecordBatch> stored,
             @Nullable BatchDecoder decoder,
@@ -111,6 +125,7 @@ public final class ReadTask {
         this.endPosition = endPosition;
         this.readAheadBytes = readAheadBytes;
         this.firstReadBytes = firstReadBytes;
+        this.wanted = wanted;
         this.truncations = truncations;
     }
 
@@ -205,12 +220,29 @@ public final class ReadTask {
     }
 
     private List<RecordBatch> read(LongConsumer reserve) throws IOException {
-        long limit = Math.min(endPosition, position + Math.max(readAheadBytes, 1));
-        int window = (int) Math.min(firstReadBytes, endPosition - position);
-        reserve.accept(window);
-        ByteBuffer ahead = file.open().borrow(position - base, window);
         List<RecordBatch> batches = new ArrayList<>();
-        long next = position;
+        if (wanted == null) {
+            readRun(position, position + Math.max(readAheadBytes, 1), firstReadBytes, batches, reserve);
+            return batches;
+        }
+        int first = 0;
+        do {
+            int last = wanted.lastOfRun(first, endPosition);
+            long from = wanted.position(first);
+            readRun(from, wanted.position(last) + 1, wanted.endOfRun(last) - from, batches, reserve);
+            first = last + 1;
+        } while (first < wanted.count() && wanted.position(first) < endPosition);
+        return batches;
+    }
+
+    /** Adds the consecutive batches that begin in a range. */
+    private void readRun(long from, long to, long windowBytes, List<RecordBatch> batches, LongConsumer reserve)
+            throws IOException {
+        long limit = Math.min(endPosition, to);
+        int window = (int) Math.min(windowBytes, endPosition - from);
+        reserve.accept(window);
+        ByteBuffer ahead = file.open().borrow(from - base, window);
+        long next = from;
         long epoch = 0;
         while (batches.isEmpty() || next < limit) {
             try {
@@ -230,7 +262,6 @@ public final class ReadTask {
                 break; // only read-ahead; a later read of this batch reports the error
             }
         }
-        return batches;
     }
 
     /** Copies the next batch out of the window. One that crosses the window's end uses it up, and reads the rest itself. */

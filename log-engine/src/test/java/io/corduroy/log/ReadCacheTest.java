@@ -1,12 +1,16 @@
 package io.corduroy.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.log.sim.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a read leaves in memory. */
 class ReadCacheTest {
@@ -51,6 +55,54 @@ class ReadCacheTest {
 
         assertThat(Driver.texts(result.batches().get(0))).containsExactly(large);
         assertThat(reserved.get()).isBetween(900_000L, 2_000_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10, 150, 100_000})
+    void readsTheWantedBatchesOfASegmentWhateverTheirEstimatedLength(int estimate) throws IOException {
+        SimulatedDisk disk = new SimulatedDisk(1);
+        PartitionLog log = Driver.open(disk.storage(), LogConfig.durable());
+        long[] wanted = storeAndPick(log);
+
+        List<RecordBatch> read =
+                log.read(new WantedBatches(wanted, estimate, estimate)).run().batches();
+
+        assertThat(read.stream().map(RecordBatch::position))
+                .contains(wanted[0], wanted[1], wanted[2])
+                .isSorted()
+                .doesNotHaveDuplicates();
+        assertThat(read).hasSize(estimate == 100_000 ? 21 : 3);
+    }
+
+    @Test
+    void aDamagedBatchIsLeftOutOfTheWantedOnesAndReportedWhenItIsTheFirst() throws IOException {
+        SimulatedDisk disk = new SimulatedDisk(1);
+        PartitionLog log = Driver.open(disk.storage(), LogConfig.durable());
+        long[] wanted = storeAndPick(log);
+        String segment = disk.files().stream()
+                .filter(file -> file.endsWith(".log"))
+                .findFirst()
+                .orElseThrow();
+        disk.flipBit(segment, 8 * (wanted[1] + 100));
+
+        List<RecordBatch> read =
+                log.read(new WantedBatches(wanted, 150, 150)).run().batches();
+
+        assertThat(read.stream().map(RecordBatch::position)).containsExactly(wanted[0], wanted[2]);
+        assertThatThrownBy(log.read(new WantedBatches(new long[] {wanted[1], wanted[2]}, 150, 150))::run)
+                .isInstanceOf(CorruptLogException.class);
+    }
+
+    /** Returns the positions of every tenth of 30 batches, and one beyond their segment. */
+    private static long[] storeAndPick(PartitionLog log) throws IOException {
+        long[] positions = {0, 0, 0, 1L << 40};
+        for (int i = 0; i < 30; i++) {
+            if (i % 10 == 0) {
+                positions[i / 10] = log.endPosition();
+            }
+            Driver.store(log, "x".repeat(100));
+        }
+        return positions;
     }
 
     @Test

@@ -260,6 +260,22 @@ class DeferredFanOutTest {
         assertThat(rig.client.takeTexts()).isEqualTo(atOnce);
     }
 
+    @Test
+    void aSendToAnotherDestinationDoesNotSeparateACommitFromItsMessages() {
+        Rig rig = Rig.withShops(ClusterLevel.NEWEST, false, 100 * SHOPS);
+        int queue = rig.client.open(TestClient.ORDERS);
+        long before = rig.partition.disk.forceCount();
+
+        rig.sendAll(1, true, 0);
+        rig.client.tell(rig.client
+                .draft(rig.producer, queue, "x".repeat(1_000))
+                .transaction(1)
+                .frame());
+        rig.client.done(rig.client.commit(1, MESSAGES + 1, 0));
+
+        assertThat(rig.partition.disk.forceCount() - before).isEqualTo(1);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 100})
     void dueMessagesWhoseBatchesExceedTheCacheAreReadAFewTimesOnly(int smallBatches) {

@@ -131,6 +131,7 @@ class SelectorScanTest {
             tasks++;
         }
         int tasksForSome = tasks;
+        partition.turn();
         while (partition.waitingTasks() > 0) {
             partition.runOneTask();
             partition.turn();

@@ -29,6 +29,7 @@ public final class SimulatedDisk {
     private int incarnation;
     private long fsyncCount;
     private long writtenBytes;
+    long readBytes;
     boolean hasSparseFiles;
 
     public SimulatedDisk(long seed) {
@@ -143,6 +144,11 @@ public final class SimulatedDisk {
     /** How many bytes were written. */
     public long writtenBytes() {
         return writtenBytes;
+    }
+
+    /** How many bytes were read. */
+    public long readBytes() {
+        return readBytes;
     }
 
     /** A disk with the same files, all of them durable. */

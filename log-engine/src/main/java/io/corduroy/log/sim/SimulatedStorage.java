@@ -137,6 +137,7 @@ final class SimulatedStorage implements Storage {
             requireOpen();
             int before = target.remaining();
             perform(Operation.READ, name, () -> target.put(inode.read(offset, target.remaining())));
+            disk.readBytes += before - target.remaining();
             return before - target.remaining();
         }
 

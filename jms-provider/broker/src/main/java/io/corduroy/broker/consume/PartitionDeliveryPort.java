@@ -18,6 +18,7 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.UseClock;
 import io.corduroy.broker.timer.Expiry;
 import io.corduroy.log.RecordBatch;
+import io.corduroy.log.WantedBatches;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
 import java.util.List;
@@ -106,6 +107,12 @@ public final class PartitionDeliveryPort implements DeliveryPort {
         LogKind name = Logs.nameOf(lane);
         shell.submitRead(
                 name, MessageLog.read(logs.of(name), batchPosition, onwards ? config.readAheadBytes() : 0, shell));
+    }
+
+    @Override
+    public void requestRead(int lane, WantedBatches batches) {
+        LogKind name = Logs.nameOf(lane);
+        shell.submitRead(name, logs.of(name).read(batches));
     }
 
     @Override

@@ -1,22 +1,36 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.delivery.Dispatcher.ReadWaiter;
-import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.log.WantedBatches;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** Tracks a partition's pending disk reads and their waiters, and reads ahead for backlogs. */
+/** Tracks a partition's pending disk reads and their waiters, and limits those for backlogs. */
 final class BatchReads {
-    /** Read-ahead stops at this many pending reads. */
+    /** Readers of backlogs wait for their turn at this many pending reads. */
     private static final int MAX_READS = 64;
 
     private final DeliveryPort port;
     // Looked up and removed by position only, never iterated.
     private final Map<ReadKey, List<ReadWaiter>> waitingForReads = new HashMap<>();
 
-    private record ReadKey(boolean transientLog, long position) {}
+    /** The batches that {@link #load} is reading, each with the waiters of its read. Never iterated either. */
+    private final Map<ReadKey, List<ReadWaiter>> loading = new HashMap<>();
+
+    private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
+    private int loads;
+
+    private record ReadKey(boolean transientLog, long position) {
+        static ReadKey of(int lane, long position) {
+            return new ReadKey(lane >= SubscriptionDelivery.FIRST_TRANSIENT, position);
+        }
+    }
+
+    private record Deferred(int lane, ReadWaiter waiter) {}
 
     BatchReads(DeliveryPort port) {
         this.port = port;
@@ -32,39 +46,59 @@ final class BatchReads {
         request(lane, position, start).add(waiter);
     }
 
-    /**
-     * Reads the batch of an entry and the lane's next batches. Notifies the waiter when the entry is cached.
-     *
-     * @return the log position at which to call {@link #readAhead}
-     */
-    long await(ReadWaiter waiter, int lane, LaneProgress progress, long sequence) {
-        Lookahead ahead = Lookahead.from(progress, sequence, port.readAheadBytes());
-        List<ReadWaiter> first = request(lane, ahead.position(0), ahead.isDense());
-        long next = readMissing(lane, ahead);
-        first.add(waiter);
-        return next;
-    }
-
-    /**
-     * Reads ahead from a cached entry.
-     *
-     * @return the log position of the next read-ahead, or {@link Long#MAX_VALUE} if the next batches are cached
-     */
-    long readAhead(int lane, LaneProgress progress, long sequence) {
-        return readMissing(lane, Lookahead.from(progress, sequence, port.readAheadBytes()));
-    }
-
-    private long readMissing(int lane, Lookahead ahead) {
-        boolean missing = false;
-        int most = ahead.isDense() ? MAX_READS : Math.min(MAX_READS, port.maxBatchesAhead(lane));
-        int count = Math.min(ahead.count(), most);
-        for (int i = 1; i < count && waitingForReads.size() < most; i++) {
-            if (!port.isCached(lane, ahead.position(i))) {
-                request(lane, ahead.position(i), ahead.isDense());
-                missing = true;
-            }
+    /** Starts one read for batches that are neither cached nor {@linkplain #isLoading loading}. */
+    void load(int lane, WantedBatches batches) {
+        List<ReadWaiter> waiting = request(lane, batches.position(0), () -> port.requestRead(lane, batches));
+        loads++;
+        for (int i = 0; i < batches.count(); i++) {
+            loading.put(ReadKey.of(lane, batches.position(i)), waiting);
         }
-        return missing ? ahead.position(count / 2) : Long.MAX_VALUE;
+        waiting.add(() -> {
+            loads--;
+            for (int i = 0; i < batches.count(); i++) {
+                loading.remove(ReadKey.of(lane, batches.position(i)));
+            }
+        });
+    }
+
+    boolean isLoading(int lane, long position) {
+        return waitersOf(lane, position) != null;
+    }
+
+    /** Notifies the waiter after the pending read of a batch; false if there is none. */
+    boolean join(ReadWaiter waiter, int lane, long position) {
+        List<ReadWaiter> waiting = waitersOf(lane, position);
+        return waiting != null && waiting.add(waiter);
+    }
+
+    private @Nullable List<ReadWaiter> waitersOf(int lane, long position) {
+        ReadKey key = ReadKey.of(lane, position);
+        List<ReadWaiter> waiting = waitingForReads.get(key);
+        return waiting != null ? waiting : loading.get(key);
+    }
+
+    /** Whether a further {@link #load} would overtake no reader, and the cache can hold what it reads. */
+    boolean hasRoom(int lane) {
+        return deferred.isEmpty() && room(lane) > 0;
+    }
+
+    private int room(int lane) {
+        return Math.min(MAX_READS, port.maxBatchesAhead(lane)) - loads;
+    }
+
+    /** Notifies the waiter when it is its turn to {@link #load}. */
+    void defer(int lane, ReadWaiter waiter) {
+        deferred.add(new Deferred(lane, waiter));
+    }
+
+    /** Notifies as many deferred waiters as there is room for, and returns whether there were any. */
+    boolean admitDeferred() {
+        int admitted = 0;
+        while (!deferred.isEmpty() && admitted < room(deferred.element().lane())) {
+            deferred.remove().waiter().onReadEnded();
+            admitted++;
+        }
+        return admitted > 0;
     }
 
     /** Returns the waiters of a read, starting the read if necessary. */
@@ -73,7 +107,7 @@ final class BatchReads {
     }
 
     private List<ReadWaiter> request(int lane, long position, Runnable start) {
-        ReadKey key = new ReadKey(lane >= SubscriptionDelivery.FIRST_TRANSIENT, position);
+        ReadKey key = ReadKey.of(lane, position);
         List<ReadWaiter> waiting = waitingForReads.get(key);
         if (waiting == null) {
             start.run(); // first: if it throws, no later reader may wait for it

@@ -12,6 +12,7 @@ import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ServerFrame;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
     private final Dispatcher dispatcher;
+    private final ReadAhead ahead;
     private final Destination destination;
     /** Null to browse all messages of the destination. */
     private final @Nullable Subscription subscription;
@@ -40,6 +42,7 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
             Consumer consumer,
             BrowseOrder order) {
         this.dispatcher = dispatcher;
+        this.ahead = dispatcher.readAhead(this);
         this.message = dispatcher.message;
         this.view = dispatcher.view;
         this.destination = destination;
@@ -143,11 +146,14 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
         }
         long position = lane.positionOf(sequence);
         RecordBatch batch = dispatcher.port.cached(number, position);
+        LaneProgress progress = subscription == null ? null : subscription.lane(number);
+        LongUnaryOperator next = progress == null ? lane::nextLive : progress::nextAvailable;
         if (batch == null) {
             reading = true;
-            dispatcher.awaitRead(this, number, position);
+            ahead.await(number, lane, sequence, next);
             return false;
         }
+        ahead.onFound(number, lane, sequence, next, batch);
         message.read(batch.record(lane.recordIndexOf(sequence)), batch.baseTimestampMs());
         if (!order.isNext(message.timestampMs())) {
             return true;

@@ -7,6 +7,7 @@ import io.corduroy.broker.state.LargeMessages;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.UseClock;
 import io.corduroy.log.RecordBatch;
+import io.corduroy.log.WantedBatches;
 import io.corduroy.protocol.Origin;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,9 @@ public interface DeliveryPort {
      * @param onwards whether to read the following batches too, up to {@link #readAheadBytes()}
      */
     void requestRead(int lane, long batchPosition, boolean onwards);
+
+    /** Starts one read for some batches; {@link Dispatcher#onRead} follows for the first. */
+    void requestRead(int lane, WantedBatches batches);
 
     /** The size of a sequential read. */
     int readAheadBytes();

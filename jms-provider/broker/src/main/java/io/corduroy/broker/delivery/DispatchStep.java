@@ -102,10 +102,11 @@ final class DispatchStep {
 
     /** Whether the selector of a consumer that has reserved the candidate needs more steps. */
     private boolean reserverUndecided;
-    /** The log position of the next read-ahead. */
-    private long readAheadAt = Long.MAX_VALUE;
 
-    private int readAheadLane;
+    /** One for each log; null until a batch of it is missing. */
+    private @Nullable ReadAhead durableAhead;
+
+    private @Nullable ReadAhead transientAhead;
 
     DispatchStep(Dispatcher dispatcher, Owner delivery, Holdings holdings, Suspects suspects, DispatchTimers timers) {
         this.dispatcher = dispatcher;
@@ -329,16 +330,19 @@ final class DispatchStep {
         if (durable && marking && !marks.cover(consumer, progress, lane, sequence)) {
             return Step.BLOCKED;
         }
-        long position = progress.lane().positionOf(sequence);
-        RecordBatch batch = dispatcher.port.cached(lane, position);
+        RecordBatch batch = dispatcher.port.cached(lane, progress.lane().positionOf(sequence));
+        boolean inTransientLog = lane >= SubscriptionDelivery.FIRST_TRANSIENT;
+        ReadAhead ahead = inTransientLog ? transientAhead : durableAhead;
         if (batch == null) {
+            ahead = ahead == null ? dispatcher.readAhead(delivery) : ahead;
+            transientAhead = inTransientLog ? ahead : transientAhead;
+            durableAhead = inTransientLog ? durableAhead : ahead;
             delivery.onReadStarted();
-            readAheadAt = dispatcher.reads.await(delivery, lane, progress, sequence);
-            readAheadLane = lane;
+            ahead.await(lane, progress.lane(), sequence, progress::nextAvailable);
             return Step.BLOCKED;
         }
-        if (position >= readAheadAt && lane == readAheadLane) {
-            readAheadAt = dispatcher.reads.readAhead(lane, progress, sequence);
+        if (ahead != null) {
+            ahead.onFound(lane, progress.lane(), sequence, progress::nextAvailable, batch);
         }
         message.read(batch.record(progress.lane().recordIndexOf(sequence)), batch.baseTimestampMs());
         return null;

@@ -1,6 +1,5 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.LargeMessage;
@@ -187,7 +186,7 @@ public final class Dispatcher {
             slow.run(BUDGET);
             selectorBudget.renew();
         }
-        return !ready.isEmpty() || !costly.isEmpty();
+        return reads.admitDeferred() || !ready.isEmpty() || !costly.isEmpty();
     }
 
     /** Reads an uncached batch and the following ones, then notifies the waiter. */
@@ -200,10 +199,9 @@ public final class Dispatcher {
         reads.await(waiter, lane, position, onwards);
     }
 
-    /** Reads the uncached batch of an entry, and the following ones if the subscription needs several of them. */
-    public void awaitEntry(ReadWaiter waiter, int lane, LaneProgress progress, long sequence) {
-        Lookahead ahead = Lookahead.from(progress, sequence, port.readAheadBytes());
-        reads.await(waiter, lane, ahead.position(0), ahead.isDense());
+    /** Creates the read-ahead for one reader of backlogs. */
+    public ReadAhead readAhead(ReadWaiter waiter) {
+        return new ReadAhead(this, waiter);
     }
 
     /** Notifies the waiter after a read that {@code start} submits, unless one for that position is pending. */

@@ -60,6 +60,7 @@ public final class Journal {
     private final PendingResponses completions = new PendingResponses();
     private final List<Runnable> afterTransient = new ArrayList<>();
     private final OverflowBuffer overflow;
+    private final BatchSeparation separation;
     private final ReplicaView replication;
     private final LingerPolicy linger = new LingerPolicy();
     private long nowMs;
@@ -97,6 +98,7 @@ public final class Journal {
         this.space = new DiskReserve(log, replication);
         this.copies = new MessageCopies(log, state, this);
         this.overflow = new OverflowBuffer(log, space);
+        this.separation = new BatchSeparation(log);
     }
 
     /**
@@ -334,6 +336,7 @@ public final class Journal {
      */
     public int appendMessage(
             Send send, long transaction, boolean repeated, boolean hasDuplicateId, Durability durability) {
+        separation.beforeMessage(send.destinationId(), send.message().remaining());
         int headBytes = appendMessage(log, send, transaction, repeated, hasDuplicateId, durability);
         appendedRecords++;
         if (transaction == 0) {
@@ -359,6 +362,11 @@ public final class Journal {
         if (recordBytes >= 4L * log.config().alignmentBytes()) {
             log.sealForRead();
         }
+    }
+
+    /** Lets messages of other destinations join the open log batch, because a later record should be in it too. */
+    public void keepBatchOpen() {
+        separation.keepOpen();
     }
 
     /** Appends a further record after {@link #reserve}. The first record sets the durability of their batch. */

@@ -417,6 +417,7 @@ public final class Sends {
         if (log == LogKind.DURABLE && journal.copies.isWanted(topic, 0)) {
             if (draft.lastSelectiveRecord == 0) {
                 draft.firstSelectiveBatch = journal.copies.openBatch();
+                journal.keepBatchOpen();
             }
             draft.lastSelectiveRecord = journal.appendedRecords();
         }

@@ -2,6 +2,7 @@ package io.corduroy.broker.timer;
 
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.delivery.ReadAhead;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
@@ -32,7 +33,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
 
     private final PartitionState state;
     private final DeliveryPort port;
-    private final Dispatcher dispatcher;
+    private final ReadAhead ahead;
     private final Discards discards;
     private final MessageRecord message = new MessageRecord();
     private final SelectorView view = new SelectorView();
@@ -63,7 +64,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
     public SelectorSweep(PartitionState state, Journal journal, DeliveryPort port, Dispatcher dispatcher) {
         this.state = state;
         this.port = port;
-        this.dispatcher = dispatcher;
+        this.ahead = dispatcher.readAhead(this);
         this.discards = new Discards(state, journal);
     }
 
@@ -143,10 +144,11 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
             if (batch == null) {
                 if (looked == 0) { // otherwise the other subscriptions look at the cached batches first
                     reading = true;
-                    dispatcher.awaitEntry(this, number, progress, sequence);
+                    ahead.await(number, progress.lane(), sequence, progress::nextUntaken);
                 }
                 break;
             }
+            ahead.onFound(batch); // reading on would evict what the other subscriptions have yet to see
             Verdict verdict = test(span, progress.lane(), sequence, batch);
             if (verdict == Verdict.NO_MATCH) {
                 discards.add(number, sequence);
