@@ -20,14 +20,16 @@ final class Comparison {
         ToDoubleFunction<Measurement> compared =
                 m -> atRate ? m.p(99) : m.result().perSecond();
         StringBuilder table = new StringBuilder(String.format(
-                "%-14s %12s %9s %9s %9s %9s %10s %10s %10s %10s %10s %9s %11s%n",
+                "%-14s %12s %9s %9s %9s %9s %9s %10s %10s %10s %10s %10s %10s %9s %11s%n",
                 "",
                 "messages/s",
                 "p50 µs",
                 "p99 µs",
                 "p99.9 µs",
+                "send p50",
                 "send p99",
                 "CPU µs/msg",
+                "leader CPU",
                 "client CPU",
                 "waits/msg",
                 "fsyncs/msg",
@@ -37,14 +39,16 @@ final class Comparison {
         for (String contender : contenders) {
             table.append(String.format(
                     Locale.ROOT,
-                    "%-14s %,12.0f %,9.0f %,9.0f %,9.0f %,9.0f %10.1f %10.1f %10.2f %10s %10s %,9.0f %11s%n",
+                    "%-14s %,12.0f %,9.0f %,9.0f %,9.0f %,9.0f %,9.0f %10.1f %10.1f %10.1f %10.2f %10s %10s %,9.0f %11s%n",
                     contender,
                     median(contender, m -> m.result().perSecond()),
                     median(contender, m -> m.p(50)),
                     median(contender, m -> m.p(99)),
                     median(contender, m -> m.p(99.9)),
-                    median(contender, Measurement::sendP99),
+                    median(contender, m -> m.send(50)),
+                    median(contender, m -> m.send(99)),
                     median(contender, m -> perMessage(m, m.server().cpuMs() * 1_000)),
+                    median(contender, m -> perMessage(m, m.server().firstCpuMs() * 1_000)),
                     median(contender, m -> perMessage(m, m.driver().cpuMs() * 1_000)),
                     median(contender, m -> perMessage(m, m.server().waits())),
                     fsyncs(contender),

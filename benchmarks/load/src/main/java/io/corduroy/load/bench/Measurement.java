@@ -38,8 +38,8 @@ record Measurement(
         return result.perSecond() < KEPT_UP * offered;
     }
 
-    double sendP99() {
-        return result.sends().getTotalCount() == 0 ? Double.NaN : result.sends().getValueAtPercentile(99) / 1e3;
+    double send(double percentile) {
+        return result.sends().getTotalCount() == 0 ? Double.NaN : result.sends().getValueAtPercentile(percentile) / 1e3;
     }
 
     /** One line of {@code results.jsonl}. */
@@ -48,7 +48,7 @@ record Measurement(
                 Locale.ROOT,
                 "{\"scenario\":\"%s\",\"contender\":\"%s\",\"round\":%d,\"perSecond\":%.1f,\"received\":%d,"
                         + "\"p50us\":%.1f,\"p99us\":%.1f,\"p999us\":%.1f,\"maxus\":%.1f,\"lost\":%d,\"duplicates\":%d,"
-                        + "\"disordered\":%d,\"serverCpuMs\":%d,\"serverResidentKib\":%d,"
+                        + "\"disordered\":%d,\"serverCpuMs\":%d,\"leaderCpuMs\":%d,\"serverResidentKib\":%d,"
                         + "\"serverWaits\":%d,\"driverCpuMs\":%d,\"driverResidentKib\":%d,\"driverWaits\":%d,%s%s%s%s\"settings\":\"%s\"}",
                 scenario,
                 contender,
@@ -63,13 +63,16 @@ record Measurement(
                 result.duplicates(),
                 result.disordered(),
                 server.cpuMs(),
+                server.firstCpuMs(),
                 server.residentKib(),
                 server.waits(),
                 driver.cpuMs(),
                 driver.residentKib(),
                 driver.waits(),
                 offered == 0 ? "" : "\"offered\":" + offered + ",\"saturated\":" + isSaturated() + ",",
-                result.sends().getTotalCount() == 0 ? "" : "\"sendP99us\":" + sendP99() + ",",
+                result.sends().getTotalCount() == 0
+                        ? ""
+                        : "\"sendP50us\":" + send(50) + ",\"sendP99us\":" + send(99) + ",",
                 calls.map(each -> String.format(
                                 "\"forces\":%d,\"writes\":%d,\"submits\":%d,",
                                 each.fsyncs(), each.writes(), each.submits()))

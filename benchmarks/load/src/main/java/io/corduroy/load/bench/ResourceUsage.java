@@ -10,12 +10,13 @@ import java.util.stream.Stream;
  * A process's resource use since its start, from {@code /proc}.
  *
  * @param cpuMs CPU time of all threads
+ * @param firstCpuMs that of the first process, in a sum of several
  * @param residentKib peak resident memory
  * @param waits voluntary context switches
  */
-record ResourceUsage(long cpuMs, long residentKib, long waits) {
+record ResourceUsage(long cpuMs, long firstCpuMs, long residentKib, long waits) {
 
-    static final ResourceUsage NONE = new ResourceUsage(0, 0, 0);
+    static final ResourceUsage NONE = new ResourceUsage(0, 0, 0, 0);
 
     private static final long MS_PER_TICK = 10; // USER_HZ is 100 on every Linux that Java runs on
 
@@ -27,9 +28,8 @@ record ResourceUsage(long cpuMs, long residentKib, long waits) {
         }
         String stat = Files.readString(proc.resolve("stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-        long ticks = Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
-        return new ResourceUsage(
-                ticks * MS_PER_TICK, number(proc.resolve("status"), "VmHWM:"), waits(proc.resolve("task")));
+        long cpuMs = (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * MS_PER_TICK;
+        return new ResourceUsage(cpuMs, cpuMs, number(proc.resolve("status"), "VmHWM:"), waits(proc.resolve("task")));
     }
 
     private static long waits(Path tasks) throws IOException {
@@ -63,14 +63,15 @@ record ResourceUsage(long cpuMs, long residentKib, long waits) {
     }
 
     ResourceUsage plus(ResourceUsage other) {
-        return new ResourceUsage(cpuMs + other.cpuMs, residentKib + other.residentKib, waits + other.waits);
+        return new ResourceUsage(cpuMs + other.cpuMs, firstCpuMs, residentKib + other.residentKib, waits + other.waits);
     }
 
     ResourceUsage since(ResourceUsage before) {
-        return new ResourceUsage(cpuMs - before.cpuMs, residentKib, Math.max(0, waits - before.waits));
+        return new ResourceUsage(
+                cpuMs - before.cpuMs, firstCpuMs - before.firstCpuMs, residentKib, Math.max(0, waits - before.waits));
     }
 
     ResourceUsage withResidentAtLeast(long kib) {
-        return new ResourceUsage(cpuMs, Math.max(residentKib, kib), waits);
+        return new ResourceUsage(cpuMs, firstCpuMs, Math.max(residentKib, kib), waits);
     }
 }

@@ -101,11 +101,14 @@ final class Server implements AutoCloseable {
 
     /** The total over all servers. */
     ResourceUsage cost() throws IOException {
-        ResourceUsage cost = ResourceUsage.NONE;
+        List<ResourceUsage> each = new ArrayList<>();
         for (ChildProcess child : children) {
-            cost = cost.plus(ResourceUsage.of(child.pid()));
+            each.add(ResourceUsage.of(child.pid()));
         }
-        return cost.withResidentAtLeast(residentKib);
+        return each.stream()
+                .reduce(ResourceUsage::plus)
+                .orElse(ResourceUsage.NONE)
+                .withResidentAtLeast(residentKib);
     }
 
     void beginCounting() throws IOException {
