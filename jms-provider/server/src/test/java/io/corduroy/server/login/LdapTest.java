@@ -92,7 +92,8 @@ class LdapTest {
 
     private NodeConfig ownModule(String options) throws IOException {
         return jaas("corduroy { io.corduroy.server.login.LdapLoginModule required url='" + url
-                + "' bindDn='cn=broker' bindPasswordFile='" + directory.resolve("bind")
+                + "' bindDn='cn=broker' bindPasswordFile='"
+                + directory.resolve("bind").toString().replace('\\', '/')
                 + "' userBase='dc=test' groupBase='dc=test' timeoutMs='30000' " + options + "; };");
     }
 
