@@ -26,6 +26,7 @@ final class NodeFaults {
     }
 
     void start(SimulatedNode node, SimulatedNetwork network, Population population) {
+        node.diskTrouble().aimAtSparseSegments(() -> calm, node::crashSoon);
         world.onFaultInvited(() -> {
             if (!calm) {
                 node.crash(chance.oneIn(2));

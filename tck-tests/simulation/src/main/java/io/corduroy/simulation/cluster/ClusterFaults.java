@@ -67,9 +67,8 @@ public final class ClusterFaults {
             cluster.mayLoseAReplica = true;
             repeat(2_000, this::flipABit);
         }
-        Chance holes = world.chance("faults in sparse segments");
         for (Machine machine : cluster.machines()) {
-            machine.diskTrouble.whenSegmentIsSparse(() -> aimAtHoles(machine, holes));
+            machine.diskTrouble.aimAtSparseSegments(() -> calm, machine::crashSoon);
         }
         if (stalls.oneIn(3)) {
             stallFlushes();
@@ -77,18 +76,6 @@ public final class ClusterFaults {
         if (world.chance("runs with wrong views").oneIn(8)) {
             cluster.totals().count("runs whose views stay wrong");
             cluster.views.stayWrong(false);
-        }
-    }
-
-    /** A sparse segment lasts for a few flushes, so faults would rarely meet one by chance. */
-    private void aimAtHoles(Machine machine, Chance holes) {
-        if (calm) {
-            return;
-        }
-        switch (holes.between(0, 3)) {
-            case 0 -> machine.crashSoon();
-            case 1 -> world.after(0, machine.diskTrouble::fill);
-            default -> {}
         }
     }
 

@@ -7,6 +7,7 @@ import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Disk faults that do not stop the machine: a temporarily full disk, and failing fsyncs. */
@@ -102,9 +103,22 @@ public final class DiskTrouble {
         }
     }
 
-    /** Sets the observer of a sparse segment's creation, which is still under way when it is called. */
-    public void whenSegmentIsSparse(Runnable observer) {
-        whenSparse = observer;
+    /** A sparse segment lasts for a few flushes, so faults would rarely meet one by chance. */
+    public void aimAtSparseSegments(BooleanSupplier calm, Runnable crashSoon) {
+        Consumer<Runnable> unlessCalm = fault -> {
+            if (!calm.getAsBoolean()) {
+                fault.run();
+            }
+        };
+        whenSparse = () -> {
+            if (chance.oneIn(4)) {
+                unlessCalm.accept(crashSoon);
+            } else if (chance.oneIn(2)) {
+                world.after(0, () -> unlessCalm.accept(this::fill));
+                // Only a restart is sure to read what has moved to the standby.
+                world.after(chance.between(1_000L, 500_000L), () -> unlessCalm.accept(crashSoon));
+            }
+        };
     }
 
     /** Call it before a process starts. */
