@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /** The batch layout from the package documentation: header access, validation and varints. */
@@ -13,6 +14,10 @@ final class BatchFormat {
     static final int POSITION_OFFSET = 24;
     static final byte VERSION = 1;
     static final byte FLAG_FSYNCED = 1;
+    /** Records for which the batch has no bytes left are empty, like the one before them. */
+    static final byte FLAG_EMPTY_TAIL = 2;
+
+    private static final byte KNOWN_FLAGS = FLAG_FSYNCED | FLAG_EMPTY_TAIL;
     static final int MAX_RECORDS = 0xFFFF;
     /** Upper bound under any configuration. Limits the allocation that a corrupt length can cause. */
     static final int MAX_BATCH_BYTES = 32 << 20;
@@ -116,8 +121,8 @@ final class BatchFormat {
         if (bytes[offset + 8] != VERSION) {
             throw BadBatch.ofLaterVersion("batch format version " + (bytes[offset + 8] & 0xFF), "version " + VERSION);
         }
-        if ((flags(bytes, offset) & ~FLAG_FSYNCED) != 0) {
-            throw BadBatch.ofLaterVersion("batch flags " + (flags(bytes, offset) & 0xFF), "0 or " + FLAG_FSYNCED);
+        if ((flags(bytes, offset) & ~KNOWN_FLAGS) != 0) {
+            throw BadBatch.ofLaterVersion("batch flags " + (flags(bytes, offset) & 0xFF), "0 to " + KNOWN_FLAGS);
         }
     }
 
@@ -136,9 +141,7 @@ final class BatchFormat {
         }
         CRC32C crc = new CRC32C();
         crc.update(bytes.slice(LENGTH_OFFSET, length - LENGTH_OFFSET));
-        return bytes.getInt(0) == (int) crc.getValue()
-                && bytes.get(8) == VERSION
-                && (bytes.get(9) & ~FLAG_FSYNCED) == 0;
+        return bytes.getInt(0) == (int) crc.getValue() && bytes.get(8) == VERSION && (bytes.get(9) & ~KNOWN_FLAGS) == 0;
     }
 
     /** Returns the offset of each record's length prefix within a validated batch. */
@@ -147,6 +150,10 @@ final class BatchFormat {
         int at = offset + HEADER_BYTES;
         int end = offset + length;
         for (int i = 0; i < offsets.length; i++) {
+            if (at == end && i > 0 && hasEmptyTail(bytes, offset) && bytes[offset + offsets[i - 1]] == 0) {
+                Arrays.fill(offsets, i, offsets.length, offsets[i - 1]);
+                break;
+            }
             offsets[i] = at - offset;
             at = skipRecord(bytes, at, end, i);
         }
@@ -156,6 +163,10 @@ final class BatchFormat {
             }
         }
         return offsets;
+    }
+
+    private static boolean hasEmptyTail(byte[] bytes, int offset) {
+        return (flags(bytes, offset) & FLAG_EMPTY_TAIL) != 0;
     }
 
     private static int skipRecord(byte[] bytes, int from, int end, int index) throws BadBatch {

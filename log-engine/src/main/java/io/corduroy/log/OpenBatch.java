@@ -18,6 +18,7 @@ final class OpenBatch {
     private int lengthBytes = BatchFormat.HEADER_BYTES;
     private int recordCount;
     private boolean fsynced;
+    private boolean emptyTail;
 
     /**
      * @param limitBytes size limit, which only the first record may exceed
@@ -33,7 +34,8 @@ final class OpenBatch {
     }
 
     boolean accepts(int recordBytes) {
-        return recordCount < BatchFormat.MAX_RECORDS
+        return !emptyTail
+                && recordCount < BatchFormat.MAX_RECORDS
                 && lengthBytes + BatchFormat.varintBytes(recordBytes) + (long) recordBytes <= limitBytes;
     }
 
@@ -51,19 +53,21 @@ final class OpenBatch {
         return recordCount++;
     }
 
-    /** Adds empty records, or returns false if they do not all fit. */
-    boolean addEmpty(int count) {
-        if (count > BatchFormat.MAX_RECORDS - recordCount || count > limitBytes - lengthBytes) {
+    /** Adds empty records, or returns false if they do not all fit. See {@link PartitionLog#appendEmpty}. */
+    boolean addEmpty(int count, boolean asTail) {
+        if (emptyTail || count > BatchFormat.MAX_RECORDS - recordCount || count > limitBytes - lengthBytes) {
             return false;
         }
-        draft.ensureBytes(lengthBytes + count, limitBytes);
+        int bytes = asTail ? Math.min(count, Math.max(1, recordCount + count - lengthBytes)) : count;
+        draft.ensureBytes(lengthBytes + bytes, limitBytes);
         draft.ensureOffsets(recordCount + count);
-        Arrays.fill(draft.bytes, lengthBytes, lengthBytes + count, (byte) 0);
+        Arrays.fill(draft.bytes, lengthBytes, lengthBytes + bytes, (byte) 0);
         for (int i = 0; i < count; i++) {
-            draft.offsets[recordCount + i] = lengthBytes + i;
+            draft.offsets[recordCount + i] = lengthBytes + Math.min(i, bytes - 1);
         }
         recordCount += count;
-        lengthBytes += count;
+        lengthBytes += bytes;
+        emptyTail = bytes < count;
         return true;
     }
 
@@ -95,7 +99,7 @@ final class OpenBatch {
     RecordBatch seal(long fsyncedPosition, int alignmentBytes) {
         int aligned = (lengthBytes + alignmentBytes - 1) / alignmentBytes * alignmentBytes;
         byte[] bytes = draft.take(lengthBytes, aligned);
-        byte flags = fsynced ? BatchFormat.FLAG_FSYNCED : 0;
+        byte flags = (byte) ((fsynced ? BatchFormat.FLAG_FSYNCED : 0) | (emptyTail ? BatchFormat.FLAG_EMPTY_TAIL : 0));
         BatchFormat.writeHeader(bytes, aligned, flags, recordCount, epoch, position, fsyncedPosition, baseTimestampMs);
         return new RecordBatch(bytes, aligned, Arrays.copyOf(draft.offsets, recordCount));
     }

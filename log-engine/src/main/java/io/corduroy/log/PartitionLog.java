@@ -183,10 +183,15 @@ public final class PartitionLog {
         return tail.reserve(nowMs, recordCount, totalBytes);
     }
 
-    /** Appends empty records to the open batch, for which {@link #reserve} has made room. */
-    public void appendEmpty(int count) {
+    /**
+     * Appends empty records to the open batch, for which {@link #reserve} has made room.
+     *
+     * @param asTail whether they end the batch and share their bytes, which releases up to 0.6 cannot read. The batch still
+     *     has at least as many bytes as records, so owners can derive unique numbers from positions
+     */
+    public void appendEmpty(int count, boolean asTail) {
         requireAppendable();
-        tail.appendEmpty(count);
+        tail.appendEmpty(count, asTail);
     }
 
     private void requireAppendable() {

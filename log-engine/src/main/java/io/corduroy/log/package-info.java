@@ -31,7 +31,7 @@
  *      0      4  CRC32C of everything after it, the length included
  *      4      4  length of the batch in bytes, header included
  *      8      1  format version, 1
- *      9      1  flags: bit 0, a record requires an fsync; the others are 0
+ *      9      1  flags: bit 0, a record requires an fsync; bit 1, the records for which no bytes are left are empty
  *     10      2  record count, 1 to 65,535
  *     12      4  position minus the fsynced position when the batch was sealed;
  *                0xFFFFFFFF if that does not fit (unknown)

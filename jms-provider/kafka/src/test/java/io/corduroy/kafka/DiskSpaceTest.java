@@ -50,6 +50,12 @@ class DiskSpaceTest {
                 """.formatted(random.nextInt(1_000_000), random.nextLong()));
     }
 
+    @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void forEqualRecords(CompressionType codec) throws Exception {
+        assertStaysSmall("equal-" + codec, codec, () -> "x".repeat(100));
+    }
+
     private static void assertStaysSmall(String topic, CompressionType codec, Supplier<String> values)
             throws Exception {
         try (var admin = broker.admin();

@@ -385,7 +385,7 @@ public final class Journal {
         reserve(KafkaBatchRecord.INDEX + record.count(), record.logBytes());
         append(first, durability);
         appendReserved(record.head(), record.kafkaBatch());
-        log.appendEmpty(record.count() - 1);
+        log.appendEmpty(record.count() - 1, Feature.LARGE_KAFKA_BATCHES.isAt(level()));
         appendedRecords += record.count() - 1;
         log.sealForRead();
     }
