@@ -135,6 +135,7 @@ abstract class ReceivingSession extends SimulatedSession {
         if (!dead.wasMoved) {
             seen.remove(dead);
             client.ledger.totals().count("dead releases");
+            client.ledger.declaringDead(dead.consumption);
             client.engine.deadLetter(dead.consumerId, List.of(dead.range), then(outcome -> {}));
         }
     }

@@ -22,6 +22,10 @@ public final class Consumption {
 
     /** The value of {@link #timesSeen} at its last release. */
     int returnedDelivery;
+
+    /** The same when a receiver last declared it dead. */
+    int deadDelivery;
+
     /** The session or transaction whose acknowledgment was confirmed; empty if none. */
     String acknowledgedBy = "";
 
@@ -53,6 +57,10 @@ public final class Consumption {
 
     boolean mayBeConsumed() {
         return isAcknowledged() || attempts.stream().anyMatch(AcknowledgmentAttempt::mayHaveWorked);
+    }
+
+    boolean wasDeclaredDead() {
+        return timesSeen > 0 && deadDelivery == timesSeen;
     }
 
     /** Whether the last receiver rolled back or recovered, so that an earlier receiver's pending acknowledgment may still apply. */

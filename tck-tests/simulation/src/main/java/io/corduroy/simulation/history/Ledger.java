@@ -307,6 +307,11 @@ public final class Ledger {
         return ++tick;
     }
 
+    /** The last receiver asks the broker to move a message to the dead-letter queue, where it must then be found. */
+    public void declaringDead(Consumption consumption) {
+        consumption.deadDelivery = consumption.timesSeen;
+    }
+
     /** The rollback or recover of a message has returned; {@code timesSeen} identifies the delivery that it undoes. */
     public void returned(Consumption consumption, int timesSeen) {
         if (consumption.timesSeen == timesSeen) {
@@ -506,9 +511,12 @@ public final class Ledger {
             attempt.cameBack = false;
         }
         if (outcome == Outcome.CONFIRMED) {
-            // An expired client may get a confirmation because a later receiver acknowledged the message.
+            // An expired client may get a confirmation because a later receiver acknowledged or rejected the message.
             Consumption consumption = attempt.consumption;
-            if (attempt.cameBack && !consumption.mayBeAcknowledged() && !consumption.wasReleased()) {
+            if (attempt.cameBack
+                    && !consumption.mayBeAcknowledged()
+                    && !consumption.wasDeclaredDead()
+                    && !consumption.wasReleased()) {
                 world.violated("confirmed, although it has been delivered again and not acknowledged since:"
                         + " acknowledgment by " + by + " of " + consumption);
             }

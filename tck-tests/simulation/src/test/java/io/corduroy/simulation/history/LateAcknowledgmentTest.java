@@ -65,6 +65,17 @@ class LateAcknowledgmentTest {
     }
 
     @Test
+    void oneIsConfirmedIfTheLastReceiverHasRejectedTheMessage() {
+        AcknowledgmentAttempt late = receive(Optional.empty());
+        Ledger.Observation sight = new Ledger.Observation("competitor", 1, 2, true, false, 0);
+        ledger.declaringDead(ledger.seen(ledger.queue(QUEUE), sight).orElseThrow());
+
+        ledger.ended(late, Outcome.CONFIRMED, "first");
+
+        assertThat(world.violations()).isEmpty();
+    }
+
+    @Test
     void aLaterDeliveryDisprovesIt() {
         AcknowledgmentAttempt late = receive(Optional.empty());
         competitorRollsBack();
