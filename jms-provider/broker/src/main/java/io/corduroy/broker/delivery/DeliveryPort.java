@@ -37,7 +37,9 @@ public interface DeliveryPort {
     void requestRead(int lane, long batchPosition, boolean onwards);
 
     /** Starts one read for some batches; {@link Dispatcher#onRead} follows for the first. */
-    void requestRead(int lane, WantedBatches batches);
+    default void requestRead(int lane, WantedBatches batches) {
+        requestRead(lane, batches.position(0), false);
+    }
 
     /** The size of a sequential read. */
     int readAheadBytes();
