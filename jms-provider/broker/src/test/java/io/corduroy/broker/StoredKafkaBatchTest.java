@@ -229,14 +229,14 @@ class StoredKafkaBatchTest {
     }
 
     @Test
-    void aFetchGetsSingleMessagesWhereItCannotHaveAWholeBatch() {
+    void aFetchGetsSingleMessagesOnlyFromABatchThatHasLostSome() {
         for (int i = 0; i < 4; i++) {
             append();
         }
         partition.discard(appender.stream, new LaneRange(Streams.LANE, 200, 297));
 
-        assertThat(fetch(98, 1 << 20)).containsExactly("98", "99", "100+100", "298", "299", "300+100");
-        assertThat(fetch(300, 100)).isEqualTo(offsets(300, 400));
+        assertThat(fetch(98, 1 << 20)).containsExactly("0+100", "100+100", "298", "299", "300+100");
+        assertThat(fetch(299, 100)).containsExactly("299", "300+100");
     }
 
     @Test
@@ -279,7 +279,7 @@ class StoredKafkaBatchTest {
                 .allMatch(base -> base >= endPosition);
         restart();
         assertThat(fetch(0, 1 << 20)).containsExactly("0+100", "198", "199");
-        assertThat(fetch(1, 1 << 20)).hasSize(101).startsWith("1", "2");
+        assertThat(appender.readAll()).hasSize(102).startsWith(sent.get(0), sent.get(1));
         assertThat(appender.client.rows("message.trace", Map.of("id", sixth.toString())))
                 .map(row -> row.get("event"))
                 .startsWith("sent");

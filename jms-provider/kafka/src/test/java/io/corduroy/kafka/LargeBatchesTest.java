@@ -8,16 +8,22 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,6 +111,44 @@ class LargeBatchesTest extends SharedBroker {
             assertThat(Clients.read(consumer, "table", rows.length))
                     .map(record -> new SimpleRecord(1, record.key(), record.value()))
                     .isEqualTo(List.of(rows));
+        }
+    }
+
+    /** Decompressing a large batch for each small part of it would take a consumer of many partitions minutes. */
+    @ParameterizedTest
+    @CsvSource({"5, 1048576", "0, 100", "2999, 100"})
+    void aFetchInsideABatchOrWithASmallLimitGetsItCompressed(int offset, int maxBytes) throws Exception {
+        String topic = "inside-" + offset;
+        create(topic, Map.of());
+        SimpleRecord[] rows = IntStream.range(0, 3_000)
+                .mapToObj(i -> new SimpleRecord(1, null, utf8("%1000d".formatted(i))))
+                .toArray(SimpleRecord[]::new);
+        produce(topic, Compression.zstd().build(), rows);
+        produce(topic, Compression.zstd().build(), rows);
+        TopicPartition partition = new TopicPartition(topic, 0);
+
+        try (var consumer = new KafkaConsumer<>(
+                Map.<String, Object>of("bootstrap.servers", broker.bootstrap(), "max.partition.fetch.bytes", maxBytes),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer())) {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, offset);
+            List<Long> offsets = new ArrayList<>();
+            while (offsets.size() < 2 * rows.length - offset) {
+                for (var record : consumer.poll(Duration.ofMillis(200))) {
+                    assertThat(record.value()).isEqualTo(utf8("%1000d".formatted(record.offset() % rows.length)));
+                    offsets.add(record.offset());
+                }
+            }
+
+            assertThat(offsets)
+                    .isEqualTo(
+                            LongStream.range(offset, 2L * rows.length).boxed().toList());
+            assertThat(consumer.metrics().values())
+                    .filteredOn(metric -> metric.metricName().name().equals("incoming-byte-total"))
+                    .isNotEmpty()
+                    .allSatisfy(
+                            metric -> assertThat((Double) metric.metricValue()).isLessThan(200_000));
         }
     }
 

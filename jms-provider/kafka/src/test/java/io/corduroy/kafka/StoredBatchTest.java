@@ -83,7 +83,7 @@ class StoredBatchTest extends SharedBroker {
 
     @ParameterizedTest
     @EnumSource(CompressionType.class)
-    void aFetchReturnsTheProducersBatchUnlessItIsOldOrBeginsWithinIt(CompressionType codec) throws Exception {
+    void aFetchReturnsTheProducersBatchUnlessItIsOld(CompressionType codec) throws Exception {
         String topic = "stored-" + codec;
         Clients.create(admin, topic, 1);
         MemoryRecords produced = batch(codec);
@@ -97,7 +97,8 @@ class StoredBatchTest extends SharedBroker {
         MemoryRecords old = fetch(topic, 0, 11);
         assertThat(old.firstBatch().compressionType()).isEqualTo(CompressionType.NONE);
         assertHolds(old, 0);
-        assertHolds(fetch(topic, 150, 12), 150);
+        assertHolds(fetch(topic, 150, 12), 0);
+        assertHolds(fetch(topic, 150, 11), 150);
     }
 
     @Test

@@ -50,10 +50,10 @@ final class RecordRuns implements StoredMessages {
         return fitting == recordCount;
     }
 
-    /** Adds a stored Kafka batch, if it fits. */
+    /** Adds a stored Kafka batch if it fits, and the very first in any case. That one may begin before the response's offset. */
     boolean addKafkaBatch(long offset, RecordBatch batch) {
         int lengthBytes = batch.recordLength(KafkaBatchRecord.INDEX);
-        if (lengthBytes > maxBytes - sizeBytes) {
+        if (!runs.isEmpty() && lengthBytes > maxBytes - sizeBytes) {
             return false;
         }
         runs.add(new Run(offset, batch, KafkaBatchRecord.INDEX, batch.recordCount()));

@@ -53,9 +53,10 @@ final class RecordScanner {
         RecordRuns runs = new RecordRuns(fromOffset, maxBytes);
         long offset = lane.nextRetained(fromOffset);
         while (offset >= 0 && offset < endOffset) {
-            RecordBatch whole = kafkaBatches ? wholeKafkaBatch(offset, endOffset, maxBytes) : null;
+            long baseOffset = offset - (lane.recordIndexOf(offset) - KafkaBatchRecord.INDEX);
+            RecordBatch whole = kafkaBatches ? wholeKafkaBatch(lane.positionOf(offset), baseOffset, endOffset) : null;
             if (whole != null) {
-                if (!runs.addKafkaBatch(offset, whole)) {
+                if (!runs.addKafkaBatch(baseOffset, whole)) {
                     return runs;
                 }
                 offset = lane.nextRetained(fromOffset + runs.count());
@@ -72,14 +73,11 @@ final class RecordScanner {
         return runs;
     }
 
-    /** The Kafka batch that begins at an offset, if it is in memory, has lost no message and fits into a response. */
-    private @Nullable RecordBatch wholeKafkaBatch(long offset, long endOffset, int maxBytes) {
-        long position = lane.positionOf(offset);
+    /** The Kafka batch that begins at an offset, if it is in memory and has lost no message. Clients skip what precedes their own offset. */
+    private @Nullable RecordBatch wholeKafkaBatch(long position, long offset, long endOffset) {
         RecordBatch stored =
                 kafkaBatch != null && kafkaBatch.position() == position ? kafkaBatch : loader.stored(position);
-        if (stored == null
-                || !KafkaBatchRecord.isIn(stored)
-                || stored.recordLength(KafkaBatchRecord.INDEX) > maxBytes) {
+        if (stored == null || !KafkaBatchRecord.isIn(stored) || !lane.isRetained(offset)) {
             return null;
         }
         int count = stored.recordCount() - KafkaBatchRecord.INDEX;

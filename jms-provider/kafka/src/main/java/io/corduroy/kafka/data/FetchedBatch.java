@@ -58,7 +58,7 @@ final class FetchedBatch {
     /**
      * Adds the messages of a read, as far as the batch stays within a limit.
      *
-     * @param atLeastOne an empty batch takes its first record whatever the size
+     * @param atLeastOne an empty batch takes its first record or stored batch whatever the size
      */
     synchronized void add(Fetched fetched, int limitBytes, boolean atLeastOne) {
         boolean isFilled = takesOffers && sizeBytes() > 0; // a repeated read would return the same records
@@ -140,7 +140,7 @@ final class FetchedBatch {
     private void reserve(BatchWriter into, Fetched fetched, int expectedBytes, int limitBytes) {
         int roomBytes = limitBytes - into.sizeBytes();
         // A single record beyond the limit is either left out or gets a buffer of its own size.
-        if (pooled != null || (fetched.count() == 1 && expectedBytes > roomBytes)) {
+        if (pooled != null || roomBytes <= 0 || (fetched.count() == 1 && expectedBytes > roomBytes)) {
             return;
         }
         allocate(into, Math.min(expectedBytes, roomBytes));

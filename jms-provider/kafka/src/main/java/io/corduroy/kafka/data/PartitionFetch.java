@@ -65,7 +65,6 @@ final class PartitionFetch {
 
     /** Reads what is there now; only the offsets if there is no room. */
     CompletableFuture<Fetched> read(int roomBytes) {
-        // Not only the room that is left: the broker would decompress a stored batch that exceeds that.
         int bytes = Math.min(roomBytes, Math.max(1, maxBytes));
         if (batch.nextOffset() < 0) {
             return CompletableFuture.failedFuture(Errors.OFFSET_OUT_OF_RANGE.exception());

@@ -104,9 +104,9 @@ public final class BatchWriter {
         return added;
     }
 
-    /** Adds a {@link StoredBatch}, or returns false if the result would exceed {@code maxBytes}. */
+    /** Adds a {@link StoredBatch}, or returns false if the result would exceed {@code maxBytes} or repeat an offset. */
     public boolean addStored(long offset, int recordCount, ByteBuffer stored, int maxBytes) {
-        if (stored.remaining() > maxBytes - recordBytes()) {
+        if (stored.remaining() > maxBytes - recordBytes() || (offset < nextOffset && sizeBytes() > 0)) {
             return false;
         }
         if (count > 0) {

@@ -11,7 +11,8 @@ public interface StoredMessages {
         boolean visit(long offset, long timestampMs, byte[] bytes, int at, int lengthBytes);
 
         /**
-         * Takes a stored Kafka batch with consecutive offsets, which it must not change. Only a read that accepts such
+         * Takes a stored Kafka batch with consecutive offsets, which it must not change. The first may begin before the read's offset.
+         * Only a read that accepts such
          * batches gets them. Returns false to stop.
          */
         default boolean visitKafkaBatch(long offset, int count, ByteBuffer batch) {

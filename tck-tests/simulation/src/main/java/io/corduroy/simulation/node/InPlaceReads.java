@@ -121,8 +121,11 @@ public final class InPlaceReads {
 
         private void addBatch(long offset, int count, ByteBuffer batch) {
             MessageBatch messages = new MessageBatch(StoredBatches.expand(batch));
+            long skipped = out.size() == 0 ? nextOffset - offset : 0; // as clients do
             for (int i = 0; messages.next(); i++) {
-                add(offset + i, messages.timestampMs(), messages.message());
+                if (i >= skipped) {
+                    add(offset + i, messages.timestampMs(), messages.message());
+                }
             }
             if (nextOffset != offset + count) {
                 throw new IllegalStateException(
