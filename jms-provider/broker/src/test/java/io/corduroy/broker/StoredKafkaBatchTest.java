@@ -279,7 +279,7 @@ class StoredKafkaBatchTest {
                 .allMatch(base -> base >= endPosition);
         restart();
         assertThat(fetch(0, 1 << 20)).containsExactly("0+100", "198", "199");
-        assertThat(appender.readAll()).hasSize(102).startsWith(sent.get(0), sent.get(1));
+        assertThat(appender.readAll().subList(0, COUNT)).isEqualTo(sent.subList(0, COUNT));
         assertThat(appender.client.rows("message.trace", Map.of("id", sixth.toString())))
                 .map(row -> row.get("event"))
                 .startsWith("sent");
