@@ -41,6 +41,8 @@ final class ArbitraryFrames {
             false,
             "producedBytes",
             0,
+            "defaultMaxBytes",
+            Integer.MAX_VALUE,
             "appendTimeMs",
             -1L,
             "stored",
