@@ -12,8 +12,7 @@ public interface StoredMessages {
 
         /**
          * Takes a stored Kafka batch with consecutive offsets, which it must not change. The first may begin before the read's offset.
-         * Only a read that accepts such
-         * batches gets them. Returns false to stop.
+         * Only a read that accepts such batches gets them. Returns false to stop.
          */
         default boolean visitKafkaBatch(long offset, int count, ByteBuffer batch) {
             throw new UnsupportedOperationException("this reader takes no Kafka batches");
