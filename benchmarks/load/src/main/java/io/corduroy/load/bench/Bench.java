@@ -230,6 +230,9 @@ public final class Bench implements Callable<Integer> {
             if (scenario.hasRate() && fsyncMs == 0) {
                 out.printf("%-20s round %d  %s%n", scenario.name(), number, BareFsyncs.measure(directory));
             }
+            if (networkMs > 0) {
+                out.printf("%-20s round %d  %s%n", scenario.name(), number, BareReplication.measure(round.delays()));
+            }
         }
         if (profile && !scenario.driverStarts() && able.contains(all.get(0))) {
             runner.profile(scenario, all.get(0));
