@@ -800,6 +800,12 @@
                         <plugin>
                             <groupId>org.apache.maven.plugins</groupId>
                             <artifactId>maven-compiler-plugin</artifactId>
+                            <configuration>
+                                <!-- The same classes, without the time that the lint checks take. -->
+                                <compilerArgs combine.self="override">
+                                    <arg>-XDstringConcat=inline</arg>
+                                </compilerArgs>
+                            </configuration>
                             <executions>
                                 <execution>
                                     <id>default-testCompile</id>

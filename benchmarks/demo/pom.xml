@@ -52,6 +52,7 @@
                                         <CORDUROY_LOG>error</CORDUROY_LOG>
                                     </environmentVariables>
                                     <arguments>
+                                        <argument>-XX:TieredStopAtLevel=1</argument>
                                         <argument>-Ddemo.directory=${project.build.directory}/demo</argument>
                                         <argument>-cp</argument>
                                         <classpath/>

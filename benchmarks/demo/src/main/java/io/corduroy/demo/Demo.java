@@ -24,9 +24,12 @@ import org.HdrHistogram.Histogram;
  */
 public final class Demo {
 
-    private static final int WARM_UP_LINES = 20_000;
-    private static final int MEASURED_LINES = 5_000;
-    private static final int LINES_AROUND_KILL = 4_000;
+    /** In a run this short, the optimizing compiler would take the CPU from the messages and never finish. */
+    static final List<String> BROKER_JVM_OPTIONS = List.of("-Xmx512m", "-XX:TieredStopAtLevel=1");
+
+    private static final int WARM_UP_LINES = 2_000;
+    private static final int MEASURED_LINES = 3_000;
+    private static final int LINES_AROUND_KILL = 2_000;
     private static final long DRAIN_S = 30;
 
     private Demo() {}
@@ -52,7 +55,7 @@ public final class Demo {
     }
 
     private static boolean killInTheMiddle(Path directory, List<String> lines) throws Exception {
-        try (BrokerProcess broker = new BrokerProcess(directory.resolve("data"), List.of("-Xmx512m"), List.of())) {
+        try (BrokerProcess broker = new BrokerProcess(directory.resolve("data"), BROKER_JVM_OPTIONS, List.of())) {
             say("broker started in %d ms at %s", broker.start(), broker.url());
             try (DemoClient post = new DemoClient(new CorduroyConnectionFactory(broker.url()), lines)) {
                 post.openConsumers();
@@ -113,7 +116,7 @@ public final class Demo {
         printRow("persistent send with fsync", post.sendNs);
         printRow("send to receive, queue", post.queueNs);
         printRow("send to receive, durable topic", post.topicNs);
-        System.out.println("(at full load, while the JVMs still compile; benchmarks/latency compares warm brokers)\n");
+        System.out.println("(at full load, without the optimizing JIT; benchmarks/latency compares warm brokers)\n");
     }
 
     private static void printRow(String what, Histogram ns) {

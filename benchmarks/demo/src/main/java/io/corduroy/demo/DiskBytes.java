@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Measures the disk overhead and the number of batches per stored message. */
 final class DiskBytes {
 
-    private static final int MESSAGES = 6_400;
+    private static final int MESSAGES = 1_600;
 
     private DiskBytes() {}
 
@@ -36,7 +36,7 @@ final class DiskBytes {
 
     private static void measure(Path directory, List<String> lines, int producers) throws Exception {
         AtomicLong bodyBytes = new AtomicLong();
-        try (BrokerProcess broker = new BrokerProcess(directory, List.of("-Xmx512m"), List.of())) {
+        try (BrokerProcess broker = new BrokerProcess(directory, Demo.BROKER_JVM_OPTIONS, List.of())) {
             broker.start();
             send(new CorduroyConnectionFactory(broker.url()), lines, producers, bodyBytes);
             broker.terminate(30_000);
