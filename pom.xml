@@ -791,6 +791,7 @@
             <properties>
                 <skipTests>true</skipTests>
                 <enforcer.skip>true</enforcer.skip>
+                <flatten.skip>true</flatten.skip>
                 <demo.progress>building ${project.artifactId}${line.separator}</demo.progress>
             </properties>
             <build>

@@ -188,6 +188,7 @@
                                 <copy file="${project.basedir}/src/main/launcher/corduroy.cmd" todir="${project.build.directory}"/>
                                 <!-- Without the archive, servers start more slowly, so a Java that cannot make one is good enough. -->
                                 <exec executable="${java.home}/bin/java" failonerror="false">
+                                    <arg value="-XX:TieredStopAtLevel=1"/>
                                     <arg value="-jar"/>
                                     <arg file="${project.build.directory}/corduroy.jar"/>
                                     <arg value="server"/>

@@ -27,9 +27,9 @@ public final class Demo {
     /** In a run this short, the optimizing compiler would take the CPU from the messages and never finish. */
     static final List<String> BROKER_JVM_OPTIONS = List.of("-Xmx512m", "-XX:TieredStopAtLevel=1");
 
-    private static final int WARM_UP_LINES = 2_000;
+    private static final int WARM_UP_LINES = 1_000;
     private static final int MEASURED_LINES = 3_000;
-    private static final int LINES_AROUND_KILL = 2_000;
+    private static final int LINES_AROUND_KILL = 1_000;
     private static final long DRAIN_S = 30;
 
     private Demo() {}

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Measures the disk overhead and the number of batches per stored message. */
 final class DiskBytes {
 
-    private static final int MESSAGES = 1_600;
+    private static final int MESSAGES = 960;
 
     private DiskBytes() {}
 

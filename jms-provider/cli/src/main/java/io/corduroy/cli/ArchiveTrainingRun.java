@@ -46,6 +46,7 @@ final class ArchiveTrainingRun {
         return List.of(
                 java.toString(),
                 "-XX:ArchiveClassesAtExit=" + archive,
+                "-XX:TieredStopAtLevel=1", // the archive holds no compiled code
                 "-cp",
                 jar.toString(),
                 ArchiveTrainingRun.class.getName(),
