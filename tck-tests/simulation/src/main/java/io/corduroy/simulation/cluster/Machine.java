@@ -209,7 +209,7 @@ final class Machine {
             totals.count("crashes during recovery");
             crash(chance.oneIn(2));
         } catch (IOException e) {
-            if (diskTrouble.isToBlame()) {
+            if (diskTrouble.explains(e)) {
                 crash(false); // the crash schedules another start
             } else {
                 world.violated("node " + number + " does not start again: " + e);
@@ -284,7 +284,7 @@ final class Machine {
     void onFailed(MachineProcess failed, String what, Throwable why) {
         totals.count("failed partitions");
         world.note("failed", "node " + number + ", " + what + ": " + why, number);
-        if (!diskTrouble.isToBlame()) {
+        if (!diskTrouble.explains(why)) {
             world.violated("node " + number + ", " + what + " has stopped: " + why);
             if (why instanceof RuntimeException thrown) {
                 world.trace().onException(thrown);

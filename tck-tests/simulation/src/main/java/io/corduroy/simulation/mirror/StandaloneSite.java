@@ -34,7 +34,6 @@ import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionFinalCheck;
 import io.corduroy.simulation.world.Chance;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -311,7 +310,7 @@ public final class StandaloneSite implements Site {
                 return;
             }
             failed = true;
-            if (!trouble.isToBlame() || !(why instanceof IOException || why instanceof UncheckedIOException)) {
+            if (!trouble.explains(why)) {
                 world.violated("a partition of " + address + " has stopped: " + why);
             }
             after(chance.between(1_000L, LONGEST_DOWN_US), () -> crash(chance.oneIn(2)));

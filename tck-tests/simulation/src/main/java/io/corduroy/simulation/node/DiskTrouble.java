@@ -1,5 +1,7 @@
 package io.corduroy.simulation.node;
 
+import io.corduroy.log.CorruptLogException;
+import io.corduroy.log.LogFullException;
 import io.corduroy.log.sim.DiskFault;
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.simulation.history.Totals;
@@ -138,7 +140,20 @@ public final class DiskTrouble {
         fsyncsToFail = 0;
     }
 
-    /** Whether the disk has ever failed or been full, which may explain a process's failure. */
+    /** Whether a fault of this disk explains a failure. A full disk explains a refused write, but no damage and no other exception. */
+    public boolean explains(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CorruptLogException) {
+                return hasFailed;
+            }
+            if (cause instanceof IOException || cause instanceof LogFullException) {
+                return isToBlame();
+            }
+        }
+        return false;
+    }
+
+    /** Whether the disk has ever failed or been full. */
     public boolean isToBlame() {
         return hasFailed || full || freeSinceUs > 0;
     }
