@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -149,6 +151,45 @@ class LargeBatchesTest extends SharedBroker {
                     .isNotEmpty()
                     .allSatisfy(
                             metric -> assertThat((Double) metric.metricValue()).isLessThan(200_000));
+        }
+    }
+
+    /** What a response leaves out has to be loaded and decompressed again, so each partition's batch is returned to its end. */
+    @ParameterizedTest
+    @CsvSource({"11, 50000000, 3000 2000 3000", "12, 50000000, 3000 3000 3000", "11, 3500000, 3000 0 0"})
+    void eachPartitionGetsTheRestOfALargeBatchWithinTheRequestsLimit(int version, int maxBytes, String leastCounts)
+            throws Exception {
+        String topic = "rest-" + version + "-" + maxBytes;
+        broker.admin()
+                .createTopics(List.of(new NewTopic(topic, 3, (short) 1)))
+                .all()
+                .get();
+        SimpleRecord[] rows = IntStream.range(0, 3_000)
+                .mapToObj(i -> new SimpleRecord(1, null, utf8("%1000d".formatted(i))))
+                .toArray(SimpleRecord[]::new);
+        try (RawClient client = new RawClient(broker.bootstrap())) {
+            for (int i = 0; i < 6; i++) {
+                MemoryRecords batch =
+                        MemoryRecords.withRecords(Compression.gzip().build(), rows);
+                assertThat(client.send(RawClient.produce(topic, i % 3, batch), 9)
+                                .produced()
+                                .errorCode())
+                        .isZero();
+            }
+
+            List<PartitionData> fetched = client.send(
+                            RawClient.fetch(topic, 1_000, 0, 1_000, 0).setMaxBytes(maxBytes), version)
+                    .fetched();
+
+            int bytes = 0;
+            for (int i = 0; i < fetched.size(); i++) {
+                MemoryRecords records = (MemoryRecords) fetched.get(i).records();
+                bytes += records.sizeInBytes();
+                assertThat(StreamSupport.stream(records.records().spliterator(), false)
+                                .count())
+                        .isBetween(Long.parseLong(leastCounts.split(" ", -1)[i]), (long) rows.length);
+            }
+            assertThat(bytes).isLessThanOrEqualTo(maxBytes);
         }
     }
 

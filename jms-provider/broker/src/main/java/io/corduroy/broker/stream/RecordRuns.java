@@ -15,6 +15,9 @@ final class RecordRuns implements StoredMessages {
     /** A response keeps its batches in memory, but its reader accounts only for the messages. */
     private static final int MAX_BATCH_BYTES_PER_BYTE = 2;
 
+    /** A smaller batch is cheap to load again, and many fit in the caches. */
+    private static final int LARGE_BATCH_BYTES = 128 << 10;
+
     private record Run(long firstOffset, RecordBatch batch, int firstIndex, int endIndex) {}
 
     private final long fromOffset;
@@ -23,6 +26,7 @@ final class RecordRuns implements StoredMessages {
     private long nextOffset;
     private int sizeBytes;
     private long batchBytes;
+    private boolean cutsLargeBatch;
 
     RecordRuns(long fromOffset, int maxBytes) {
         this.fromOffset = fromOffset;
@@ -38,6 +42,9 @@ final class RecordRuns implements StoredMessages {
             while (fitting < recordCount && lengthOf(batch, firstIndex, fitting + 1) <= maxBytes - sizeBytes) {
                 fitting++;
             }
+            cutsLargeBatch = fitting < recordCount
+                    && batch.array().length > LARGE_BATCH_BYTES
+                    && (runs.isEmpty() || runs.get(0).batch.position() == batch.position());
         }
         if (fitting > 0) {
             if (runs.isEmpty() || runs.get(runs.size() - 1).batch.position() != batch.position()) {
@@ -71,6 +78,11 @@ final class RecordRuns implements StoredMessages {
     /** How many offsets are covered. */
     int count() {
         return (int) (nextOffset - fromOffset);
+    }
+
+    /** Whether the limit ends the messages inside their first batch, and that one is costly to load again. */
+    boolean cutsLargeBatch() {
+        return cutsLargeBatch;
     }
 
     /** Whether the batches hold much else, so that the messages should be copied out of them. */

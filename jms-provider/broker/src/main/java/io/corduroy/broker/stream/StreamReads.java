@@ -43,6 +43,9 @@ public final class StreamReads {
     /** Just below 1 MiB, so that a response with its array header fills no more than one region of the G1 collector. */
     private static final int MAX_RESPONSE_BYTES = (1 << 20) - 64;
 
+    /** A response in place may have this much of a large batch, whatever its own limit. */
+    private static final int MAX_REST_BYTES = (4 << 20) - 64;
+
     private static final int MAX_WAIT_MS = 60_000;
     private static final int UNWRITABLE_RETRY_MS = 50;
     private static final int STEPS_PER_RUN = 8;
@@ -66,6 +69,7 @@ public final class StreamReads {
     private final FailedDecodings undecodable;
     private final Access access;
     private final int maxResponseBytes;
+    private final int maxRestBytes;
     private long maxRequests;
     /** The next step of each read or search. A completed read removes its step. */
     private final Map<Object, Runnable> ready = new LinkedHashMap<>();
@@ -107,6 +111,7 @@ public final class StreamReads {
         this.shell = context.shell();
         this.loader = new BatchLoader(log, dispatcher, shell, context.config().readAheadBytes());
         this.maxResponseBytes = Math.min(MAX_RESPONSE_BYTES, context.config().maxMessageBytes());
+        this.maxRestBytes = Math.min(MAX_REST_BYTES, context.config().maxMessageBytes());
         resize(context.config().memoryBytes());
     }
 
@@ -359,12 +364,14 @@ public final class StreamReads {
         // Once only without progress: in a small cache, reading ahead can evict the awaited batch.
         if (!evicted && (response.count() > 0 || !read.prefetched)) {
             read.prefetched = true;
-            int nextBytes = read.command.inPlace() ? Math.max(bytes, LogWindows.MIN_RESPONSE_BYTES) : maxBytes;
+            int nextBytes = read.command.inPlace()
+                    ? Math.max(Math.min(bytes, maxBytes), LogWindows.MIN_RESPONSE_BYTES)
+                    : maxBytes;
             loader.prefetch(lane, offset + response.count(), lane.nextSequence(), 3L * nextBytes);
         }
         if (response.count() > 0) {
             end(read, response);
-            if (!takesKafkaBatches(read)) {
+            if (!takesKafkaBatches(read) && bytes <= maxBytes) { // other partitions' batches would evict a large one
                 loader.decodeAhead(lane, offset + response.count());
             }
         } else {
@@ -386,13 +393,21 @@ public final class StreamReads {
     }
 
     /** A response with the messages that are in memory. It ends in a gap only if no message follows that it could cover. */
-    private ServerFrame.Fetched collect(PendingRead read, Lane lane, int maxBytes) {
+    private ServerFrame.Fetched collect(PendingRead read, Lane lane, int usualBytes) {
+        int maxBytes = usualBytes;
         long offset = read.command.offset();
         long end = Math.min(read.endOffset(), offset + MAX_RESPONSE_OFFSETS);
         Selector selector = read.selector;
         if (read.command.inPlace() && selector == null) {
             end = loader.windows.endOffset(new StreamBatches(lane, offset, end), maxBytes, end);
             RecordRuns runs = scanner(read, lane).locate(offset, end, maxBytes, takesKafkaBatches(read));
+            if (runs.cutsLargeBatch()) {
+                StreamBatches batches = new StreamBatches(lane, offset, end);
+                batches.advance();
+                end = batches.offset();
+                maxBytes = maxRestBytes;
+                runs = scanner(read, lane).locate(offset, end, maxBytes, takesKafkaBatches(read));
+            }
             if (!runs.isSparse()) {
                 return fetched(read, runs.count(), ByteBuffer.allocate(0), runs);
             }

@@ -43,6 +43,13 @@ final class FetchedBatch {
         this.emptyOffset = baseOffset;
     }
 
+    /** About how much a read would add. */
+    static int sizeOf(Fetched fetched) {
+        return fetched.stored()
+                .map(StoredMessages::sizeBytes)
+                .orElse(fetched.messages().remaining());
+    }
+
     long nextOffset() {
         return writer == null ? emptyOffset : writer.nextOffset();
     }

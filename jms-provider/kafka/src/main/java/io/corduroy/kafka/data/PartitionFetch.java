@@ -40,6 +40,7 @@ final class PartitionFetch {
     private final PartitionData result;
     private FetchedBatch batch;
     private long endOffset = -1;
+    private int askedBytes;
     private @Nullable FetchedBatch prepared;
     private @Nullable PartitionAddress opened;
     private boolean failed;
@@ -83,6 +84,7 @@ final class PartitionFetch {
                     new RequestFailure(ErrorCode.DESTINATION_UNKNOWN, "the topic has been created again"));
         }
         opened = share;
+        askedBytes = bytes;
         discardPrepared(); // of a deleted share
         if (bytes == 0 || batch.sizeBytes() > 0) {
             return request(bytes, 0);
@@ -146,7 +148,7 @@ final class PartitionFetch {
         if (fetched.isOutOfRange()) {
             fail(Errors.OFFSET_OUT_OF_RANGE);
         } else if (prepared == null) {
-            batch.add(fetched, Math.min(maxBytes, before + roomBytes), first);
+            batch.add(fetched, Math.min(limitFor(fetched), before + roomBytes), first);
         } else if (prepared.sizeBytes() <= roomBytes) {
             batch.release();
             batch = prepared;
@@ -154,6 +156,14 @@ final class PartitionFetch {
         }
         discardPrepared();
         return batch.sizeBytes() - before;
+    }
+
+    /** A large batch may exceed the partition's limit, because the next fetch would have to load what is left out. */
+    private int limitFor(Fetched fetched) {
+        if (batch.sizeBytes() > 0 || fetched.count() == 1 || FetchedBatch.sizeOf(fetched) <= askedBytes) {
+            return maxBytes;
+        }
+        return call.connection().isMemoryLow() ? askedBytes : Integer.MAX_VALUE;
     }
 
     private void discardPrepared() {
@@ -202,7 +212,10 @@ final class PartitionFetch {
             records.batches().forEach(each -> each.setPartitionLeaderEpoch(epoch)); // outside the checksum
         }
         result.setRecords(records);
-        readsAhead = hasMore() && batch.sizeBytes() > 0 && !call.connection().isMemoryLow();
+        readsAhead = hasMore()
+                && batch.sizeBytes() > 0
+                && batch.sizeBytes() <= maxBytes
+                && !call.connection().isMemoryLow();
     }
 
     /** The response has been written, or the connection has closed. */

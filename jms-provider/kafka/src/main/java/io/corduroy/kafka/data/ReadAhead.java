@@ -51,7 +51,8 @@ final class ReadAhead {
             FetchedBatch batch = emptyBatch(offset);
             CompletableFuture<?> filled = Futures.attempt(() -> read.apply(batch.sink(maxBytes)))
                     .thenAccept(fetched -> {
-                        batch.add(fetched, maxBytes, false);
+                        // A part of a large batch would keep the fetch from taking all of it.
+                        batch.add(fetched, FetchedBatch.sizeOf(fetched) > maxBytes ? 0 : maxBytes, false);
                         batch.build(); // computes the checksum before the client waits for it
                     });
             prepared.put(

@@ -1444,7 +1444,8 @@ public sealed interface ClientFrame extends Frame {
      * Since protocol version 2.
      *
      * @param readerId a read ends the client's pending read of the same destination and reader
-     * @param maxBytes the limit of the response, which the first message may exceed; 0 returns no message
+     * @param maxBytes the limit of the response, which the first message may exceed, and in place the rest of a large log batch;
+     *     0 returns no message
      * @param waitMs how long to wait if the offset is the end offset
      * @param selector empty for all messages
      * @param inPlace whether the response may refer to the broker's memory; not encoded, so false over a socket
