@@ -12,7 +12,6 @@ import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ServerFrame;
-import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,14 +145,13 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
         }
         long position = lane.positionOf(sequence);
         RecordBatch batch = dispatcher.port.cached(number, position);
-        LaneProgress progress = subscription == null ? null : subscription.lane(number);
-        LongUnaryOperator next = progress == null ? lane::nextLive : progress::nextAvailable;
         if (batch == null) {
+            LaneProgress progress = subscription == null ? null : subscription.lane(number);
             reading = true;
-            ahead.await(number, lane, sequence, next);
+            ahead.await(number, lane, sequence, progress == null ? lane::nextLive : progress::nextAvailable);
             return false;
         }
-        ahead.onFound(number, lane, sequence, next, batch);
+        ahead.onFound(batch); // reading on during a search would leave no processor for other clients' fsyncs
         message.read(batch.record(lane.recordIndexOf(sequence)), batch.baseTimestampMs());
         if (!order.isNext(message.timestampMs())) {
             return true;
