@@ -101,6 +101,34 @@ class LingerPolicyTest {
     }
 
     @Test
+    void anAcknowledgmentDuringASlowFlushGoesWithTheNextMessage() {
+        client.tell(client.message(producer, queue, "second"));
+        partition.turn();
+        client.tell(patient(held));
+        partition.turn();
+
+        partition.nowMs += LingerPolicy.MAX_MS;
+        assertThat(finishSlowFsync()).isOne();
+
+        assertThat(partition.waitingTasks()).isZero();
+        client.send(producer, queue, "third");
+        assertThat(client.all(ServerFrame.Done.class)).hasSize(1);
+    }
+
+    @Test
+    void anAcknowledgmentDuringASlowFlushIsWrittenWithoutAFurtherMessage() {
+        client.tell(client.message(producer, queue, "second"));
+        partition.turn();
+        client.tell(patient(held));
+        partition.turn();
+        finishSlowFsync();
+
+        partition.advance(LingerPolicy.MAX_MS);
+
+        assertThat(client.all(ServerFrame.Done.class)).hasSize(1);
+    }
+
+    @Test
     void tellsTheSenderFirst() {
         client.tell(patient(held));
         client.send(producer, queue, "second");

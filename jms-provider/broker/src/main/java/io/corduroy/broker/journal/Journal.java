@@ -598,6 +598,9 @@ public final class Journal {
             appliedRecords += PartitionState.isOfReplicas(batch) ? 0 : batch.recordCount();
             applied = batch.endPosition();
         }
+        if (applied > log.appliedPosition()) {
+            linger.onEarlierCommitted(nowMs);
+        }
         log.onApplied(applied);
         if (isAllApplied()) {
             linger.end(); // also cancels flush requests made during the flush

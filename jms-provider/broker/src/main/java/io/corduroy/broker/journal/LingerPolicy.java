@@ -21,6 +21,13 @@ public final class LingerPolicy {
         }
     }
 
+    /** Earlier records are committed. A running linger starts again, because their callers can come back only now. */
+    void onEarlierCommitted(long nowMs) {
+        if (sinceMs != NONE) {
+            sinceMs = nowMs;
+        }
+    }
+
     /** Requests an immediate flush. */
     void requestFlush() {
         flushRequested = true;
