@@ -26,7 +26,7 @@ public final class ProtocolVersion {
     /** Version 6. */
     public static final int V6 = 6;
 
-    /** Version 7, not yet released: new frames, fields and settings go here. */
+    /** Version 7. */
     public static final int V7 = 7;
 
     /** The newest supported version. */

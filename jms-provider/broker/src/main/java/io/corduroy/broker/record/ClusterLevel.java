@@ -28,7 +28,7 @@ public final class ClusterLevel {
     /** Adds changes to delayed messages, split logs, resend IDs by user, and checkpoint state version 6. */
     public static final int L6 = 6;
 
-    /** Not yet released: new record types and settings go here. Has checkpoint state version 7. */
+    /** Adds changes to selectors, large Kafka batches, the sources of settings, and checkpoint state version 7. */
     public static final int L7 = 7;
 
     /** The highest level that this build reads and writes. */
