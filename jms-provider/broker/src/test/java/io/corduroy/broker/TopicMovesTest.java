@@ -187,6 +187,21 @@ class TopicMovesTest {
     }
 
     @Test
+    void aClientGetsARouteOnlyWhenTheNextLeaderWouldAskItToForgetIt() {
+        TestClient early = new TestClient(partition);
+        partition.connect(early).tell(new ClientFrame.Attach(HOME, early.nextRequest(), 0, true));
+        early.tell(new ClientFrame.OpenDestination(HOME, early.nextRequest(), TOPIC, true));
+        assertThat(early.all(ServerFrame.Attached.class)).hasSize(1);
+        assertThat(early.all(ServerFrame.DestinationOpened.class)).isEmpty();
+
+        partition.settle();
+        assertThat(early.all(ServerFrame.DestinationOpened.class)).hasSize(1);
+        partition.crash();
+
+        assertThat(partition.engine.state().client(early.id)).isNotNull();
+    }
+
+    @Test
     void aSilentClientHoldsUpOthersBrieflyAndTheMoveUntilItResponds() {
         TestClient silent = TestClient.attached(partition);
         silent.open(TOPIC);

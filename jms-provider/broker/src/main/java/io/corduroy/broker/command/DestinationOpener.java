@@ -92,7 +92,7 @@ public record DestinationOpener(
         }
         Runnable retry = () -> respond(client, link, command);
         if (refusesTaken(client, link, command, destination)
-                || moves.holdsOpen(link, destination, retry)
+                || moves.holdsOpen(client, link, destination, retry)
                 || relay.holdsOpen(link, command.requestId(), destination, retry)) {
             return;
         }

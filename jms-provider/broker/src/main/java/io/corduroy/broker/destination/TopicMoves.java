@@ -142,14 +142,19 @@ public final class TopicMoves {
 
     /**
      * Whether the response to opening a destination has to wait; {@code retry} then runs later. A client of an earlier release
-     * cannot forget its routes on request, so its topic is first fixed here.
+     * cannot forget its routes on request, so its topic is first fixed here. A client whose attachment is only promised waits
+     * for it, because the next leader would otherwise move the topic without asking that client.
      */
-    public boolean holdsOpen(LinkSide link, Destination destination, Runnable retry) {
+    public boolean holdsOpen(AttachedClient client, LinkSide link, Destination destination, Runnable retry) {
         if (!state.movableTopics().contains(destination)) {
             return false;
         }
         if (!WireFeature.GATHERING.isIn(link.protocolVersion())) {
             journal.append(journal.write.topicFixed(destination.id()));
+            journal.whenApplied(retry);
+            return true;
+        }
+        if (client.client != null && state.promises().contains(client.client)) {
             journal.whenApplied(retry);
             return true;
         }
