@@ -26,11 +26,13 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Size limits count a batch as it was sent, as on Kafka, up to the stated limits on its contents. */
+@Tag("slow")
 class LargeBatchesTest extends SharedBroker {
 
     private static void create(String topic, Map<String, String> configs) throws Exception {

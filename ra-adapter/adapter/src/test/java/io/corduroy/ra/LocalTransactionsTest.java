@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transacted sessions and client acknowledgment outside JTA, with and without {@code allowLocalTransactions}. */
+@Tag("slow")
 class LocalTransactionsTest extends DeployedBeans {
     private static final long WAIT_MS = 60_000;
 
