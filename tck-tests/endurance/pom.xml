@@ -51,10 +51,6 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <useManifestOnlyJar>false</useManifestOnlyJar>
-                    <systemPropertyVariables>
-                        <!-- Secured nodes restart beside the load and the other release suites. -->
-                        <broker.ready-ms>300000</broker.ready-ms>
-                    </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>

@@ -3,11 +3,11 @@ package io.corduroy.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.NotifyBuilder;
@@ -96,9 +96,7 @@ class CamelRouteTest {
                     .create();
             camel.start();
 
-            assertThat(done.matches(60, TimeUnit.SECONDS))
-                    .as("all messages went through " + lastRoute)
-                    .isTrue();
+            Await.until("all messages went through " + lastRoute, done::matches);
         } finally {
             camel.close();
         }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("full")
 class GrowingClusterTest {
     private static final int PARTITIONS = 3;
-    private static final long LONGEST_PAUSE_MS = 3_000;
+    private static final long LONGEST_PAUSE_MS = 3_000L * Integer.getInteger("patience", 1);
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)

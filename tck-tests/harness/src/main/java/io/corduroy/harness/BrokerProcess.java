@@ -29,7 +29,9 @@ public final class BrokerProcess implements AutoCloseable {
     private static final String SERVER = "io.corduroy.cli.Main";
     private static final List<String> SERVER_START = List.of("server", "start");
     private static final String READY = "ready ";
-    private static final long READY_TIMEOUT_MS = Long.getLong("broker.ready-ms", 60_000);
+    /** Ends a hung start; it is not a speed target. */
+    private static final long READY_TIMEOUT_MS = Long.getLong("broker.ready-ms", 300_000);
+
     private static final long DRAIN_TIMEOUT_MS = 5_000;
 
     private final String mainClass;
