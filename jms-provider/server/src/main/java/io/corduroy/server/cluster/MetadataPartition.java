@@ -288,9 +288,12 @@ final class MetadataPartition implements MetadataReplica.Outbox, ReplicaRepair.O
         disk.onLoop(() -> {
             if (leader != node && leader >= 0 && from == reported.node()) {
                 peers.note(leader, REPORT, reported.encode());
-            } else {
-                withReplica(mine -> mine.onReport(reported, nowMs(), loop.nowNs()));
+                return;
             }
+            if (from != reported.node() && !peers.reaches(reported.node())) {
+                peers.meet(reported.node(), reported.peerAddress()); // the link makes it live if the view lacks it
+            }
+            withReplica(mine -> mine.onReport(reported, nowMs(), loop.nowNs()));
         });
     }
 

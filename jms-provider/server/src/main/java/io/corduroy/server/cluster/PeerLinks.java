@@ -122,9 +122,14 @@ final class PeerLinks implements Peers, PeerPort {
     public void meetAll(ClusterImage image) {
         image.nodes().forEach((node, known) -> {
             if (!outgoing.containsKey(node)) {
-                ListenAddress.parse(known.peerAddress()).ifPresent(address -> connectTo(node, address));
+                meet(node, known.peerAddress());
             }
         });
+    }
+
+    @Override
+    public void meet(int node, String advertised) {
+        ListenAddress.parse(advertised).ifPresent(address -> connectTo(node, address));
     }
 
     /** Connects to a new node, or to the new address of a known one. */
@@ -438,7 +443,7 @@ final class PeerLinks implements Peers, PeerPort {
                 node = other.node();
                 link.raiseFrameLimit();
                 link.send(admission.hello());
-                ListenAddress.parse(other.address()).ifPresent(address -> connectTo(node, address));
+                meet(node, other.address());
             }
         }
 

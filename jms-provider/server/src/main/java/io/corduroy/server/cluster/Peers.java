@@ -19,6 +19,9 @@ public interface Peers extends AutoCloseable {
     /** Connects to the nodes of the image that are not known yet. */
     void meetAll(ClusterImage image);
 
+    /** Connects to a node at the address that it advertises, unless its address is configured. */
+    default void meet(int node, String advertised) {}
+
     /** Sends a replication message to a node's replica of a partition. */
     void send(int node, int partition, PeerMessage message);
 

@@ -106,6 +106,36 @@ class PeerLinksTest {
     }
 
     @Test
+    void reachesANodeThatIsNotConfiguredAtTheAddressThatItAdvertisedLast() throws Exception {
+        LinkOptions options = LinkOptions.defaults();
+        TcpListener there = new TcpTransport<>(new PeerCodec(MAX_FRAME_BYTES), options)
+                .listen(
+                        loops,
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        link -> new Responding(3, new CompletableFuture<>()));
+        TcpListener former = new TcpTransport<>(new PeerCodec(MAX_FRAME_BYTES), options)
+                .listen(
+                        loops,
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        link -> new Responding(2, new CompletableFuture<>()));
+        Map<Integer, ListenAddress> nodes = Map.of(1, new ListenAddress("127.0.0.1", 0));
+        try (PeerLinks links = new PeerLinks(hello(1), nodes, loops, options, MAX_FRAME_BYTES, new Deaf())) {
+            links.listen();
+
+            links.meet(3, "127.0.0.1:" + former.port());
+            links.meet(3, "127.0.0.1:" + there.port());
+
+            while (!links.reaches(3)) {
+                Thread.sleep(10);
+            }
+            assertThat(links.addressOf(3)).contains(new ListenAddress("127.0.0.1", there.port()));
+        } finally {
+            former.close();
+            there.close();
+        }
+    }
+
+    @Test
     void saysNothingToANodeThatRespondsWhereAnotherOneIsLookedFor() throws Exception {
         assertThat(speakTo3Where(3)).isEqualTo("heard a replica");
         assertThat(speakTo3Where(2)).isEqualTo("was left alone");

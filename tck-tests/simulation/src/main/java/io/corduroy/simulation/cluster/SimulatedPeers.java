@@ -75,6 +75,12 @@ final class SimulatedPeers implements Peers {
     }
 
     @Override
+    public void meet(int node, String advertised) {
+        known.add(node);
+        known.remove(hello.node());
+    }
+
+    @Override
     public void send(int to, int partition, PeerMessage message) {
         process.look(); // check this node's state before its peers learn of it
         PeerMessage said = partition == 0
