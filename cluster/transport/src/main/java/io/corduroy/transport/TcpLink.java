@@ -64,6 +64,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     private @Nullable CloseReason fault; // the transport's reason, if the handler responds with closeAfter
     private @Nullable CloseReason lastReason; // reported after closeAfter completes
     private boolean peerGone; // the link ends after the input that the allowance has held back
+    private boolean readsToEnd; // the socket has only its last input left, so a pause does not stop reading it
     private boolean handshakeDone;
     private boolean paused;
     private int raisedLingerMs;
@@ -322,7 +323,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
             int bufferBytes = in.capacity();
             reading.onInput(in);
             if (ctx != null && reading.holdsInput()) {
-                ctx.channel().config().setAutoRead(false);
+                ctx.channel().config().setAutoRead(readsToEnd);
                 if (allowance != null && !handshakeDone) {
                     allowance.onHeldInHandshake(bufferBytes);
                 }
@@ -346,9 +347,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
             endAfterHeldInput();
             return;
         }
-        if (receiver != null && state == State.OPEN && handler.drainsOnDisconnect()) {
-            receiver.drain();
-        }
+        drain();
         String half = receiver == null ? "" : receiver.halfFrame();
         end(new CloseReason(
                 Kind.PEER, half.isEmpty() ? "the peer closed the link" : "the peer closed the link " + half));
@@ -369,8 +368,17 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         } else if (holdsBackInput()) {
             endAfterHeldInput();
             return;
+        } else {
+            drain();
         }
         end(reason);
+    }
+
+    /** Delivers the input that a pause has held, if the handler takes it. */
+    private void drain() {
+        if (receiver != null && state == State.OPEN && handler.drainsOnDisconnect()) {
+            receiver.drain();
+        }
     }
 
     // Sender, receiver and timer events, on the loop.
@@ -488,7 +496,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         }
         if (pause) {
             receiver.pause();
-            ctx.channel().config().setAutoRead(false);
+            ctx.channel().config().setAutoRead(readsToEnd);
             return;
         }
         readIdle.touch();
@@ -528,7 +536,14 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     private void readToEnd(CloseReason reason) {
         stopSending();
         if (lingerTimer == null) {
-            lingerTimer = loop.schedule(options.lingerMs(), () -> end(reason));
+            lingerTimer = loop.schedule(options.lingerMs(), () -> {
+                drain();
+                end(reason);
+            });
+        }
+        if (ctx != null && handler.drainsOnDisconnect()) {
+            readsToEnd = true;
+            ctx.channel().config().setAutoRead(true);
         }
     }
 

@@ -15,6 +15,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a process has written to its socket arrives, also if it dies right afterwards. */
 @Timeout(60)
@@ -75,6 +77,58 @@ class LastFramesTest {
 
             handler.closed.get();
             assertThat(handler.numbers).containsExactly(7L, 8L);
+        }
+    }
+
+    /** Pauses at every frame, as a connection does whose sends wait. */
+    private static final class Pausing implements LinkHandler<Note> {
+        final Handler seen = new Handler();
+        final CompletableFuture<Link<Note>> paused = new CompletableFuture<>();
+
+        @Override
+        public void onOpen(Link<Note> link) {}
+
+        @Override
+        public void onFrame(Link<Note> link, Note note) {
+            seen.onFrame(link, note);
+            link.pauseReading();
+            paused.complete(link);
+        }
+
+        @Override
+        public boolean drainsOnDisconnect() {
+            return true;
+        }
+
+        @Override
+        public void onClosed(Link<Note> link, CloseReason reason) {
+            seen.onClosed(link, reason);
+        }
+    }
+
+    /** A heartbeat to a client that has closed its socket causes such a reset. JDK sockets notice it only at a write. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aResetDoesNotDiscardTheFramesOfAPausedLink(boolean jdkSockets) throws Exception {
+        Pausing handler = new Pausing();
+        try (Loops own = jdkSockets ? Loops.startForDirectWrites("paused", 1) : Loops.start("paused", 1);
+                TcpListener listener = transport.listen(
+                        own, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), link -> handler)) {
+            try (Socket peer = new Socket(InetAddress.getLoopbackAddress(), listener.port())) {
+                peer.setTcpNoDelay(true);
+                peer.getOutputStream().write(new byte[] {0, 0, 0, 1, 7, 0, 0, 0, 1, 8});
+                handler.paused.get();
+                peer.getOutputStream().write(new byte[] {0, 0, 0, 1, 9});
+                peer.setSoLinger(true, 0);
+            }
+
+            while ((jdkSockets || Sockets.best() == Sockets.NIO) && !handler.seen.closed.isDone()) {
+                handler.paused.get().send(Note.of(0));
+                Thread.sleep(10);
+            }
+
+            handler.seen.closed.get();
+            assertThat(handler.seen.numbers).containsExactly(7L, 8L, 9L);
         }
     }
 
