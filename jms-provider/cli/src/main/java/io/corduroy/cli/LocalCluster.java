@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /** A local cluster of three server processes on loopback. They end with this process. */
 final class LocalCluster implements AutoCloseable {
     private static final int COUNT = 3;
-    private static final long READY_TIMEOUT_S = 60;
+    private static final long READY_TIMEOUT_S = 300;
     private static final int PARTITIONS = 6;
     private static final Pattern LEADS = Pattern.compile("partition (\\d+): this node leads, epoch (\\d+)");
     /** A node uses its configured peer port and the next one. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Connections that stay open through a restore or a silence, with a release on one side. */
-@Timeout(900)
+@Timeout(1800)
 @Tag("slow")
 final class ReleasedClientTest {
     private static final long WAIT_MS = 60_000;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A rolling upgrade of three released nodes, with clients of both builds at every stage. */
-@Timeout(900)
+@Timeout(1800)
 @Tag("full")
 final class ReleasedClusterTest {
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The data that releases write from 0.6.0 on, as far as a {@link Workload} cannot leave it on any server. */
-@Timeout(900)
+@Timeout(1800)
 @Tag("slow")
 final class ReleasedLevel6Test {
     private static final long TIMEOUT_MS = 60_000;

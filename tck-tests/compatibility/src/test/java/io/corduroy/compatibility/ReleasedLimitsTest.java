@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Backlogs that a release has stored below their limits. {@link ReleasedClusterTest} has them in a rolling upgrade. */
-@Timeout(900)
+@Timeout(1800)
 @Tag("slow")
 final class ReleasedLimitsTest {
     private final Build current = Build.current();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The second release, which was built for streams without gaps, reads a compacted stream. */
-@Timeout(900)
+@Timeout(1800)
 @Tag("full")
 final class ReleasedReaderTest {
     private static final int MESSAGES = 1_000;

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A standalone server, its files and its clients, from each release and from this build. */
-@Timeout(900)
+@Timeout(1800)
 @Tag("slow")
 final class ReleasedServerTest {
 

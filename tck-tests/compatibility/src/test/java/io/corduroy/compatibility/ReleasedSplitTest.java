@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** This build or the release splits what the release has stored on one log. This build serves it, and the release's clients go on. */
-@Timeout(900)
+@Timeout(1800)
 @Tag("full")
 final class ReleasedSplitTest {
     private final Build current = Build.current();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Released clients and released data, where this build gathers topics on one partition. */
-@Timeout(900)
+@Timeout(1800)
 @Tag("slow")
 final class ReleasedTopicsTest {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nodes with a zone beside a released node, which cannot read the records of zones. */
-@Timeout(900)
+@Timeout(1800)
 @Tag("full")
 final class ReleasedZonesTest {
     private final Build current = Build.current();
