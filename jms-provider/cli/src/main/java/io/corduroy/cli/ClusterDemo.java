@@ -62,7 +62,11 @@ final class ClusterDemo {
         long second = 1;
         int dead = 0;
         long deadSinceNs = 0;
-        for (long nowNs = beginNs; nowNs - beginNs < lengthNs; nowNs = System.nanoTime()) {
+        int sentAtKill = -1;
+        // On a slow machine the run takes longer, so that every kill happens and a send follows it.
+        for (long nowNs = beginNs;
+                nowNs - beginNs < lengthNs || killed < kills || sent == sentAtKill;
+                nowNs = System.nanoTime()) {
             producer.send(session.createTextMessage(Integer.toString(sent)));
             sent++;
             longestSendNs = Math.max(longestSendNs, System.nanoTime() - nowNs);
@@ -79,6 +83,7 @@ final class ClusterDemo {
             if (dead == 0 && killed < kills && nowNs - beginNs >= lengthNs * (killed + 1) / (kills + 1)) {
                 dead = servers.awaitLeader(QUEUE);
                 deadSinceNs = nowNs;
+                sentAtKill = sent;
                 killed++;
                 say("       kill -9 %d: node %d, the leader", servers.pid(dead), dead);
                 servers.kill(dead);
