@@ -59,6 +59,7 @@ class ListenerThreadsTest {
 
     @Test
     @Tag("full")
+    @Timeout(900)
     void thousandsOfSessionsShareFewThreads() throws Exception {
         assertThat(threadsUsedBy(8_000)).isLessThan(200);
     }
