@@ -349,6 +349,7 @@ class UserLinksTest {
 
     @Test
     @Tag("full")
+    @Timeout(900)
     void idleConnectionsShareSocketsAndStayOpen() {
         UnixOperatingSystemMXBean system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         long before = system.getOpenFileDescriptorCount();
