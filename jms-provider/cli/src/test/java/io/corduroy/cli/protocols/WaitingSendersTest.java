@@ -342,10 +342,7 @@ class WaitingSendersTest {
         }
     }
 
-    /**
-     * The clients are gone long before the limit has let their messages pass. Those with heartbeats send no more than the server reads
-     * ahead: a heartbeat resets a closed socket, whose kernel then discards what it has not sent.
-     */
+    /** The clients are gone long before the limit has let their messages pass. */
     @Test
     @Tag("full")
     void theRateLimitLosesNothingOfClientsThatHaveLeft() throws Exception {
@@ -374,26 +371,23 @@ class WaitingSendersTest {
         for (String url : urls) {
             String name = url.replaceFirst("\\?.*", "");
             root.administer(AdminVerb.QUEUE_CREATE, Map.of("name", name));
-            int part = name.equals("stomp") ? 1 : name.equals("openwire") ? 2 : 10;
-            limitRate(name, 20 / part);
+            limitRate(name, name.equals("amqp") ? 2 : 20);
             Client client = open(url, name, name, false);
-            send(client.sender(), count / part, 1);
+            send(client.sender(), name.equals("amqp") ? count / 10 : count, 1);
             client.connection().close();
         }
 
         Await.atMost(
                 2 * WAIT_MS,
-                () -> 2 * stat("openwire", "messages") + 10 * stat("amqp", "messages") + stat("stomp", "messages")
+                () -> stat("openwire", "messages") + 10 * stat("amqp", "messages") + stat("stomp", "messages")
                         == 3L * count);
         int records = 0;
         while (records < count && stream.receive(5_000) != null) {
             records++;
         }
         assertThat(List.of(
-                        2 * stat("openwire", "messages"),
-                        10 * stat("amqp", "messages"),
-                        stat("stomp", "messages"),
-                        (long) records))
+                        stat("openwire", "messages"), 10 * stat("amqp", "messages"), stat("stomp", "messages"), (long)
+                                records))
                 .containsOnly((long) count);
     }
 
