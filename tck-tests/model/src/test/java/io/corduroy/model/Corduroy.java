@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Corduroy servers in child processes. Clients have default settings, but their connect and close wait for a slow server. */
+/** Corduroy servers in child processes. Clients have default settings, but their close waits out a restart. */
 final class Corduroy implements Provider {
     private final List<BrokerProcess> nodes = new ArrayList<>();
     private final Map<String, CorduroyXAConnectionFactory> factories = new ConcurrentHashMap<>();
@@ -60,15 +60,13 @@ final class Corduroy implements Provider {
         for (int id = 1; id <= nodeCount; id++) {
             peers.add(id + "=127.0.0.1:" + LocalPorts.reserve(2));
         }
-        StringJoiner addresses =
-                new StringJoiner(",", "corduroy://", "?connectAttempts=100&closeTimeoutMs=" + Driver.TIMEOUT_MS);
+        StringJoiner addresses = new StringJoiner(",", "corduroy://", "?closeTimeoutMs=" + Driver.TIMEOUT_MS);
         for (int id = 1; id <= nodeCount; id++) {
             List<String> settings = new ArrayList<>(List.of(
                     "node.id=" + id,
                     "node.partitions=" + partitions,
                     "destinations.defaults.max-deliveries=unlimited",
                     "destinations.defaults.redelivery-backoff=1.0",
-                    "listen.handshake-timeout=60s",
                     "delivery.grace-period=30s")); // on a busy machine, too, every client is back in time
             settings.addAll(ownSettings.get(id - 1));
             if (nodeCount > 1) {
@@ -84,7 +82,7 @@ final class Corduroy implements Provider {
         url = addresses.toString();
         try {
             startMissing();
-            admin = (AdminConnection) new CorduroyXAConnectionFactory(url).createConnection();
+            admin = (AdminConnection) new CorduroyXAConnectionFactory(url + "&connectAttempts=100").createConnection();
         } catch (JMSException | RuntimeException e) {
             nodes.forEach(BrokerProcess::close);
             throw e;
