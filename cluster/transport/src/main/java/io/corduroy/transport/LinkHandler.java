@@ -25,7 +25,7 @@ public interface LinkHandler<F> {
     /** Nothing was sent for {@link LinkOptions#writeIdleMs()}: the owner may send a heartbeat. Never called in-VM. */
     default void onIdle(Link<F> link) {}
 
-    /** Whether frames that a paused socket link has already read are still delivered when the peer disconnects. */
+    /** Whether frames that have reached a paused socket link are still delivered after a close or reset by the peer. */
     default boolean drainsOnDisconnect() {
         return false;
     }
