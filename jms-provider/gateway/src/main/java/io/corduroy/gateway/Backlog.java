@@ -21,6 +21,7 @@ final class Backlog {
     private int calls;
     private int lookups;
     private int sends;
+    private int queuedSends;
     private long bytes;
     private int unpacedSends;
     private long unpacedBytes;
@@ -87,6 +88,11 @@ final class Backlog {
         unpacedBytes += (long) sign * sendBytes;
     }
 
+    /** A send that waits for its step is two calls, the step and the confirmation. The limit counts it once. */
+    void countQueuedSends(int change) {
+        queuedSends += change;
+    }
+
     /** Whether sends that wait at a limit would keep memory from other connections, or keep this one from being read. */
     boolean mustFreeMemory() {
         return (bytes > BufferBudget.FREE_BYTES ? buffers.isInputBusy() : buffers.isInputScarce())
@@ -94,7 +100,7 @@ final class Backlog {
     }
 
     private boolean hasTooManyUnconfirmed(int part) {
-        return calls > MAX_CALLS / part
+        return calls - queuedSends > MAX_CALLS / part
                 || lookups > MAX_LOOKUPS / part
                 || (unpacedSends > 1 && unpacedBytes > MAX_BYTES / part);
     }

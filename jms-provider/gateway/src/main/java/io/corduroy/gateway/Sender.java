@@ -50,7 +50,15 @@ public final class Sender {
 
     /** Completes when the message is confirmed. A failure other than that of the conversion, or a deleted temporary destination, dooms the transaction. */
     public void send(OutboundMessage message, @Nullable Transaction transaction, Completion<Nothing> completion) {
-        admit(() -> message, transaction, completion).ifPresent(send -> host.steps.add(send, send::start));
+        admit(() -> message, transaction, completion).ifPresent(this::queue);
+    }
+
+    private void queue(Send send) {
+        host.backlog.countQueuedSends(1);
+        host.steps.add(send, next -> {
+            host.backlog.countQueuedSends(-1);
+            send.start(next);
+        });
     }
 
     /** The same for a compressed message. Like a large frame it waits for memory, and other connections run before each one. */
