@@ -107,7 +107,7 @@ final class ChunkCodec {
             chunk.makeSparse();
         }
         readEntries(in, count, features, chunk);
-        for (int i = 0; i < count && slots > Long.SIZE; i++) {
+        for (int i = 0; i < count && slots > 0; i++) {
             if (2 * chunk.references(i) < slots) {
                 chunk.marks.exclude(i, slots); // takes less memory
             }

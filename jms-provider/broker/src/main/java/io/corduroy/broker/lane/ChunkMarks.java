@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which entries of one chunk each subscription's slot has acknowledged or taken.
  *
- * <p>An entry is pending for every slot, unless it is <em>excluded</em>, which makes it acknowledged for every slot. A slot's own
- * bitmap holds its differences from that. So an entry that few of many subscriptions want costs only those.
+ * <p>A slot from {@link #slots} on has acknowledged nothing, here as in a stored chunk. For the slots below, an entry is pending unless
+ * it is <em>excluded</em>, and a slot's own bitmap holds its differences from that. So an entry that few of many subscriptions want
+ * costs only those.
  */
 final class ChunkMarks {
     private static final long[] NONE = {};
@@ -44,6 +45,22 @@ final class ChunkMarks {
         return found;
     }
 
+    /** Raises {@link #slots}. The excluded entries stay pending for the added slots. */
+    private void growTo(int count) {
+        if (count > slots && !isZero(excluded)) {
+            EntryBits pending = new EntryBits();
+            for (int word = 0; word < excluded.length; word++) {
+                pending.flipAll(word, excluded[word]);
+            }
+            for (int slot = slots; slot < count; slot++) {
+                Slot added = obtain(slot);
+                added.differences = pending;
+                added.isShared = true;
+            }
+        }
+        slots = Math.max(slots, count);
+    }
+
     private void put(int slot, @Nullable Slot marks) {
         if (slot / SLOTS_PER_ROW >= rows.length) {
             rows = Arrays.copyOf(rows, slot / SLOTS_PER_ROW + 1);
@@ -54,7 +71,6 @@ final class ChunkMarks {
             rows[slot / SLOTS_PER_ROW] = row;
         }
         row[slot % SLOTS_PER_ROW] = marks;
-        slots = Math.max(slots, slot + 1);
     }
 
     private void forEach(ObjIntConsumer<Slot> visitor) {
@@ -73,21 +89,16 @@ final class ChunkMarks {
 
     /** Makes a new entry acknowledged for all slots, of which there are so many. */
     void exclude(int i, int slotCount) {
+        growTo(slotCount);
         excluded = flip(excluded, i);
-        slots = Math.max(slots, slotCount);
-    }
-
-    boolean isExcluded(int i) {
-        return get(excluded, i);
     }
 
     boolean isAcknowledged(int slot, int i) {
-        Slot own = find(slot);
-        return get(excluded, i) != (own != null && own.differences.contains(i));
+        return (acknowledgedWord(slot, find(slot), i >>> 6) & 1L << i) != 0;
     }
 
     void setAcknowledged(int slot, int i, boolean value) {
-        slots = Math.max(slots, slot + 1);
+        growTo(slot + 1);
         if (isAcknowledged(slot, i) != value) {
             Slot own = obtain(slot);
             own.differences = own.isShared ? own.differences.copy() : own.differences;
@@ -101,7 +112,7 @@ final class ChunkMarks {
         Slot own = find(slot);
         long[] taken = own == null || !untaken ? NONE : own.taken;
         for (int word = from >>> 6; word << 6 < limit; word++) {
-            long busy = acknowledgedWord(own, word) | wordOf(taken, word);
+            long busy = acknowledgedWord(slot, own, word) | wordOf(taken, word);
             if (word == from >>> 6) {
                 busy |= (1L << from) - 1;
             }
@@ -112,8 +123,8 @@ final class ChunkMarks {
         return limit;
     }
 
-    private long acknowledgedWord(@Nullable Slot own, int word) {
-        return wordOf(excluded, word) ^ (own == null ? 0 : own.differences.word(word));
+    private long acknowledgedWord(int slot, @Nullable Slot own, int word) {
+        return slot >= slots ? 0 : wordOf(excluded, word) ^ (own == null ? 0 : own.differences.word(word));
     }
 
     // The taken state, which is volatile
@@ -125,6 +136,7 @@ final class ChunkMarks {
 
     void setTaken(int slot, int i, boolean value) {
         if (isTaken(slot, i) != value) {
+            growTo(slot + 1);
             Slot own = obtain(slot);
             own.taken = flip(own.taken, i);
         }
@@ -140,8 +152,11 @@ final class ChunkMarks {
 
     /** Gives a new entry the marks of one in another chunk. */
     void copy(int to, ChunkMarks from, int i) {
-        if (from.isExcluded(i)) {
+        if (get(from.excluded, i)) {
             exclude(to, from.slots);
+            for (int slot = from.slots; slot < slots; slot++) {
+                setAcknowledged(slot, to, false);
+            }
         }
         from.forEach((each, slot) -> {
             setAcknowledged(slot, to, from.isAcknowledged(slot, i));
@@ -168,16 +183,16 @@ final class ChunkMarks {
         Slot own = find(slot);
         long[] words = new long[Math.max(excluded.length, own == null ? 0 : own.differences.wordCount())];
         for (int word = 0; word < words.length; word++) {
-            words[word] = acknowledgedWord(own, word);
+            words[word] = acknowledgedWord(slot, own, word);
         }
         return words;
     }
 
-    /** Takes the result of {@link #acknowledgedWords}. Any entry may be excluded beforehand. */
+    /** Gives a slot the result of {@link #acknowledgedWords}, before it is used. Any entry may be excluded beforehand. */
     void restore(int slot, long[] words) {
-        slots = Math.max(slots, slot + 1);
+        growTo(slot + 1);
         for (int word = 0; word < Math.max(words.length, excluded.length); word++) {
-            long different = wordOf(words, word) ^ wordOf(excluded, word);
+            long different = wordOf(words, word) ^ acknowledgedWord(slot, find(slot), word);
             if (different != 0) {
                 obtain(slot).differences.flipAll(word, different);
             }

@@ -50,4 +50,24 @@ class ChunkMarksTest {
             }
         }
     }
+
+    @Test
+    void aSlotWithoutMarksHasEveryEntryPendingAlsoAfterALaterOneGetsMarks() {
+        ChunkMarks marks = new ChunkMarks();
+        marks.exclude(0, 3);
+        ChunkMarks merged = new ChunkMarks();
+        merged.setAcknowledged(8, 0, true);
+        merged.copy(1, marks, 0);
+
+        assertThat(marks.isAcknowledged(5, 0)).isFalse();
+        marks.setAcknowledged(7, 1, true);
+        marks.setTaken(9, 0, true);
+        marks.exclude(2, 12);
+
+        for (int slot = 0; slot < 13; slot++) {
+            assertThat(marks.isAcknowledged(slot, 0)).isEqualTo(slot < 3);
+            assertThat(marks.isAcknowledged(slot, 2)).isEqualTo(slot < 12);
+            assertThat(merged.isAcknowledged(slot, 1)).isEqualTo(slot < 3);
+        }
+    }
 }
