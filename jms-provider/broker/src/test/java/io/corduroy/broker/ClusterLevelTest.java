@@ -29,6 +29,7 @@ class ClusterLevelTest {
     private static final String STATE_VERSION_5 = "01050000000000c0ffee01eeff83861001010101050b";
     private static final String STATE_VERSION_6 = "01060000000000c0ffee01eeff83861001010101060b";
     private static final String STATE_VERSION_7 = "01070000000000c0ffee01eeff83861001010101070b";
+    private static final String STATE_VERSION_8 = "01080000000000c0ffee01eeff83861001010101080b";
 
     private final TestPartition partition = TestPartition.atLevel(ClusterLevel.L1);
 
@@ -80,6 +81,12 @@ class ClusterLevelTest {
 
         assertThat(partition.engine.state().stateHash()).isEqualTo(hashOf(STATE_VERSION_7));
         partition.assertRebuilt();
+
+        partition.level = ClusterLevel.L8;
+        partition.settle();
+
+        assertThat(partition.engine.state().stateHash()).isEqualTo(hashOf(STATE_VERSION_8));
+        partition.assertRebuilt();
     }
 
     @Test
@@ -108,6 +115,8 @@ class ClusterLevelTest {
                 .containsExactly(79);
         assertThat(IntStream.range(1, 128).filter(type -> ClusterLevel.ofRecord(type) == ClusterLevel.L6))
                 .containsExactly(50, 91);
+        assertThat(IntStream.range(1, 128).filter(type -> ClusterLevel.ofRecord(type) == ClusterLevel.L7))
+                .containsExactly(51);
         assertThat(ClusterLevel.ofRecord(127)).isGreaterThan(ClusterLevel.NEWEST);
         assertThat(ClusterLevel.ofSetting("partitions")).isEqualTo(ClusterLevel.L1);
         assertThat(ClusterLevel.ofSetting("paused")).isEqualTo(ClusterLevel.L2);
@@ -116,7 +125,14 @@ class ClusterLevelTest {
 
     @ParameterizedTest
     @ValueSource(
-            ints = {ClusterLevel.L1, ClusterLevel.L2, ClusterLevel.L3, ClusterLevel.L4, ClusterLevel.L5, ClusterLevel.L6
+            ints = {
+                ClusterLevel.L1,
+                ClusterLevel.L2,
+                ClusterLevel.L3,
+                ClusterLevel.L4,
+                ClusterLevel.L5,
+                ClusterLevel.L6,
+                ClusterLevel.L7
             })
     void aRecordLeavesOutNewerSettingsThatHaveTheirDefaults(int level) {
         Map<String, String> known = DestinationSettings.DEFAULTS.toMap();

@@ -29,8 +29,11 @@ public final class ProtocolVersion {
     /** Version 7. */
     public static final int V7 = 7;
 
+    /** Version 8, not yet released: new frames, fields and settings go here. */
+    public static final int V8 = 8;
+
     /** The newest supported version. */
-    public static final int NEWEST = V7;
+    public static final int NEWEST = V8;
 
     private static final int LAST_V1_CLIENT_TYPE = 32;
     private static final int FIRST_SERVER_TYPE = 64;
@@ -65,10 +68,11 @@ public final class ProtocolVersion {
             Set.of("dead-letter-non-persistent", "delete-after-idle", "subscription-idle-time", "bound");
     private static final Set<String> V6_SETTINGS = Set.of();
     private static final Set<String> V7_SETTINGS = Set.of();
+    private static final Set<String> V8_SETTINGS = Set.of();
 
     /** The keys of the destination settings that each version added, oldest version first. */
-    static final List<Set<String>> ADDED_SETTINGS =
-            List.of(V1_SETTINGS, V2_SETTINGS, V3_SETTINGS, V4_SETTINGS, V5_SETTINGS, V6_SETTINGS, V7_SETTINGS);
+    static final List<Set<String>> ADDED_SETTINGS = List.of(
+            V1_SETTINGS, V2_SETTINGS, V3_SETTINGS, V4_SETTINGS, V5_SETTINGS, V6_SETTINGS, V7_SETTINGS, V8_SETTINGS);
 
     private ProtocolVersion() {}
 
@@ -99,6 +103,7 @@ public final class ProtocolVersion {
             case 4, 5, 38, 39, 40, 41, 42, 48, 84, 85, 110, 111, 112, 113 -> V3;
             case 6, 7, 8, 9 -> V4;
             case 86, 88 -> V5;
+            case 49, 90 -> V7;
             default -> type <= (type < FIRST_SERVER_TYPE ? LAST_V1_CLIENT_TYPE : LAST_V1_SERVER_TYPE) ? OLDEST : NEWEST;
         };
     }

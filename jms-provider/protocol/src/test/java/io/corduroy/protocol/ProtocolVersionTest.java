@@ -25,6 +25,8 @@ class ProtocolVersionTest {
                 .containsExactly(36, 37, 44, 45, 46, 47, 83, 89, 100, 101, 102, 103);
         assertThat(IntStream.range(1, 128).filter(type -> ProtocolVersion.ofFrameType(type) == ProtocolVersion.V5))
                 .containsExactly(86, 88);
+        assertThat(IntStream.range(1, 128).filter(type -> ProtocolVersion.ofFrameType(type) == ProtocolVersion.V7))
+                .containsExactly(49, 90);
         assertThat(IntStream.of(1, 3, 10, 32, 64, 82).map(ProtocolVersion::ofFrameType))
                 .containsOnly(ProtocolVersion.OLDEST);
         assertThat(IntStream.of(33, 63, 104).map(ProtocolVersion::ofFrameType)).containsOnly(ProtocolVersion.NEWEST);
@@ -50,7 +52,7 @@ class ProtocolVersionTest {
         assertThat(ProtocolVersion.ADDED_SETTINGS)
                 .hasSize(ProtocolVersion.NEWEST)
                 .extracting(Set::size)
-                .startsWith(14, 3, 7, 1, 4, 0);
+                .startsWith(14, 3, 7, 1, 4, 0, 0);
     }
 
     @Test

@@ -31,8 +31,11 @@ public final class ClusterLevel {
     /** Adds changes to selectors, large Kafka batches, the sources of settings, and checkpoint state version 7. */
     public static final int L7 = 7;
 
+    /** Not yet released: new record types and settings go here. Has checkpoint state version 8. */
+    public static final int L8 = 8;
+
     /** The highest level that this build reads and writes. */
-    public static final int NEWEST = L7;
+    public static final int NEWEST = L8;
 
     private ClusterLevel() {}
 

@@ -356,11 +356,11 @@ class ServerLinkTest {
     void unknownVersionsAreRefusedWithThoseWeSpeak() throws Exception {
         RawClient client = overTcp();
 
-        client.say(hello(1, "", 8, 9));
+        client.say(hello(1, "", 9, 10));
 
         Refused refused = client.expect(Refused.class);
         assertThat(refused.code()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-        assertThat(refused.text()).contains("8 to 9").contains("1 to 7").contains("upgrade the servers");
+        assertThat(refused.text()).contains("9 to 10").contains("1 to 8").contains("upgrade the servers");
     }
 
     @Test

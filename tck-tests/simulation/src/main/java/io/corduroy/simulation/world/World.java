@@ -44,9 +44,12 @@ public final class World {
         } else if (upgrade.oneIn(4)) {
             upgradeAtUs = upgrade.between(1L, 5_000_000L);
             firstLevel = ClusterLevel.L5;
-        } else {
-            upgradeAtUs = upgrade.oneIn(3) ? upgrade.between(1L, 5_000_000L) : 0;
+        } else if (upgrade.oneIn(3)) {
+            upgradeAtUs = upgrade.between(1L, 5_000_000L);
             firstLevel = ClusterLevel.L6;
+        } else {
+            upgradeAtUs = upgrade.oneIn(2) ? upgrade.between(1L, 5_000_000L) : 0;
+            firstLevel = ClusterLevel.L7;
         }
         this.trace = new Trace(keepsTrace);
     }

@@ -119,7 +119,7 @@ import io.corduroy.broker.lane.LaneImage;
  * </pre>
  */
 public final class ItemType {
-    public static final int VERSION = 7;
+    public static final int VERSION = 8;
     public static final int HAS_EXPIRATION = 1;
     public static final int WAS_MOVED = 2;
 
