@@ -120,6 +120,7 @@ class ClusterLevelTest {
         assertThat(ClusterLevel.ofRecord(127)).isGreaterThan(ClusterLevel.NEWEST);
         assertThat(ClusterLevel.ofSetting("partitions")).isEqualTo(ClusterLevel.L1);
         assertThat(ClusterLevel.ofSetting("paused")).isEqualTo(ClusterLevel.L2);
+        assertThat(ClusterLevel.ofSetting("origins")).isEqualTo(ClusterLevel.L7);
         assertThat(ClusterLevel.ofSetting("a-later-setting")).isEqualTo(ClusterLevel.NEWEST);
     }
 

@@ -55,7 +55,7 @@ public final class ClusterLevel {
 
     /** The level that introduced a destination setting: it came with the protocol version of the same number. */
     public static int ofSetting(String key) {
-        return ProtocolVersion.ofSetting(key);
+        return key.equals(SettingOrigins.KEY) ? L7 : ProtocolVersion.ofSetting(key); // origins are in no frame
     }
 
     /** Removes the settings that the level does not know, if they have their default values. */
