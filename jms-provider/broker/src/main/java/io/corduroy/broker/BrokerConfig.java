@@ -1,6 +1,7 @@
 package io.corduroy.broker;
 
 import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.Durability;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
@@ -52,9 +53,15 @@ public record BrokerConfig(
      * The settings from release 0.7.0 on. Another one needs no further constructor of the configuration.
      *
      * @param settingSources by key, the part of the configuration that gives a destination a setting: "defaults", or "rule" and its pattern
+     * @param tuning the thresholds, which only tests change
      */
-    public record Extras(Function<DestinationName, Map<String, String>> settingSources) {
-        static final Extras NONE = new Extras(name -> Map.of());
+    public record Extras(Function<DestinationName, Map<String, String>> settingSources, Tuning tuning) {
+        static final Extras NONE = new Extras(name -> Map.of(), Tuning.DEFAULTS);
+
+        /** With the default thresholds. */
+        public Extras(Function<DestinationName, Map<String, String>> settingSources) {
+            this(settingSources, Tuning.DEFAULTS);
+        }
     }
 
     private static final long DEFAULT_MEMORY_BYTES = 1L << 30;
@@ -160,6 +167,11 @@ public record BrokerConfig(
         return extras.settingSources;
     }
 
+    /** The thresholds, which only tests change. */
+    public Tuning tuning() {
+        return extras.tuning;
+    }
+
     /** The default settings, which match {@link LogConfig#durable()}. */
     public static BrokerConfig defaults() {
         return new BrokerConfig(
@@ -218,6 +230,7 @@ public record BrokerConfig(
         private Function<DestinationName, DestinationSettings> newDestinations;
         private Predicate<DestinationName> exemptFromDefaultRetention;
         private Function<DestinationName, Map<String, String>> settingSources;
+        private Tuning tuning;
 
         private Builder(BrokerConfig from) {
             durability = from.durability;
@@ -235,6 +248,7 @@ public record BrokerConfig(
             newDestinations = from.newDestinations;
             exemptFromDefaultRetention = from.exemptFromDefaultRetention;
             settingSources = from.settingSources();
+            tuning = from.tuning();
         }
 
         public Builder durability(Durability value) {
@@ -312,6 +326,11 @@ public record BrokerConfig(
             return this;
         }
 
+        public Builder tuning(Tuning value) {
+            tuning = value;
+            return this;
+        }
+
         /** Builds the configuration. */
         public BrokerConfig build() {
             return new BrokerConfig(
@@ -329,7 +348,7 @@ public record BrokerConfig(
                     newDestinations,
                     memoryBytes,
                     exemptFromDefaultRetention,
-                    new Extras(settingSources));
+                    new Extras(settingSources, tuning));
         }
     }
 }

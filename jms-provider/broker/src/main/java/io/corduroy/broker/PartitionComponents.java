@@ -95,7 +95,7 @@ final class PartitionComponents {
     final CommandRouter router;
     final DeferredCommands heldBack;
     final WorkScheduler slices;
-    final IncrementalTasks tasks = new IncrementalTasks();
+    final IncrementalTasks tasks;
     final ReplayService replays;
     final Compactor compactor;
     final AdminTables tables;
@@ -125,8 +125,10 @@ final class PartitionComponents {
             Replication replication,
             boolean replicated) {
         PartitionLog log = logs.durable();
+        tasks = new IncrementalTasks(config.tuning());
         Effects effects = new ShellEffects(partition, shell);
-        LaneMemory lanes = new LaneMemory(config.laneMemoryBytes(), config.entriesPerChunk(), log::read);
+        LaneMemory lanes =
+                new LaneMemory(config.laneMemoryBytes(), config.entriesPerChunk(), config.tuning(), log::read);
         state = new PartitionState(new LogLiveness(log), new LogLiveness(logs.transientLog()), lanes);
         state.readTransientFrom(logs.transientLog()::peek);
         journal = new Journal(log, logs.transientLog(), state, config, replication, effects);

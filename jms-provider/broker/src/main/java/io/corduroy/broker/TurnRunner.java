@@ -3,6 +3,7 @@ package io.corduroy.broker;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.command.CommandSizes;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.LogFullException;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
@@ -14,7 +15,6 @@ import io.corduroy.protocol.frame.ClientFrame;
  * and applies backpressure. Only the partition's thread uses it.
  */
 final class TurnRunner {
-    private static final int TURNS_PER_RUN = 64;
 
     /** How often waiting sends look at the preallocation, whose progress no event reports. */
     private static final int PACING_MS = 2;
@@ -120,7 +120,8 @@ final class TurnRunner {
                     || parts.state.retention().isEnding());
             more |= parts.compactor.run(parts.maintenance.isPagingBehind());
             more |= parts.copies.run();
-            more |= replication.mayHandOut() && parts.dispatcher.run(TURNS_PER_RUN);
+            more |= replication.mayHandOut()
+                    && parts.dispatcher.run(journal.tuning().get(Threshold.DISPATCH_TURNS));
             if (more || parts.timers.hasFound()) {
                 shell.continueSoon();
             }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.MoveReason;
-import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** One short record can end very many messages. Every replica releases them over several turns, with the same result. */
 @Tag("slow")
 class BulkRemovalTest {
-    private static final int MESSAGES = 3 * PartitionState.VISITS_PER_TURN;
-    private static final int MOST_PER_TURN = 2 * PartitionState.VISITS_PER_TURN;
+    private static final int MESSAGES = 3 * Threshold.VISITS_PER_TURN.standard();
+    private static final int MOST_PER_TURN = 2 * Threshold.VISITS_PER_TURN.standard();
     private static final long DELAY_MS = 600_000;
 
     private final TestPartition leader = new TestPartition();

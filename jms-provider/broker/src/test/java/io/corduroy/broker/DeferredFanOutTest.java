@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -360,7 +361,7 @@ class DeferredFanOutTest {
         rig.partition.settle();
 
         assertThat(rig.depth()).isEqualTo(200 * 1_000);
-        assertThat(rig.mostPerTurn).isLessThan(2L * PartitionState.VISITS_PER_TURN);
+        assertThat(rig.mostPerTurn).isLessThan(2L * Threshold.VISITS_PER_TURN.standard());
     }
 
     @ParameterizedTest
@@ -378,6 +379,6 @@ class DeferredFanOutTest {
         rig.partition.advance(2 * DELAY_MS);
 
         assertThat(rig.depth()).isEqualTo(200 * 600);
-        assertThat(rig.mostPerTurn).isLessThan(2L * PartitionState.VISITS_PER_TURN);
+        assertThat(rig.mostPerTurn).isLessThan(2L * Threshold.VISITS_PER_TURN.standard());
     }
 }

@@ -2,7 +2,7 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
@@ -240,7 +240,7 @@ class DispatchCostTest {
                 i -> new MessageFields().property("country", 1).property("shop", i % 200));
 
         assertThat(rig.depth(topic)).isEqualTo(2_000);
-        assertThat(rig.mostPerStep).isLessThan(2L * PartitionState.VISITS_PER_TURN);
+        assertThat(rig.mostPerStep).isLessThan(2L * Threshold.VISITS_PER_TURN.standard());
     }
 
     @Test

@@ -292,7 +292,8 @@ final class TestPartition implements PartitionShell {
                 @Override
                 public void removeLive(long batchPosition) {}
             };
-            LaneMemory lanes = new LaneMemory(config.laneMemoryBytes(), config.entriesPerChunk(), opened.log()::read);
+            LaneMemory lanes = new LaneMemory(
+                    config.laneMemoryBytes(), config.entriesPerChunk(), config.tuning(), opened.log()::read);
             PartitionState state = new PartitionState(none, none, lanes);
             StateReader reader = new StateReader(state);
             opened.restore(entry -> {

@@ -85,7 +85,7 @@ public final class ClusterSimulation implements Run {
         if (partitions > 1 && world.chance("dead letters").oneIn(3)) {
             settings = RandomSettings.withManyDeadLetters(settings);
         }
-        settings = Workloads.fit(settings, mix, seed);
+        settings = Workloads.fit(settings, mix, seed).with(world.thresholds());
         settings = LimitedQueue.among(world, BlockingDelays.among(world, settings));
         settings = Layouts.among(world, StreamTopics.among(world, settings)).withCachedDestinations();
         newDestinations = settings.broker().newDestinations();

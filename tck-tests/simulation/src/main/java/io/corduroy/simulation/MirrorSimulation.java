@@ -44,12 +44,13 @@ public final class MirrorSimulation implements Run {
     /** Queues have one partition and keep their messages until they are consumed. Small segments are deleted within a run. */
     private static NodeSettings settings(World world, Chance chance, int partitions) {
         NodeSettings drawn = RandomSettings.of(
-                chance,
-                world.chance("retention"),
-                new QueuePartitionCounts(world.chance("spreads"), partitions),
-                world.chance("backlogs"),
-                partitions,
-                LONGEST_RECORD_BYTES);
+                        chance,
+                        world.chance("retention"),
+                        new QueuePartitionCounts(world.chance("spreads"), partitions),
+                        world.chance("backlogs"),
+                        partitions,
+                        LONGEST_RECORD_BYTES)
+                .with(world.thresholds());
         long segmentBytes = chance.pick(List.of(16L << 10, 16L << 10, 64L << 10));
         return new NodeSettings(
                         partitions,

@@ -66,7 +66,7 @@ public final class Simulation implements Run {
         QueuePartitionCounts layouts = new QueuePartitionCounts(world.chance("spreads"), partitions);
         NodeSettings settings =
                 RandomSettings.of(chance, retention, layouts, world.chance("backlogs"), partitions, longestRecord);
-        settings = Workloads.fit(settings, mix, seed);
+        settings = Workloads.fit(settings, mix, seed).with(world.thresholds());
         settings = LimitedQueue.among(world, BlockingDelays.among(world, settings));
         settings = Layouts.among(world, StreamTopics.among(world, settings)).withCachedDestinations();
         newDestinations = settings.broker().newDestinations();

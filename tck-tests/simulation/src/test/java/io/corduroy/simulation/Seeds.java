@@ -93,6 +93,7 @@ final class Seeds {
     static Run replay(Run run) {
         run.run();
         System.out.println("simulation: " + run.totals());
+        System.out.println("thresholds: " + run.world().thresholds());
         if (!run.world().violations().isEmpty()) {
             run.world().trace().last(Integer.getInteger("trace", 100)).forEach(System.out::println);
             run.world().trace().exception().ifPresent(thrown -> thrown.printStackTrace(System.out));

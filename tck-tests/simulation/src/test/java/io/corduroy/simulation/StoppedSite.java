@@ -83,7 +83,12 @@ final class StoppedSite {
 
     PartitionState state(SimulatedDisk from, int partition) throws IOException {
         OpenedLog opened = PartitionLog.open(from.storage().directory("partition-" + partition), settings.log());
-        return RestoredLog.read(partition, opened, 1L << 30, settings.broker().entriesPerChunk());
+        return RestoredLog.read(
+                partition,
+                opened,
+                1L << 30,
+                settings.broker().entriesPerChunk(),
+                settings.broker().tuning());
     }
 
     private OpenedLog open(SimulatedDisk from) throws IOException {

@@ -14,6 +14,7 @@ import io.corduroy.broker.state.SelectorProgress;
 import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
@@ -27,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Deletes, moves or delivers a queue's delayed messages. It selects one slice, and waits until that is applied. */
 final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.ReadWaiter {
-    private static final int LOOKS_PER_STEP = 256;
-    private static final int MAX_SLICE = 1_024;
 
     private final PartitionState state;
     private final Journal journal;
@@ -87,7 +86,11 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
                 || (room != null && room.defers(this))) {
             return false;
         }
-        long size = Math.min(limit - changed, Math.min(MAX_SLICE, DelayedChange.maxEntries(journal.maxRecordBytes())));
+        long size = Math.min(
+                limit - changed,
+                Math.min(
+                        state.tuning().get(Threshold.DELAYED_PER_RECORD),
+                        DelayedChange.maxEntries(journal.maxRecordBytes())));
         for (int looked = 0;
                 slice.size() < size && changed + slice.size() + (room == null ? 0 : room.skipped()) < limit;
                 looked++) {
@@ -95,7 +98,7 @@ final class DelayedRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
             if (scan.hasEnded()) {
                 break;
             }
-            if (found == null || looked == LOOKS_PER_STEP || chores.budget.isSpent()) {
+            if (found == null || looked == state.tuning().get(Threshold.ITEMS_PER_STEP) || chores.budget.isSpent()) {
                 return true;
             }
             if (!look(found)) {

@@ -20,6 +20,7 @@ import io.corduroy.broker.settings.SettingsResolver;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.OperationState;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -419,7 +420,7 @@ final class DestinationVerbs {
     void statDestination(String user, AdminCall call, Listings listings) throws Refused {
         Destination destination = destination(call, AdminArgument.NAME);
         fence.onRead(call.link().instance(), destination);
-        if (destination.subscriptions().size() <= SubscriptionSurvey.PER_STEP) {
+        if (destination.subscriptions().size() <= state.tuning().get(Threshold.ITEMS_PER_STEP)) {
             survey(call, destination).step();
         } else {
             listings.add(user, () -> survey(call, destination));
@@ -427,7 +428,7 @@ final class DestinationVerbs {
     }
 
     private SubscriptionSurvey survey(AdminCall call, Destination destination) {
-        return new SubscriptionSurvey(destination.subscriptions(), journal::wallClockMs, (totals, slowest) -> {
+        return new SubscriptionSurvey(destination, journal::wallClockMs, (totals, slowest) -> {
             if (destination.isDeleted()) {
                 call.fail(ErrorCode.DESTINATION_UNKNOWN, destination.name() + " does not exist");
                 return;

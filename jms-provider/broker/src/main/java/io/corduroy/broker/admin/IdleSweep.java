@@ -8,13 +8,13 @@ import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 
 /** Finds the destinations and subscriptions whose idle time has passed, in slices. Runs on the leader. */
 public final class IdleSweep {
 
     private static final int MIN_PAUSE_MS = 20;
     private static final int MAX_PAUSE_MS = 1_000;
-    private static final int ITEMS_PER_TURN = 256;
 
     private final PartitionState state;
     private final Journal journal;
@@ -51,7 +51,7 @@ public final class IdleSweep {
     }
 
     private void search() {
-        for (int left = ITEMS_PER_TURN; left > 0 && !destinations.isFull(); ) {
+        for (int left = state.tuning().get(Threshold.ITEMS_PER_STEP); left > 0 && !destinations.isFull(); ) {
             Destination next = state.nextWithIdleTime(lastId);
             if (next == null) {
                 dueMs = journal.nowMs() + Math.max(MIN_PAUSE_MS, pauseMs);

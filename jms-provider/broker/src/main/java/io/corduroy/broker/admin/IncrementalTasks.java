@@ -1,6 +1,7 @@
 package io.corduroy.broker.admin;
 
 import io.corduroy.broker.state.SelectorBudget;
+import io.corduroy.broker.tuning.Tuning;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,11 +12,15 @@ public final class IncrementalTasks {
     private static final int STEPS_PER_TURN = 4;
 
     /** Shared by the steps of a turn. */
-    final SelectorBudget budget = new SelectorBudget();
+    final SelectorBudget budget;
 
     private final ArrayDeque<SteppedTask> ready = new ArrayDeque<>();
 
     private final List<SteppedTask> parked = new ArrayList<>();
+
+    public IncrementalTasks(Tuning tuning) {
+        budget = new SelectorBudget(tuning);
+    }
 
     /** A task that runs in steps. */
     interface SteppedTask {

@@ -10,6 +10,7 @@ import io.corduroy.broker.state.SelectorProgress;
 import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
@@ -28,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  * the two logs have no common order.
  */
 final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.ReadWaiter {
-    /** Maximum messages examined per step, and so per record. */
-    private static final int PER_STEP = 256;
 
     private static final Pattern STATED_ORIGIN =
             Pattern.compile("(?:queue|topic)://.{1," + DestinationName.MAX_NAME_LENGTH + "}");
@@ -138,7 +137,10 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         @Nullable RangeBuilder[] taken = new RangeBuilder[LaneRange.LANES];
         int looked = 0;
         boolean waiting = false;
-        while (looked < PER_STEP && left > 0 && !waiting && !chores.budget.isSpent()) {
+        while (looked < port.tuning().get(Threshold.ITEMS_PER_STEP)
+                && left > 0
+                && !waiting
+                && !chores.budget.isSpent()) {
             int lane = oldestLane();
             if (lane < 0) {
                 break;
@@ -153,7 +155,7 @@ final class MessageRemoval implements IncrementalTasks.SteppedTask, Dispatcher.R
         if (waiting) {
             return false;
         }
-        if ((looked == PER_STEP || chores.budget.isSpent()) && left > 0) {
+        if ((looked == port.tuning().get(Threshold.ITEMS_PER_STEP) || chores.budget.isSpent()) && left > 0) {
             return true;
         }
         if (counted == null) {

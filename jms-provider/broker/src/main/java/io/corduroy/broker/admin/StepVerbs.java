@@ -7,6 +7,7 @@ import io.corduroy.broker.state.DelayedScan;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
@@ -43,8 +44,6 @@ record StepVerbs(
 
     /** Where the delayed messages of a purge end: the ordinals of both schedules in that epoch, and for a later one the log position and the first undecided transaction. */
     private static final String DELAYED_ENDS = "step.delayed-ends";
-
-    private static final int RELEASED_AT_ONCE = 8_192;
 
     /** Carries out an ordinary request. */
     @FunctionalInterface
@@ -194,7 +193,7 @@ record StepVerbs(
 
     /** Whether a backlog is too deep to be released in one turn. */
     static boolean isDeep(Subscription subscription) {
-        return subscription.depth() > RELEASED_AT_ONCE;
+        return subscription.depth() > subscription.destination().tuning().get(Threshold.RELEASED_AT_ONCE);
     }
 
     private static String textOf(long... numbers) {

@@ -7,6 +7,7 @@ import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.stream.StreamReads;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.Compaction;
@@ -20,8 +21,6 @@ import java.util.Map;
 
 /** Advances the start of stream partitions on request. The requests take turns, and one record at most is unapplied. */
 final class StreamTrims {
-    /** Keeps the turn that applies a record short. */
-    private static final int OFFSETS_PER_RECORD = 4_096;
 
     private final PartitionState state;
     private final Journal journal;
@@ -122,7 +121,9 @@ final class StreamTrims {
         }
         Lane lane = trim.stream.laneIfPresent(Streams.LANE);
         long first = lane == null ? -1 : lane.nextRetained(0);
-        long end = first < 0 ? trim.offset : Math.min(trim.offset, first + OFFSETS_PER_RECORD);
+        long end = first < 0
+                ? trim.offset
+                : Math.min(trim.offset, first + state.tuning().get(Threshold.ENTRIES_PER_RECORD));
         journal.append(journal.write.letGo(trim.stream.id(), new int[] {Streams.LANE}, new long[] {end}), trim.stream);
         waiting.add(trim);
         return true;

@@ -1,7 +1,9 @@
 package io.corduroy.broker.admin;
 
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
 import java.util.Arrays;
 import java.util.List;
@@ -15,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * each lane.
  */
 final class SubscriptionSurvey implements IncrementalTasks.SteppedTask {
-    static final int PER_STEP = 256;
 
     private final List<Subscription> subscriptions;
+    private final int perStep;
     private final LongSupplier wallClockMs;
     private final BiConsumer<SubscriptionTotals, List<Subscription>> whenDone;
     private final SubscriptionTotals totals = new SubscriptionTotals();
@@ -26,10 +28,11 @@ final class SubscriptionSurvey implements IncrementalTasks.SteppedTask {
     private int next;
 
     SubscriptionSurvey(
-            List<Subscription> subscriptions,
+            Destination destination,
             LongSupplier wallClockMs,
             BiConsumer<SubscriptionTotals, List<Subscription>> whenDone) {
-        this.subscriptions = List.copyOf(subscriptions);
+        subscriptions = List.copyOf(destination.subscriptions());
+        perStep = destination.tuning().get(Threshold.ITEMS_PER_STEP);
         this.wallClockMs = wallClockMs;
         this.whenDone = whenDone;
         Arrays.fill(lowestSequences, Long.MAX_VALUE);
@@ -37,7 +40,7 @@ final class SubscriptionSurvey implements IncrementalTasks.SteppedTask {
 
     @Override
     public boolean step() {
-        for (int end = Math.min(subscriptions.size(), next + PER_STEP); next < end; next++) {
+        for (int end = Math.min(subscriptions.size(), next + perStep); next < end; next++) {
             if (!subscriptions.get(next).isDeleted()) {
                 visit(subscriptions.get(next));
             }

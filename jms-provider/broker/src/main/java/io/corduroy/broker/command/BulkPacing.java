@@ -17,11 +17,10 @@ final class BulkPacing {
 
     private static final int BYTES_PER_MS = 128 << 10;
 
-    /** The size from which a transaction is large, and how far a session can get ahead of the rate. */
-    private static final int BURST_BYTES = 256 << 10;
-
     /** The work for one message, as the body bytes that cost as much. */
     private static final int MESSAGE_BYTES = 1 << 10;
+
+    private final int burstBytes;
 
     /** By producer number. */
     private final Map<Long, Session> sessions = new HashMap<>();
@@ -37,6 +36,10 @@ final class BulkPacing {
         long transactionBytes;
         long aheadBytes;
         long seenMs;
+    }
+
+    BulkPacing(int burstBytes) {
+        this.burstBytes = burstBytes;
     }
 
     /** Whether a command may run now. If not, ask again at {@link #nextDueMs}. */
@@ -61,7 +64,7 @@ final class BulkPacing {
         Session session = session(send.producer(), nowMs);
         if (send.transaction() != session.transaction) {
             // Every transaction begins small, so the previous one decides.
-            if (session.transactionBytes <= BURST_BYTES) {
+            if (session.transactionBytes <= burstBytes) {
                 onSmallSend(client, nowMs);
             }
             session.transaction = send.transaction();
@@ -69,7 +72,7 @@ final class BulkPacing {
         }
         int bytes = MESSAGE_BYTES + send.message().remaining();
         session.transactionBytes += bytes;
-        return session.transactionBytes <= BURST_BYTES || takes(client, session, bytes, nowMs);
+        return session.transactionBytes <= burstBytes || takes(client, session, bytes, nowMs);
     }
 
     private void onSmallSend(AttachedClient client, long nowMs) {
@@ -81,7 +84,7 @@ final class BulkPacing {
     private boolean takes(AttachedClient client, Session session, int bytes, long nowMs) {
         if (nowMs >= (client == latest ? otherUntilMs : latestUntilMs)) {
             return true;
-        } else if (session.aheadBytes >= BURST_BYTES) {
+        } else if (session.aheadBytes >= burstBytes) {
             resumeMs = nowMs + 1;
             return false;
         }

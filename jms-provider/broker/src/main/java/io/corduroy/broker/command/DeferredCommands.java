@@ -5,6 +5,7 @@ import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Producer;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.Admission;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.protocol.AdminVerb;
@@ -26,14 +27,12 @@ import org.jspecify.annotations.Nullable;
  * its place, and also waits for a full disk and for its client's sliced work. See {@code decisions/0130-sends-wait.md}.
  */
 public final class DeferredCommands {
-    /** What a client may send in its turn, or during one wait for background work. */
-    private static final int TURN_BYTES = 256 << 10;
 
     private final PartitionLog log;
     private final PartitionLog transientLog;
     private final PartitionState state;
     private final Journal journal;
-    private final BulkPacing bulk = new BulkPacing();
+    private final BulkPacing bulk;
     private final FanOutPacing fanOut;
     private final long maxPendingBytes;
 
@@ -71,6 +70,7 @@ public final class DeferredCommands {
             PartitionLog log, PartitionLog transientLog, PartitionState state, Journal journal, long maxPendingBytes) {
         this.fanOut = new FanOutPacing(state, journal);
         this.state = state;
+        bulk = new BulkPacing(state.tuning().get(Threshold.BULK_BYTES));
         this.log = log;
         this.transientLog = transientLog;
         this.journal = journal;
@@ -157,7 +157,7 @@ public final class DeferredCommands {
                                 && bulk.admits(client, command, journal.nowMs())
                                 && (rationed == null
                                         || rationed.merge(client, CommandSizes.heapBytes(command), Long::sum)
-                                                <= TURN_BYTES)
+                                                <= state.tuning().get(Threshold.DEFERRED_BYTES_PER_TURN))
                                 && fanOut.admits(client, command)));
     }
 
@@ -232,7 +232,7 @@ public final class DeferredCommands {
         }
         long before = line.bytes;
         while (line.link.isOpen() && !line.commands.isEmpty()) {
-            boolean usedUp = before - line.bytes >= TURN_BYTES;
+            boolean usedUp = before - line.bytes >= state.tuning().get(Threshold.DEFERRED_BYTES_PER_TURN);
             if (usedUp || !admits(client, line.commands.element(), urgent || line.lost)) {
                 if (line.bytes < before) {
                     lines.remove(client);

@@ -5,6 +5,7 @@ import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.message.BatchSummary;
@@ -14,9 +15,6 @@ import io.corduroy.protocol.message.BatchSummary;
  * has to keep it cheap. Sends to queues and to topics with few subscriptions never wait here.
  */
 final class FanOutPacing {
-
-    /** Up to this many, the size of a batch limits its cost. */
-    private static final int FEW_SUBSCRIPTIONS = 8;
 
     private final PartitionState state;
     private final Journal journal;
@@ -75,10 +73,10 @@ final class FanOutPacing {
     }
 
     private boolean admits(long messages, long visits) {
-        if (visits <= FEW_SUBSCRIPTIONS * messages) {
+        if (visits <= state.tuning().get(Threshold.FEW_SUBSCRIPTIONS) * messages) {
             return true;
         }
-        if (unapplied >= PartitionState.VISITS_PER_TURN) {
+        if (unapplied >= state.tuning().get(Threshold.VISITS_PER_TURN)) {
             refused = true;
             journal.requestFlush();
             return false;

@@ -11,6 +11,7 @@ import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.Admission;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.protocol.stream.Streams;
@@ -28,7 +29,6 @@ public final class Compactor {
 
     private static final int INTERVAL_MS = 1_000;
     private static final int RETRY_MS = 20;
-    private static final int DESTINATIONS_PER_STEP = 256;
     /** Checking a compacted stream may read two index pages, so it counts as this many destinations. */
     private static final int STREAM_WORK = 16;
     /** A pass that ends without a result is repeated after this multiple of its duration. */
@@ -94,7 +94,9 @@ public final class Compactor {
         if (visited == destinations.length && !beginRound()) {
             return false;
         }
-        for (int work = 0; work < DESTINATIONS_PER_STEP && visited < destinations.length; work++) {
+        for (int work = 0;
+                work < state.tuning().get(Threshold.ITEMS_PER_STEP) && visited < destinations.length;
+                work++) {
             Destination stream = state.destination(destinations[visited++]);
             Lane lane = stream == null || !stream.settings().compacts() ? null : stream.laneIfPresent(Streams.LANE);
             if (stream == null || lane == null || notBeforeMs.get(stream.id()) != null) {

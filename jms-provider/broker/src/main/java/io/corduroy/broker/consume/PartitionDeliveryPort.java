@@ -17,6 +17,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.UseClock;
 import io.corduroy.broker.timer.Expiry;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.WantedBatches;
 import io.corduroy.protocol.LaneRange;
@@ -113,6 +114,11 @@ public final class PartitionDeliveryPort implements DeliveryPort {
     public void requestRead(int lane, WantedBatches batches) {
         LogKind name = Logs.nameOf(lane);
         shell.submitRead(name, logs.of(name).read(batches));
+    }
+
+    @Override
+    public Tuning tuning() {
+        return state.tuning();
     }
 
     @Override

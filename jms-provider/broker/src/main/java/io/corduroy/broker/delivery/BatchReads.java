@@ -1,6 +1,7 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.delivery.Dispatcher.ReadWaiter;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.WantedBatches;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks a partition's pending disk reads and their waiters, and limits those for backlogs. */
 final class BatchReads {
-    /** Readers of backlogs wait for their turn at this many pending reads. */
-    private static final int MAX_READS = 64;
 
     private final DeliveryPort port;
     // Looked up and removed by position only, never iterated.
@@ -83,7 +82,7 @@ final class BatchReads {
     }
 
     private int room(int lane) {
-        return Math.min(MAX_READS, port.maxBatchesAhead(lane)) - loads;
+        return Math.min(port.tuning().get(Threshold.MAX_PENDING_READS), port.maxBatchesAhead(lane)) - loads;
     }
 
     /** Notifies the waiter when it is its turn to {@link #load}. */

@@ -6,6 +6,7 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.LargeMessages;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.UseClock;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.WantedBatches;
 import io.corduroy.protocol.Origin;
@@ -39,6 +40,10 @@ public interface DeliveryPort {
     /** Starts one read for some batches; {@link Dispatcher#onRead} follows for the first. */
     default void requestRead(int lane, WantedBatches batches) {
         requestRead(lane, batches.position(0), false);
+    }
+
+    default Tuning tuning() {
+        return Tuning.DEFAULTS;
     }
 
     /** The size of a sequential read. */

@@ -6,6 +6,7 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
@@ -27,8 +28,6 @@ final class DispatchStep {
     private static final int RESERVATIONS_PER_SELECTOR = 8;
 
     private static final int ALL_LANES = (1 << LaneRange.LANES) - 1;
-
-    private static final int MAX_RETRIES = 64;
 
     static final int PRIORITIES = 10;
 
@@ -162,7 +161,10 @@ final class DispatchStep {
             return progress.nextAvailable(consumer.scannedTo(lane)) >= 0;
         }
         WaitingLists.Next next = WaitingLists.Next.RETRY;
-        for (int tries = 0; next == WaitingLists.Next.RETRY && tries < MAX_RETRIES; tries++) {
+        for (int tries = 0;
+                next == WaitingLists.Next.RETRY
+                        && tries < dispatcher.port.tuning().get(Threshold.DISPATCH_RETRIES);
+                tries++) {
             next = waiting.find(consumer, lane, progress, false);
         }
         return next != WaitingLists.Next.NOTHING;

@@ -2,6 +2,7 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import java.util.function.Predicate;
@@ -12,9 +13,6 @@ import org.slf4j.LoggerFactory;
 /** The waits of one subscription: for reservations and, on one alarm, for suspects, the memory limit and recalls. */
 final class DispatchTimers {
     private static final Logger LOG = LoggerFactory.getLogger(DispatchTimers.class);
-
-    /** Considering recalls passes over all consumers, so with many it is not done after every round. */
-    private static final int FEW_CONSUMERS = 16;
 
     private static final long RECALL_INTERVAL_MS = 20;
 
@@ -132,7 +130,9 @@ final class DispatchTimers {
             alarmAt(nextRecallMs);
             return;
         }
-        nextRecallMs = consumers.all().size() > FEW_CONSUMERS ? nowMs + RECALL_INTERVAL_MS : Long.MIN_VALUE;
+        nextRecallMs = consumers.all().size() > dispatcher.port.tuning().get(Threshold.FEW_CONSUMERS)
+                ? nowMs + RECALL_INTERVAL_MS
+                : Long.MIN_VALUE;
         alarmAt(Recalls.considerPriority(consumers.all(), subscription, partition, nowMs));
         if (competing) {
             alarmAt(Recalls.considerStalled(consumers.all(), partition, nowMs));

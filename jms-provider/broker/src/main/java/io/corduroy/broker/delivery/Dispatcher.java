@@ -6,6 +6,8 @@ import io.corduroy.broker.state.LargeMessage;
 import io.corduroy.broker.state.SelectorBudget;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.PriorityQueue;
@@ -13,9 +15,6 @@ import java.util.PriorityQueue;
 /** Schedules dispatch turns for the subscriptions and browsers of a partition. */
 public final class Dispatcher {
     public final ReplayWaits replayWaits = new ReplayWaits();
-
-    /** Messages looked at for one subscription before the next one has its turn. */
-    private static final int BUDGET = 64;
 
     private static final long DEFAULT_MEMORY_BYTES = 1L << 30;
 
@@ -25,7 +24,7 @@ public final class Dispatcher {
     final GroupOwners groupOwners;
     final ListMemory listMemory;
     final ListMemory indexMemory;
-    final SelectorBudget selectorBudget = new SelectorBudget();
+    final SelectorBudget selectorBudget;
 
     /** Shared by all turns: it refers to a whole log batch, which an idle subscription or browser must not keep. */
     final MessageRecord message = new MessageRecord();
@@ -64,11 +63,16 @@ public final class Dispatcher {
     /** Creates a dispatcher with limits derived from the partition's heap budget. */
     public Dispatcher(DeliveryPort port, long memoryBytes) {
         this.port = port;
+        selectorBudget = new SelectorBudget(port.tuning());
         reads = new BatchReads(port);
         budget = new DeliveryBudget(memoryBytes);
         groupOwners = new GroupOwners(memoryBytes);
-        listMemory = new ListMemory(memoryBytes);
-        indexMemory = new ListMemory(memoryBytes);
+        listMemory = new ListMemory(memoryBytes, port.tuning());
+        indexMemory = new ListMemory(memoryBytes, port.tuning());
+    }
+
+    public Tuning tuning() {
+        return port.tuning();
     }
 
     /** Derives the limits from a new heap budget. */
@@ -179,11 +183,11 @@ public final class Dispatcher {
         }
         Turn slow = costly.poll();
         for (int turn = 0; turn < maxTurns && !ready.isEmpty() && !selectorBudget.isSpent(); turn++) {
-            ready.remove().run(BUDGET);
+            ready.remove().run(port.tuning().get(Threshold.DISPATCH_BUDGET));
         }
         selectorBudget.renew();
         if (slow != null) {
-            slow.run(BUDGET);
+            slow.run(port.tuning().get(Threshold.DISPATCH_BUDGET));
             selectorBudget.renew();
         }
         return reads.admitDeferred() || !ready.isEmpty() || !costly.isEmpty();

@@ -5,6 +5,7 @@ import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.lane.ReverseSearch;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Walks each lane from its end, and merges the lanes by timestamp. The first message costs the same for any backlog. */
 final class NewestFirst implements BrowseOrder {
-    private static final int STEPS_PER_SEARCH = 4_096;
 
     /** Later than any timestamp, so that a head is read before another one is shown. */
     private static final long UNREAD = Long.MAX_VALUE;
@@ -70,7 +70,7 @@ final class NewestFirst implements BrowseOrder {
         for (Head head : heads) {
             Lane lane = destination.laneIfPresent(head.lane);
             while (head.sequence >= head.lowest && (lane == null || !isShown(lane, head))) {
-                if (steps++ == STEPS_PER_SEARCH) {
+                if (steps++ == destination.tuning().get(Threshold.ENTRIES_PER_STEP)) {
                     return SEARCHING;
                 }
                 head.moveTo(lane == null ? -1 : ReverseSearch.before(lane, head.sequence));

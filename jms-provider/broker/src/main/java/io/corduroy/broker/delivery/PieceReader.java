@@ -5,6 +5,7 @@ import io.corduroy.broker.record.PieceRecord;
 import io.corduroy.broker.state.DelayedScan;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.LargeMessage;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
@@ -21,7 +22,6 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
     /** Further requests are rejected; no client needs this many. */
     static final int MAX_REQUESTS = 4_096;
 
-    private static final int CHUNKS_PER_TURN = 4;
     private static final int READ_AHEAD_CHUNKS = 3;
     private static final Dispatcher.ReadWaiter NO_WAITER = () -> {};
 
@@ -72,7 +72,9 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
     @Override
     public void run(int budget) {
         queued = false;
-        for (int left = CHUNKS_PER_TURN; left > 0 && link.isWritable(); left--) {
+        for (int left = dispatcher.port.tuning().get(Threshold.BODY_CHUNKS_PER_TURN);
+                left > 0 && link.isWritable();
+                left--) {
             Asked next = requests.peek();
             if (next == null || !respond(next)) {
                 return;

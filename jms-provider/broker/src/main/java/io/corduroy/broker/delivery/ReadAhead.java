@@ -2,6 +2,7 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.delivery.Dispatcher.ReadWaiter;
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.WantedBatches;
 import java.util.Arrays;
@@ -12,17 +13,12 @@ import java.util.function.LongUnaryOperator;
  * the cache, and less far once they are evicted unused. See {@code decisions/0135-reading-a-shared-log.md}.
  */
 public final class ReadAhead {
-    /** The most reads in one step. */
-    private static final int MAX_READS = 16;
 
     /** A step's batches make about this many reads, unless they are very close together or very far apart. */
     private static final int SPREAD_READS = 4;
 
     /** One read covers at most this many times the span of a sequential read. */
     private static final int FAR = 16;
-
-    /** The most entries that one step looks at. */
-    private static final int MAX_ENTRIES = 4_096;
 
     /** After an eviction has ended the read-ahead, about this many batches are read one by one. */
     private static final int PAUSE = 8;
@@ -129,7 +125,7 @@ public final class ReadAhead {
         int started = 0;
         long last = -1;
         long sequence = from;
-        for (int looked = 0; sequence >= 0 && looked < MAX_ENTRIES; looked++) {
+        for (int looked = 0; sequence >= 0 && looked < port.tuning().get(Threshold.ENTRIES_AHEAD_PER_STEP); looked++) {
             long position = entries.positionOf(sequence);
             if (position != last && batches++ == positions.length) {
                 break;
@@ -138,7 +134,7 @@ public final class ReadAhead {
                 if (count > first && !sharesRead(positions, first, count, position)) {
                     load(positions, first, count);
                     first = count;
-                    if (++started == MAX_READS || !reads.hasRoom(lane)) {
+                    if (++started == port.tuning().get(Threshold.READS_AHEAD_PER_STEP) || !reads.hasRoom(lane)) {
                         break;
                     }
                 }

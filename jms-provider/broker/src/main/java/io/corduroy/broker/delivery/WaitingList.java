@@ -1,5 +1,6 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.broker.tuning.Threshold;
 import java.util.Arrays;
 
 /**
@@ -8,9 +9,6 @@ import java.util.Arrays;
  */
 final class WaitingList {
     static final long NONE = Long.MAX_VALUE;
-
-    /** A list may have so many entries even if the memory is full. */
-    private static final int GUARANTEED = 16;
 
     private static final long[] EMPTY = {};
 
@@ -49,7 +47,9 @@ final class WaitingList {
         }
         boolean atFront = before < end - start - before;
         if (atFront ? start == 0 : end == entries.length) {
-            if (end - start >= GUARANTEED && memory.isFull() && capacity() > entries.length) {
+            if (end - start >= memory.tuning.get(Threshold.GUARANTEED_LIST_ENTRIES)
+                    && memory.isFull()
+                    && capacity() > entries.length) {
                 searchFrom = sequence;
                 end = start + before;
                 return;

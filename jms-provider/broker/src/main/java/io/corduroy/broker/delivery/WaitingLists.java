@@ -5,8 +5,8 @@ import io.corduroy.broker.delivery.Selection.GroupList;
 import io.corduroy.broker.delivery.Selection.InLane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Footprint;
-import io.corduroy.broker.state.SelectorProgress;
 import io.corduroy.broker.state.SelectorView;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorTable;
@@ -28,7 +28,6 @@ final class WaitingLists implements GroupLists.Listener {
     /** How long a selection outlives its last consumer, for containers that reopen theirs, and how many may. */
     private static final long UNUSED_MS = 10_000;
 
-    private static final int MAX_UNUSED = 256;
     private static final int SELECTION_BYTES = 800;
 
     /** What to do next for a consumer. */
@@ -130,7 +129,9 @@ final class WaitingLists implements GroupLists.Listener {
         while (!unused.isEmpty()) {
             Selection oldest = unused.iterator().next();
             long dueMs = oldest.unusedSinceMs + UNUSED_MS;
-            if (dueMs > dispatcher.port.nowMs() && unused.size() <= MAX_UNUSED && !memory.isFull()) {
+            if (dueMs > dispatcher.port.nowMs()
+                    && unused.size() <= dispatcher.port.tuning().get(Threshold.MAX_UNUSED_LISTS)
+                    && !memory.isFull()) {
                 return dueMs;
             }
             drop(oldest);
@@ -423,7 +424,7 @@ final class WaitingLists implements GroupLists.Listener {
             long group,
             SelectorView view) {
         boolean isFor = false;
-        long workLeft = SelectorProgress.SHARED_COST;
+        long workLeft = dispatcher.selectorBudget.perStep(); // for the cheap selectors together
         for (int i = 0; i < candidates.size(); i++) {
             Selection each = candidates.get(i);
             InLane place = each.lanes[lane];
@@ -433,7 +434,9 @@ final class WaitingLists implements GroupLists.Listener {
             dispatcher.countVisit();
             Selector selector = each.selector;
             // A costly selector is left to its own consumers' turns.
-            if (selector != null && workLeft > 0 && SelectorProgress.isCheap(selector, view)) {
+            if (selector != null
+                    && workLeft > 0
+                    && dispatcher.selectorBudget.isCheap(selector.cost(view.headerBytes()))) {
                 long cost = selector.cost(view.headerBytes());
                 workLeft -= cost;
                 dispatcher.selectorBudget.charge(cost);

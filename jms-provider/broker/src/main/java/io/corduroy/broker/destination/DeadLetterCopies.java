@@ -13,6 +13,7 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.LargeMessage;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.Admission;
 import io.corduroy.log.LogFullException;
 import io.corduroy.log.RecordBatch;
@@ -33,11 +34,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class DeadLetterCopies {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterCopies.class);
-
-    /** Further messages wait in their subscription, which does not end before they are pinned. */
-    private static final int MAX_PINNED = 4_096;
-
-    private static final int BYTES_PER_TURN = 1 << 20;
 
     private final Logs logs;
     private final PartitionState state;
@@ -74,7 +70,7 @@ public final class DeadLetterCopies {
 
     private void pinWaiting() {
         Map<Subscription, Long> lost = new LinkedHashMap<>();
-        while (!waiting.isEmpty() && pinned.size() < MAX_PINNED) {
+        while (!waiting.isEmpty() && pinned.size() < state.tuning().get(Threshold.MAX_PINNED)) {
             Waiting next = waiting.remove();
             LaneRange range = next.range();
             if (next.move().from().isDeleted()) {
@@ -121,7 +117,7 @@ public final class DeadLetterCopies {
         long bytes = 0;
         while (!pinned.isEmpty()
                 && !blocked
-                && bytes < BYTES_PER_TURN
+                && bytes < state.tuning().get(Threshold.LOG_BYTES_PER_STEP)
                 && logs.transientLog().admission() == Admission.OPEN) {
             Pinned next = pinned.element();
             RecordBatch batch = MessageLog.cached(logs.durable(), next.position());

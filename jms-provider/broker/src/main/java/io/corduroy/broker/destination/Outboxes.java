@@ -11,6 +11,7 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Origins;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.LaneRange;
@@ -42,7 +43,6 @@ public final class Outboxes {
     private static final Logger LOG = LoggerFactory.getLogger(Outboxes.class);
     public static final String RESERVED =
             "queue names that start with \"" + DestinationName.OUTBOX_PREFIX + "\" are reserved for the server";
-    private static final int MAX_RUNNING = 8;
     private static final int RETRY_MS = 500;
     private static final int SCAN_MS = 10_000;
 
@@ -262,7 +262,7 @@ public final class Outboxes {
             if (each.unappliedMoves == 0) {
                 active.remove(name);
             }
-        } else if (running < MAX_RUNNING && journal.nowMs() >= each.retryAtMs) {
+        } else if (running < state.tuning().get(Threshold.MAX_RUNNING_OUTBOXES) && journal.nowMs() >= each.retryAtMs) {
             if (hasUndecidedTransfer(outbox)) {
                 onFailed(name, each, "an earlier transfer is still in doubt");
             } else {

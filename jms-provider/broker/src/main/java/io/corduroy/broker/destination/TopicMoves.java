@@ -10,6 +10,7 @@ import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -46,7 +47,6 @@ public final class TopicMoves {
     private static final int MAX_WAIT_MS = 35_000;
 
     private static final int POLL_MS = 20;
-    private static final int TOPICS_PER_TURN = 256;
     private static final int MAX_REQUESTS = 10_000;
 
     private final int partition;
@@ -203,7 +203,7 @@ public final class TopicMoves {
     }
 
     private void search() {
-        for (int i = 0; i < TOPICS_PER_TURN && !searching.isEmpty(); i++) {
+        for (int i = 0; i < state.tuning().get(Threshold.ITEMS_PER_STEP) && !searching.isEmpty(); i++) {
             Request request = searching.element();
             Destination topic = nextTopicFor(request);
             if (topic == null) {
@@ -352,7 +352,9 @@ public final class TopicMoves {
 
     private void record() {
         journal.applyTransient();
-        for (Destination topic : wanted.stream().limit(TOPICS_PER_TURN).toList()) {
+        for (Destination topic : wanted.stream()
+                .limit(state.tuning().get(Threshold.ITEMS_PER_STEP))
+                .toList()) {
             wanted.remove(topic);
             if (canMove(topic)) {
                 leaving.add(topic);

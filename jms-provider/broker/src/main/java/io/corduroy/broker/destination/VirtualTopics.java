@@ -9,6 +9,7 @@ import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.TopicRoutes;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import java.util.HashSet;
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain Destination#relay relay} is emptied into its outbox in the same way.
  */
 public final class VirtualTopics {
-    private static final int MESSAGES_PER_MOVE = 256;
-    private static final int MOVES_PER_TURN = 64;
     private static final int SCAN_MS = 10_000;
 
     private final PartitionState state;
@@ -82,7 +81,7 @@ public final class VirtualTopics {
             return false;
         }
         int moves = 0;
-        while (!due.isEmpty() && moves < MOVES_PER_TURN) {
+        while (!due.isEmpty() && moves < state.tuning().get(Threshold.MOVES_PER_TURN)) {
             Destination topic = due.iterator().next();
             due.remove(topic);
             for (Subscription subscription : topic.subscriptions()) {
@@ -118,7 +117,10 @@ public final class VirtualTopics {
                 filtering.add(binding.destination());
             }
             for (long s = progress.nextAvailable(0);
-                    s >= 0 && s < end && !progress.awaitsReplay(s) && count < MESSAGES_PER_MOVE;
+                    s >= 0
+                            && s < end
+                            && !progress.awaitsReplay(s)
+                            && count < state.tuning().get(Threshold.MESSAGES_PER_MOVE);
                     s = progress.nextAvailable(s + 1)) {
                 progress.take(s);
                 (binding.isDurable(lane) ? durable : volatiles).add(lane, s);

@@ -7,6 +7,7 @@ import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.DestinationSettings;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +25,6 @@ import java.util.TreeMap;
 public final class WildcardReplication {
     private static final int ORIGIN = 1;
     private static final int RETRY_MS = 100;
-    private static final int COPIES_PER_ROUND = 64;
 
     private final int partition;
     private final PartitionState state;
@@ -101,7 +101,7 @@ public final class WildcardReplication {
         Set<Long> versions = confirmed.getOrDefault(added, Set.of());
         return known.stream()
                 .filter(each -> !versions.contains(versionOf(each)))
-                .limit(COPIES_PER_ROUND)
+                .limit(state.tuning().get(Threshold.WILDCARD_COPIES_PER_ROUND))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package io.corduroy.broker.group;
 
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.tuning.Threshold;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,9 +13,6 @@ final class GroupSweep {
     private static final long ASK_INTERVAL_MS = 30_000;
 
     private static final long EXPIRY_INTERVAL_MS = 600_000;
-
-    /** Work is counted in encoded bytes of the groups that are unpacked. */
-    private static final int SLICE_BYTES = 256 << 10;
 
     private static final int VISIT_BYTES = 128;
 
@@ -64,7 +62,7 @@ final class GroupSweep {
         String last = current.after;
         long bytes = 0;
         Group group = groups.next(last);
-        for (; group != null && bytes < SLICE_BYTES; group = groups.next(last)) {
+        for (; group != null && bytes < journal.tuning().get(Threshold.GROUP_SWEEP_BYTES); group = groups.next(last)) {
             bytes += visit(group, current, seen);
             last = group.name;
         }

@@ -16,6 +16,7 @@ import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.settings.SettingsResolver;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.Admission;
 import io.corduroy.log.Durability;
 import io.corduroy.log.LogFullException;
@@ -681,6 +682,10 @@ public final class Journal {
 
     public void drop() {
         completions.drop();
+    }
+
+    public Tuning tuning() {
+        return state.tuning();
     }
 
     /** The longest record that both logs accept. */

@@ -6,6 +6,7 @@ import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.Admission;
 import io.corduroy.log.LogFullException;
 import io.corduroy.log.PartitionLog;
@@ -27,7 +28,6 @@ public final class MessageCopies {
     private static final int DECISION_BYTES = 256;
 
     private static final int FRAMING_BYTES = RelocatedRecord.MAX_HEAD_BYTES + Integer.BYTES;
-    private static final int MAX_COPIES = 32_768;
 
     private final PartitionLog log;
     private final PartitionState state;
@@ -82,7 +82,7 @@ public final class MessageCopies {
 
     private void add(int holder, long owner, int part, long item, long position, int recordIndex) {
         RecordBatch batch = log.cached(position);
-        if (batch == null || copies.size() == MAX_COPIES) {
+        if (batch == null || copies.size() == state.tuning().get(Threshold.MAX_COPIES)) {
             return;
         }
         ByteBuffer record = batch.record(recordIndex);

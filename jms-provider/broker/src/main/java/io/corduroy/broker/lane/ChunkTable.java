@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class ChunkTable {
     private static final int KEPT_SLOTS = 16;
 
-    private final LaneMemory memory;
+    final LaneMemory memory;
     private final int chunkShift;
     /** The chunks are from {@link #start} to {@link #length}. */
     private @Nullable ChunkSummary[] chunks = {};

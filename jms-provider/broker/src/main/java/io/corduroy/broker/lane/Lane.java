@@ -1,5 +1,7 @@
 package io.corduroy.broker.lane;
 
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -22,9 +24,6 @@ public final class Lane {
 
     /** The {@link #retainedFrom} of a lane without retention. */
     public static final long NEVER = Long.MAX_VALUE;
-
-    /** Retained entries rarely change, so from this many on checkpoints write them once instead of each time. */
-    private static final int PAGED_FROM_RETAINED = 1 << 16;
 
     final ChunkTable chunks;
     private final RetainedTotals totals = new RetainedTotals();
@@ -382,7 +381,7 @@ public final class Lane {
      */
     public boolean isToBePaged() {
         boolean hasLengths = bytes != null && bytes.counting == ByteCounting.ALL && waitingCount() > 0;
-        return chunks.isToBePaged(hasLengths || totals.retainedCount >= PAGED_FROM_RETAINED);
+        return chunks.isToBePaged(hasLengths || totals.retainedCount >= tuning().get(Threshold.PAGED_FROM_RETAINED));
     }
 
     /**
@@ -552,6 +551,10 @@ public final class Lane {
     @FunctionalInterface
     public interface EntryVisitor {
         void visit(long sequence, long position, int recordIndex);
+    }
+
+    public Tuning tuning() {
+        return chunks.memory.tuning();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.corduroy.broker.lane;
 
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.KeptEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +19,7 @@ public final class LaneMemory {
     private static final int LOOKS = 1_024;
 
     private final int chunkShift;
+    private final Tuning tuning;
     private final Reader reader;
     private final LaneMemory withoutBound;
     private final ArrayDeque<Candidate> candidates = new ArrayDeque<>();
@@ -44,14 +46,21 @@ public final class LaneMemory {
      * @param entriesPerChunk a power of two up to 4,096
      */
     public LaneMemory(long allowedBytes, int entriesPerChunk, Reader reader) {
+        this(allowedBytes, entriesPerChunk, Tuning.DEFAULTS, reader);
+    }
+
+    /** The same with the given thresholds, which the lanes and the state that holds them use. */
+    public LaneMemory(long allowedBytes, int entriesPerChunk, Tuning tuning, Reader reader) {
         if (Integer.bitCount(entriesPerChunk) != 1 || entriesPerChunk > Chunk.CAPACITY) {
             throw new IllegalArgumentException(
                     "chunks of " + entriesPerChunk + " entries; allowed: powers of two up to " + Chunk.CAPACITY);
         }
         this.allowedBytes = allowedBytes;
         this.chunkShift = Integer.numberOfTrailingZeros(entriesPerChunk);
+        this.tuning = tuning;
         this.reader = reader;
-        this.withoutBound = allowedBytes == UNBOUNDED ? this : new LaneMemory(UNBOUNDED, entriesPerChunk, reader);
+        this.withoutBound =
+                allowedBytes == UNBOUNDED ? this : new LaneMemory(UNBOUNDED, entriesPerChunk, tuning, reader);
     }
 
     /** For lanes that are never paged. */
@@ -64,6 +73,10 @@ public final class LaneMemory {
     /** An unbounded variant, for transient lanes and frozen copies. */
     public LaneMemory withoutBound() {
         return withoutBound;
+    }
+
+    public Tuning tuning() {
+        return tuning;
     }
 
     public Reader reader() {

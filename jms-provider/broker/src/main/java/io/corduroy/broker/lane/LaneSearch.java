@@ -1,8 +1,9 @@
 package io.corduroy.broker.lane;
 
+import io.corduroy.broker.tuning.Threshold;
+
 /** Scans over a lane that use the summaries of pages to avoid reading them; {@link Lane} documents the results. */
 final class LaneSearch {
-    private static final int MAX_PASSED_CHUNKS = 512;
 
     private LaneSearch() {}
 
@@ -60,7 +61,7 @@ final class LaneSearch {
         ChunkTable chunks = lane.chunks;
         int passed = 0;
         for (ChunkSummary each = chunks.ceiling(fromSequence); each != null; each = chunks.ceiling(each.endSequence)) {
-            if (passed++ == MAX_PASSED_CHUNKS) {
+            if (passed++ == lane.tuning().get(Threshold.PASSED_CHUNKS)) {
                 return each.firstSequence;
             }
             if (!each.isOutside(lowPosition, highPosition)) {
@@ -85,7 +86,7 @@ final class LaneSearch {
                         && next.firstSequence >= untouchedFrom
                         && next.live == next.endSequence - next.firstSequence;
                 passed++) {
-            if (passed == MAX_PASSED_CHUNKS) {
+            if (passed == lane.tuning().get(Threshold.PASSED_CHUNKS)) {
                 return next.firstSequence;
             }
             next = lane.chunks.ceiling(next.endSequence);

@@ -1,6 +1,7 @@
 package io.corduroy.broker.replay;
 
 import io.corduroy.broker.index.Span;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.SegmentInfo;
 import java.util.ArrayDeque;
@@ -11,7 +12,6 @@ import java.util.function.Consumer;
 /** Reads spans of the applied log in order, up to a byte limit, and skips deleted segments. */
 final class LogScan implements Runnable {
     static final long MAX_BYTES = 1L << 30;
-    private static final int BYTES_PER_STEP = 1 << 20;
 
     private final LogWork work;
     private final ArrayDeque<Span> spans;
@@ -38,7 +38,7 @@ final class LogScan implements Runnable {
     @Override
     public void run() {
         ArrayDeque<SegmentInfo> segments = new ArrayDeque<>(work.log.segments());
-        long stepEnd = bytes + BYTES_PER_STEP;
+        long stepEnd = bytes + work.state.tuning().get(Threshold.LOG_BYTES_PER_STEP);
         while (seek(segments)) {
             if (bytes >= MAX_BYTES) {
                 whenDone.accept(false);

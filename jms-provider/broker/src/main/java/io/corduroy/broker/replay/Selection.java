@@ -10,6 +10,7 @@ import io.corduroy.broker.state.SelectorProgress;
 import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
@@ -23,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the messages that a replay takes from a lane, one record's worth at a time. A dry run uses it too. */
 final class Selection {
-    private static final int CHUNKS_PER_PORTION = 4;
-    private static final int READS_PER_STEP = 512;
     private static final int BYTES_PER_RANGE = 64;
 
     private final LogWork work;
@@ -32,7 +31,7 @@ final class Selection {
     private final ReplayKind kind;
     private final List<Selector> selectors = new ArrayList<>();
     private final SelectorProgress evaluation = new SelectorProgress();
-    private final SelectorBudget budget = new SelectorBudget();
+    private final SelectorBudget budget;
     private long expiredCount;
 
     /** The messages chosen below a sequence. */
@@ -40,6 +39,7 @@ final class Selection {
 
     Selection(LogWork work, Subscription subscription, ReplayKind kind, @Nullable Selector selector) {
         this.work = work;
+        budget = new SelectorBudget(work.state.tuning());
         this.subscription = subscription;
         this.kind = kind;
         Optional.ofNullable(selector).ifPresent(selectors::add);
@@ -63,7 +63,8 @@ final class Selection {
         private final RangeBuilder chosen = new RangeBuilder();
         private long next;
         private long afterChosen = -1;
-        private int entriesLeft = CHUNKS_PER_PORTION * work.state.laneMemory().entriesPerChunk();
+        private int entriesLeft = work.state.tuning().get(Threshold.REPLAY_CHUNKS)
+                * work.state.laneMemory().entriesPerChunk();
         private int rangesLeft = work.journal.maxRecordBytes() / BYTES_PER_RANGE;
 
         Pass(int number, long from, long end, Consumer<Portion> then) {
@@ -84,7 +85,7 @@ final class Selection {
                     continue;
                 }
                 if (!selectors.isEmpty()) {
-                    if (reads++ == READS_PER_STEP || budget.isSpent()) {
+                    if (reads++ == work.state.tuning().get(Threshold.REPLAY_READS) || budget.isSpent()) {
                         work.later(this);
                         return;
                     }

@@ -5,6 +5,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
@@ -20,7 +21,6 @@ import java.util.stream.IntStream;
 /** Resolves a {@link ReplayPoint} to the first sequence of each lane of a retaining destination. */
 final class StartSearch {
     private static final int LANES = LaneRange.FIRST_VOLATILE;
-    private static final int READS_PER_STEP = 2_048;
     /** Lanes round arrival times up to this. */
     private static final int SECOND_MS = 1_000;
     /** A message gets the time of its batch, which may have been opened this much earlier. */
@@ -174,7 +174,7 @@ final class StartSearch {
 
     /** Arrival times are rounded to seconds, so the last second is resolved by reading the records. */
     private void refine(Runnable then) {
-        for (int reads = 0; reads < READS_PER_STEP; reads++) {
+        for (int reads = 0; reads < work.state.tuning().get(Threshold.START_SEARCH_READS); reads++) {
             if (unresolved.isEmpty()) {
                 then.run();
                 return;

@@ -9,6 +9,7 @@ import io.corduroy.broker.limit.WarningRate;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.frame.ClientFrame.AwaitRoom;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,7 +46,6 @@ final class BlockedProducers {
     private static final int STANDSTILL_MS = 1_000;
 
     private static final int LINES_PER_TURN = 32;
-    private static final int CALLS_PER_LINE = 64;
 
     /** A session has one open transaction, and at most a few suspended XA branches. */
     private static final int MAX_TRANSACTIONS = 256;
@@ -343,7 +343,9 @@ final class BlockedProducers {
             line.called.clear();
             line.calledBytes = 0;
         }
-        for (int left = CALLS_PER_LINE; left > 0 && !line.waiting.isEmpty(); left--) {
+        for (int left = journal.tuning().get(Threshold.BLOCKED_CALLS_PER_TURN);
+                left > 0 && !line.waiting.isEmpty();
+                left--) {
             Overflow full = callIfRoom(line, line.waiting.iterator().next());
             if (full != null) {
                 // The room for a large message may never come, as behind one that nobody takes.

@@ -98,7 +98,8 @@ public final class LogSplit {
     }
 
     private PartitionState read(int partition, OpenedLog opened) throws IOException {
-        return RestoredLog.read(partition, opened, settings.laneMemoryBytes(), settings.entriesPerChunk());
+        return RestoredLog.read(
+                partition, opened, settings.laneMemoryBytes(), settings.entriesPerChunk(), settings.tuning());
     }
 
     /** What prevents the split, each with its remedy. */

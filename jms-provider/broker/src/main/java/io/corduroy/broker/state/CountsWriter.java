@@ -4,20 +4,20 @@ import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.checkpoint.SnapshotPart;
+import io.corduroy.broker.tuning.Tuning;
 import java.util.Arrays;
 
 /** Writes a subscription's delivery counts, in the order of their keys, as items of a {@link StateWriter}. */
 final class CountsWriter extends ItemWriter {
-    static final int PER_ITEM = 4_096;
 
-    private CountsWriter(int version) {
-        super(version);
+    private CountsWriter(int version, Tuning tuning) {
+        super(version, tuning);
     }
 
     /** Leaves the sorting and encoding to the checkpoint thread. The counts must not change any more. */
-    static SnapshotPart frozen(long subscription, CountMap counts, int version) {
+    static SnapshotPart frozen(long subscription, CountMap counts, int version, Tuning tuning) {
         return (sink, emptied) -> {
-            CountsWriter writer = new CountsWriter(version);
+            CountsWriter writer = new CountsWriter(version, tuning);
             writeMore(writer, subscription, counts, durableKeys(counts), 0);
             write(writer.takeEntries(), sink);
         };
@@ -31,18 +31,18 @@ final class CountsWriter extends ItemWriter {
 
     /** Writes the keys from an index on as MORE_COUNTS items, then the releasers of all keys. */
     static void writeMore(ItemWriter to, long subscription, CountMap counts, long[] keys, int first) {
-        for (int from = first; from < keys.length; from += PER_ITEM) {
-            to.begin(ItemType.MORE_COUNTS, 2 * Varints.MAX_BYTES * PER_ITEM);
+        for (int from = first; from < keys.length; from += to.elementsPerItem()) {
+            to.begin(ItemType.MORE_COUNTS, 2 * Varints.MAX_BYTES * to.elementsPerItem());
             Varints.put(to.out, subscription);
-            write(to, counts, keys, from, Math.min(keys.length, from + PER_ITEM));
+            write(to, counts, keys, from, Math.min(keys.length, from + to.elementsPerItem()));
         }
         writeReleasers(to, subscription, counts, keys);
     }
 
     private static void writeReleasers(ItemWriter to, long subscription, CountMap counts, long[] all) {
         long[] keys = Arrays.stream(all).filter(key -> counts.tag(key) != 0).toArray();
-        for (int from = 0; from < keys.length; from += PER_ITEM) {
-            int count = Math.min(PER_ITEM, keys.length - from);
+        for (int from = 0; from < keys.length; from += to.elementsPerItem()) {
+            int count = Math.min(to.elementsPerItem(), keys.length - from);
             to.begin(ItemType.RELEASERS, (Varints.MAX_BYTES + Long.BYTES) * count);
             Varints.put(to.out, subscription);
             Varints.put(to.out, count);

@@ -4,6 +4,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.DelayedChange;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.ScheduleCursor;
+import io.corduroy.broker.tuning.Threshold;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * omits messages that are sent after it was created. The state may change between calls.
  */
 public final class DelayedScan {
-    /** How many messages of other destinations one call skips. */
-    private static final int SKIPPED_AT_ONCE = 1_024;
 
     private final Destination queue;
     private final Subscription subscription;
@@ -93,7 +92,7 @@ public final class DelayedScan {
     /** The next message; null if the scan {@linkplain #hasEnded has ended} or has done enough work for one call. */
     public @Nullable Found peek() {
         ended |= queue.isDeleted();
-        for (int skipped = 0; skipped < SKIPPED_AT_ONCE && !ended; skipped++) {
+        for (int skipped = 0; skipped < queue.tuning().get(Threshold.DELAYED_PER_RECORD) && !ended; skipped++) {
             Long key = subscription.delayedRedeliveryAfter(passedKey);
             Found found = key == null ? scheduledOrSkip() : redeliveryOrSkip(key);
             if (found != null) {

@@ -9,6 +9,7 @@ import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.record.IdleSettings;
 import io.corduroy.broker.record.SettingOrigins;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.LaneRange;
@@ -338,10 +339,14 @@ public final class Destination {
         return count;
     }
 
+    public Tuning tuning() {
+        return laneMemory.tuning();
+    }
+
     /** The time index; for streams only. */
     public StreamIndex streamIndex() {
         if (streamIndex == null) {
-            streamIndex = new StreamIndex();
+            streamIndex = new StreamIndex(tuning());
         }
         return streamIndex;
     }

@@ -12,7 +12,6 @@ import java.util.function.ObjLongConsumer;
 
 /** What the next leader needs to know about dispatch: which client consumed from which subscription, and how the epoch ended. */
 public final class DispatchHistory {
-    private static final int IDS_PER_ITEM = 4_096;
     private static final int FIRST_PRUNING = 16;
 
     private final PartitionState state;
@@ -117,8 +116,8 @@ public final class DispatchHistory {
     void write(ItemWriter writer) {
         for (long client : byClient.sortedKeys()) {
             long[] ids = existing(registrations(client));
-            for (int from = 0; from == 0 || from < ids.length; from += IDS_PER_ITEM) {
-                int count = Math.min(IDS_PER_ITEM, ids.length - from);
+            for (int from = 0; from == 0 || from < ids.length; from += writer.elementsPerItem()) {
+                int count = Math.min(writer.elementsPerItem(), ids.length - from);
                 writer.begin(ItemType.REGISTRATIONS, Varints.MAX_BYTES * count);
                 Varints.put(writer.out, client);
                 Varints.put(writer.out, count);

@@ -1,5 +1,7 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.selector.Evaluation;
 import io.corduroy.selector.Selector;
 
@@ -11,14 +13,16 @@ import io.corduroy.selector.Selector;
  * replicas agree.
  */
 final class FanOutBudget {
-    private static final long PER_BATCH = 8 * SelectorBudget.PER_STEP;
 
-    /** Postponing an evaluation costs as much as this. */
-    private static final long TRIVIAL_COST = 256;
-
-    private long replicatedLeft = PER_BATCH;
-    private long localLeft = PER_BATCH;
+    private final Tuning tuning;
+    private long replicatedLeft;
+    private long localLeft;
     private boolean postponesReplicated;
+
+    FanOutBudget(Tuning tuning) {
+        this.tuning = tuning;
+        onBatch();
+    }
 
     /** Cluster level 3 is reached: every replica postpones from here on. */
     void enable() {
@@ -26,13 +30,13 @@ final class FanOutBudget {
     }
 
     void onBatch() {
-        replicatedLeft = PER_BATCH;
-        localLeft = PER_BATCH;
+        replicatedLeft = tuning.get(Threshold.FAN_OUT_WORK_PER_BATCH);
+        localLeft = tuning.get(Threshold.FAN_OUT_WORK_PER_BATCH);
     }
 
     /** Whether to evaluate now; if so, the cost is charged. */
     boolean admits(long cost, boolean replicated) {
-        if (cost <= TRIVIAL_COST || (replicated && !postponesReplicated)) {
+        if (cost <= tuning.get(Threshold.TRIVIAL_SELECTOR_COST) || (replicated && !postponesReplicated)) {
             return true;
         }
         if (cost > (replicated ? replicatedLeft : localLeft)) {
@@ -44,8 +48,8 @@ final class FanOutBudget {
     }
 
     /** Evaluates a selector to its end, by the faster method for its cost. */
-    static boolean matches(Selector selector, SelectorView view, long cost) {
-        if (cost <= PER_BATCH) {
+    boolean matches(Selector selector, SelectorView view, long cost) {
+        if (cost <= tuning.get(Threshold.FAN_OUT_WORK_PER_BATCH)) {
             return selector.matches(view);
         }
         Evaluation evaluation = selector.begin();

@@ -7,6 +7,7 @@ import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.schedule.DelayedMessage;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.stream.Streams;
@@ -33,7 +34,8 @@ final class Lanes {
     private final RecordReferences durable;
     private final RecordReferences transientRecords;
     final SelectorView view = new SelectorView().atLevel(ClusterLevel.L1);
-    final TopicRoutes routes = new TopicRoutes();
+    final Tuning tuning;
+    final TopicRoutes routes;
     /** Called when a message enters a destination with {@code drop-oldest}; set by the leader. */
     Consumer<Destination> overflowWatcher = destination -> {};
 
@@ -53,7 +55,7 @@ final class Lanes {
 
     private long firstTransientSequence;
 
-    final FanOutBudget fanOut = new FanOutBudget();
+    final FanOutBudget fanOut;
     /** Timestamp of the batch being applied. */
     private long appliedMs;
 
@@ -67,7 +69,10 @@ final class Lanes {
 
     final UseClock uses = new UseClock();
 
-    Lanes(Liveness durable, Liveness transientLive, LongSupplier logId) {
+    Lanes(Liveness durable, Liveness transientLive, LongSupplier logId, Tuning tuning) {
+        this.tuning = tuning;
+        routes = new TopicRoutes(tuning);
+        fanOut = new FanOutBudget(tuning);
         this.logId = logId;
         this.durable = new RecordReferences(durable);
         this.transientRecords = new RecordReferences(transientLive);
@@ -415,7 +420,7 @@ final class Lanes {
         if (inView) {
             long cost = selector.cost(view.headerBytes());
             if (fanOut.admits(cost, subscription.isDurable(lane))) {
-                return FanOutBudget.matches(selector, view, cost);
+                return fanOut.matches(selector, view, cost);
             }
         }
         subscription.markUnfiltered(lane);

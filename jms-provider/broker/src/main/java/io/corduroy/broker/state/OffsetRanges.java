@@ -8,7 +8,6 @@ import java.util.Arrays;
 
 /** The unsettled offsets of one Kafka transaction in one stream partition, in rising order. */
 final class OffsetRanges {
-    private static final int RANGES_PER_ITEM = 4_096;
 
     final int stream;
 
@@ -69,8 +68,8 @@ final class OffsetRanges {
 
     /** Writes the items that follow the one which begins these ranges. */
     void write(ItemWriter items) {
-        for (int from = head; from < tail; from += 2 * RANGES_PER_ITEM) {
-            int end = Math.min(tail, from + 2 * RANGES_PER_ITEM);
+        for (int from = head; from < tail; from += 2 * items.elementsPerItem()) {
+            int end = Math.min(tail, from + 2 * items.elementsPerItem());
             items.begin(ItemType.OFFSET_RANGES, Varints.MAX_BYTES * (end - from));
             Varints.put(items.out, (end - from) / 2);
             for (int i = from; i < end; i++) {

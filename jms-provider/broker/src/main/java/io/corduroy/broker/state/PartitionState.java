@@ -8,6 +8,7 @@ import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
@@ -28,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  * <p>This class only routes each record to the part that applies it.
  */
 public final class PartitionState {
-    /** How many {@link #visits} take a few milliseconds. */
-    public static final int VISITS_PER_TURN = 32_768;
 
     final LaneMemory laneMemory;
     final Lanes lanes;
@@ -83,7 +82,7 @@ public final class PartitionState {
      */
     public PartitionState(Liveness durable, Liveness transientLive, LaneMemory laneMemory) {
         this.laneMemory = laneMemory;
-        lanes = new Lanes(durable, transientLive, this::logId);
+        lanes = new Lanes(durable, transientLive, this::logId, laneMemory.tuning());
         schedules = new Schedules(lanes, laneMemory);
         attachments = new ClientTable(lanes);
         duplicates = new DuplicateDetector();
@@ -114,6 +113,10 @@ public final class PartitionState {
     /** Lets selectors see the cached messages of the transient log when those are committed or become due. */
     public void readTransientFrom(LongFunction<@Nullable RecordBatch> cached) {
         lanes.transientBatches = cached;
+    }
+
+    public Tuning tuning() {
+        return lanes.tuning;
     }
 
     public UseClock uses() {

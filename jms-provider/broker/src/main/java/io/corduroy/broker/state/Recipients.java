@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.selector.Selector;
 import java.util.function.Predicate;
@@ -12,12 +13,13 @@ public final class Recipients implements Predicate<Subscription> {
     private final Client sender;
     private final Send send;
     private @Nullable SelectorView view;
-    private long workLeft = SelectorBudget.PER_STEP / 8;
+    private long workLeft;
 
     public Recipients(PartitionState state, Client sender, Send send) {
         this.state = state;
         this.sender = sender;
         this.send = send;
+        workLeft = state.tuning().get(Threshold.SELECTOR_WORK_PER_STEP) / 8;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.RecordFields;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.LaneRange;
 import java.nio.ByteBuffer;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * different times, so whatever makes replicated state from retained entries must {@link #finishEnding} first.
  */
 public final class Retention {
-    private static final int ENTRIES_PER_SLICE = PartitionState.VISITS_PER_TURN / 4;
 
     private final Lanes lanes;
     private final NumberMap<Destination> destinations = new NumberMap<>();
@@ -80,7 +80,7 @@ public final class Retention {
 
     /** Discards a slice of such entries. */
     void releaseSome() {
-        release(ending.iterator().next(), ENTRIES_PER_SLICE);
+        release(ending.iterator().next(), lanes.tuning.get(Threshold.VISITS_PER_TURN) / 4);
     }
 
     /** Discards all such entries of a destination. */

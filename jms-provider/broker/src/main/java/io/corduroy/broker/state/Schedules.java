@@ -4,6 +4,7 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.Schedule;
 import io.corduroy.broker.schedule.ScheduleCursor;
+import io.corduroy.broker.tuning.Threshold;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -157,7 +158,7 @@ final class Schedules {
     void release(boolean transientLog, NumberMap<Destination> destinations, long timeMs, int atMost) {
         Schedule from = of(transientLog);
         int left = atMost;
-        long lastVisit = transientLog ? lanes.visits + PartitionState.VISITS_PER_TURN : Long.MAX_VALUE;
+        long lastVisit = transientLog ? lanes.visits + lanes.tuning.get(Threshold.VISITS_PER_TURN) : Long.MAX_VALUE;
         while (left > 0 && lanes.visits < lastVisit && !from.isEmpty() && from.nextDueMs() <= timeMs) {
             DelayedMessage message = from.removeFirst();
             if (from.dropped().contains(message)) {

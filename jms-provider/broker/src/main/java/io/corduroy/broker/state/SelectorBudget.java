@@ -1,19 +1,33 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.selector.Selector;
 
 /** The work that scans of one kind may spend on selectors before the event loop gets control, in the units of {@link Selector#cost}. */
 public final class SelectorBudget {
-    /** A few milliseconds. */
-    static final long PER_STEP = 1 << 21;
 
-    private long left = PER_STEP;
+    private final int perStep;
+    private long left;
 
-    public SelectorBudget() {}
+    public SelectorBudget(Tuning tuning) {
+        perStep = tuning.get(Threshold.SELECTOR_WORK_PER_STEP);
+        left = perStep;
+    }
+
+    /** The work of a whole step. */
+    public int perStep() {
+        return perStep;
+    }
+
+    /** Whether an evaluation of this cost may run without interruption. */
+    public boolean isCheap(long cost) {
+        return cost <= perStep / 8;
+    }
 
     /** Starts a new step. */
     public void renew() {
-        left = PER_STEP;
+        left = perStep;
     }
 
     /** Whether the step has to end. */

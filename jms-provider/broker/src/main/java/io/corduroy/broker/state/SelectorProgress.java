@@ -9,12 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Evaluates selectors for one scan. A costly evaluation takes several steps, and starts over if the scan moves to another message. */
 public final class SelectorProgress {
-    /** What the cheap selectors of other consumers may cost together on one message. */
-    public static final long SHARED_COST = SelectorBudget.PER_STEP;
 
-    private static final long UNINTERRUPTED_COST = SelectorBudget.PER_STEP / 8;
     private static final int SEARCH_COST_PER_BYTE = 16;
-    private static final int SEARCH_BYTES = (int) SelectorBudget.PER_STEP / SEARCH_COST_PER_BYTE;
 
     /** The properties that a selector names are found first, and then it is evaluated. */
     private record Started(PropertySearch search, Evaluation evaluation) {}
@@ -32,11 +28,6 @@ public final class SelectorProgress {
 
     public SelectorProgress() {}
 
-    /** Whether a selector is cheap enough on the message to be evaluated without interruption. */
-    public static boolean isCheap(Selector selector, SelectorView view) {
-        return selector.cost(view.headerBytes()) <= UNINTERRUPTED_COST;
-    }
-
     /**
      * Evaluates a selector, or a slice of it. It makes progress even if the budget is spent.
      *
@@ -50,7 +41,7 @@ public final class SelectorProgress {
         }
         int headerBytes = view.headerBytes();
         long cost = selector.cost(headerBytes);
-        if (cost <= UNINTERRUPTED_COST) {
+        if (budget.isCheap(cost)) {
             budget.charge(cost);
             return selector.matches(view) ? Verdict.MATCH : Verdict.NO_MATCH;
         }
@@ -60,14 +51,14 @@ public final class SelectorProgress {
         }
         Started started = evaluations.computeIfAbsent(
                 selector, same -> new Started(new PropertySearch(selector.identifiers()), selector.begin()));
-        if (!view.search(started.search, SEARCH_BYTES)) {
-            budget.charge((long) SEARCH_COST_PER_BYTE * SEARCH_BYTES);
+        if (!view.search(started.search, budget.perStep() / SEARCH_COST_PER_BYTE)) {
+            budget.charge(budget.perStep());
             return Verdict.UNDECIDED;
         }
         Evaluation evaluation = started.evaluation;
         if (!evaluation.isDone()) {
             // Each slice decodes the values anew, so it may also do as much other work.
-            long work = Math.max(SelectorBudget.PER_STEP, 2L * headerBytes);
+            long work = Math.max(budget.perStep(), 2L * headerBytes);
             budget.charge(8L * headerBytes
                     + selector.cost(0)
                     + evaluation.advance(view.decodedFor(selector, started.search), work));

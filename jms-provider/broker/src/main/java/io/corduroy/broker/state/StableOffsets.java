@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.stream.Streams;
 import java.util.ArrayDeque;
@@ -14,7 +15,6 @@ import java.util.TreeSet;
  * discarded, and committed ones enter the wildcard topics. A transaction can have millions, so a log batch settles a portion.
  */
 final class StableOffsets {
-    private static final int ENTRIES_PER_BATCH = 8_192;
 
     /** The gap before a range counts as entries too, up to this many: the range may need another index page in memory. */
     private static final int MAX_GAP_ENTRIES = 2_048;
@@ -36,7 +36,7 @@ final class StableOffsets {
     }
 
     void onBatch() {
-        budget = ENTRIES_PER_BATCH;
+        budget = state.tuning().get(Threshold.SETTLED_PER_BATCH);
     }
 
     /** Withholds a stream's records from the first of the ranges on. */

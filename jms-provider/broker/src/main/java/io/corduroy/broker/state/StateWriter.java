@@ -17,6 +17,7 @@ import io.corduroy.broker.state.checkpoint.ScheduleWriter;
 import io.corduroy.broker.state.checkpoint.SnapshotPart;
 import io.corduroy.broker.state.kafka.ProducerRow;
 import io.corduroy.broker.state.kafka.StoredGroup;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.BranchId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,8 +31,6 @@ import java.util.Set;
  * {@link ItemType} gives the format.
  */
 final class StateWriter extends ItemWriter {
-    private static final int CHUNKS_PER_ITEM = 4_096;
-    private static final int DUPLICATES_PER_ITEM = 4_096;
 
     private final PartitionState state;
     private final boolean pages;
@@ -41,7 +40,7 @@ final class StateWriter extends ItemWriter {
 
     /** @param pages whether lanes may be written as pages, which makes the bytes depend on more than the state */
     StateWriter(PartitionState state, boolean pages) {
-        super(state.level); // each cluster level has the state version of the same number
+        super(state.level, state.tuning()); // each cluster level has the state version of the same number
         this.state = state;
         this.pages = pages;
     }
@@ -66,7 +65,7 @@ final class StateWriter extends ItemWriter {
         state.destinations.all.forEach(this::destination);
         state.destinations.subscriptions.forEach(this::subscription);
         state.dispatchHistory().write(this);
-        defer(new LanesPart(lanes, pagedLanes));
+        defer(new LanesPart(lanes, pagedLanes, tuning));
         state.preparations.departed.forEach(this::departed);
         state.transactions.open.forEach(this::transaction);
         state.preparations.decisions().forEach(this::decision);
@@ -197,9 +196,9 @@ final class StateWriter extends ItemWriter {
                 + subscription.spec().name().length()
                 + subscription.selectorText().length();
         CountMap counts = subscription.deliveryCounts();
-        boolean defersCounts = pages && !isVersion1() && counts.size() > CountsWriter.PER_ITEM;
+        boolean defersCounts = pages && !isVersion1() && counts.size() > elementsPerItem();
         long[] keys = defersCounts ? new long[0] : CountsWriter.durableKeys(counts);
-        int first = firstItemCount(keys.length, CountsWriter.PER_ITEM);
+        int first = firstItemCount(keys.length);
         begin(ItemType.SUBSCRIPTION, 3 * characters + 2 * Varints.MAX_BYTES * first);
         Varints.put(out, subscription.id());
         Varints.put(out, subscription.destination().id());
@@ -212,7 +211,7 @@ final class StateWriter extends ItemWriter {
         CountsWriter.write(this, counts, keys, 0, first);
         CountsWriter.writeMore(this, subscription.id(), counts, keys, first);
         if (defersCounts) {
-            defer(CountsWriter.frozen(subscription.id(), counts.copy(), version));
+            defer(CountsWriter.frozen(subscription.id(), counts.copy(), version, tuning));
         }
         delayed(subscription);
         if (!pagedLanes.isEmpty()) {
@@ -237,8 +236,10 @@ final class StateWriter extends ItemWriter {
             if (lane == null || lane.nextSequence() == 0) {
                 continue;
             }
-            // The other form costs entries times subscriptions.
-            if (pages && (lane.isToBePaged() || (destination.slotCount() > Long.SIZE && lane.liveCount() > 0))) {
+            if (pages
+                    && (lane.isToBePaged()
+                            || (destination.slotCount() > tuning.get(Threshold.MAX_UNPAGED_SLOTS)
+                                    && lane.liveCount() > 0))) {
                 pagedLanes.add(paged(destination, number, lane));
             } else {
                 lanes.add(frozen(destination, number, lane.frozen()));
@@ -272,7 +273,7 @@ final class StateWriter extends ItemWriter {
     }
 
     private void transaction(Transaction transaction) {
-        defer(TransactionWriter.frozen(transaction, version));
+        defer(TransactionWriter.frozen(transaction, version, tuning));
         prepared(transaction);
     }
 
@@ -332,7 +333,7 @@ final class StateWriter extends ItemWriter {
         int room = 0;
         for (DuplicateId id : ids) {
             if (room == 0) {
-                room = Math.min(left, DUPLICATES_PER_ITEM);
+                room = Math.min(left, elementsPerItem());
                 begin(type, 2 * Long.BYTES * room);
                 Varints.put(out, key);
                 Varints.put(out, room);
@@ -365,8 +366,8 @@ final class StateWriter extends ItemWriter {
         Varints.put(out, message.bodyBytes());
         Varints.put(out, references.size());
         references.forEach(this::reference);
-        for (int from = 0; from < message.pieces(); from += CHUNKS_PER_ITEM) {
-            chunks(message, from, Math.min(message.pieces(), from + CHUNKS_PER_ITEM));
+        for (int from = 0; from < message.pieces(); from += elementsPerItem()) {
+            chunks(message, from, Math.min(message.pieces(), from + elementsPerItem()));
         }
     }
 

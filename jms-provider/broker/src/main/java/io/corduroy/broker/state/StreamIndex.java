@@ -3,6 +3,8 @@ package io.corduroy.broker.state;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -13,21 +15,16 @@ import org.jspecify.annotations.Nullable;
  * Timestamps come from producers and need not rise. A block takes 16 bytes and covers 4,096 messages or 1 MiB.
  */
 public final class StreamIndex {
-    private static final int BLOCK_BYTES = 1 << 20;
 
     /** Shorter records count as this long, which limits a block to 4,096 messages. */
     private static final int MIN_RECORD_BYTES = 256;
 
-    /** Beyond this many blocks, neighbours are merged: searches scan more, and memory stays at 1 MiB. */
-    static final int MAX_BLOCKS = 1 << 16;
-
-    private static final int BLOCKS_PER_ITEM = 4_096;
-
+    private final Tuning tuning;
     private long[] firstOffsets = {};
     private long[] highestMs = {};
     private int count;
     private long lastBlockBytes;
-    private long blockBytes = BLOCK_BYTES;
+    private long blockBytes;
 
     /** The bound for transacted and delayed messages, whose records are not in memory when they get their offsets. */
     private long highestDeferredMs;
@@ -37,7 +34,10 @@ public final class StreamIndex {
     /** Offsets from {@code first} up to, but not including, {@code end}. */
     public record Range(long first, long end) {}
 
-    StreamIndex() {}
+    StreamIndex(Tuning tuning) {
+        this.tuning = tuning;
+        blockBytes = tuning.get(Threshold.TIME_BLOCK_BYTES);
+    }
 
     /** Runs a task once, when the next message is appended or the stream is deleted. Replaces the previous task. */
     public void watch(Runnable task) {
@@ -64,7 +64,7 @@ public final class StreamIndex {
     void onAppended(long offset, long timestampBoundMs, int recordBytes, long startOffset) {
         if (count == 0 || lastBlockBytes >= blockBytes) {
             dropBefore(startOffset);
-            if (count == MAX_BLOCKS) {
+            if (count == 2 * tuning.get(Threshold.TIME_BLOCK_PAIRS)) {
                 mergePairs();
             }
             add(offset, timestampBoundMs);
@@ -135,8 +135,8 @@ public final class StreamIndex {
             System.arraycopy(firstOffsets, dropped, firstOffsets, 0, count);
             System.arraycopy(highestMs, dropped, highestMs, 0, count);
         }
-        if (count < MAX_BLOCKS / 4) {
-            blockBytes = BLOCK_BYTES;
+        if (count < tuning.get(Threshold.TIME_BLOCK_PAIRS) / 2) {
+            blockBytes = tuning.get(Threshold.TIME_BLOCK_BYTES);
         }
     }
 
@@ -152,7 +152,7 @@ public final class StreamIndex {
     void write(ItemWriter writer, int destination) {
         int i = 0;
         do {
-            int blocks = Math.min(BLOCKS_PER_ITEM, count - i);
+            int blocks = Math.min(writer.elementsPerItem(), count - i);
             writer.begin(ItemType.STREAM_INDEX, 2 * Varints.MAX_BYTES * blocks);
             Varints.put(writer.out, destination);
             Varints.put(writer.out, highestDeferredMs);

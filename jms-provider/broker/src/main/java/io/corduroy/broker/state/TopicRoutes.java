@@ -1,5 +1,7 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.Collections;
@@ -14,11 +16,8 @@ import java.util.function.ToIntFunction;
 
 /** Where a topic's messages go besides its own subscriptions. Derived from the destinations' names, so not checkpointed. */
 public final class TopicRoutes {
-    private static final int MAX_CACHED_REFERENCES = 20_000;
 
-    /** From this many subscriptions on, it pays to evaluate their selectors before a message enters them. */
-    private static final int MANY_SUBSCRIPTIONS = 32;
-
+    private final Tuning tuning;
     private final Map<Destination, TopicPattern> wildcards = new LinkedHashMap<>();
     private final Map<Destination, List<Destination>> matches = new HashMap<>(); // for look-ups only
     private final Set<Destination> virtualArrivals = new LinkedHashSet<>();
@@ -29,7 +28,9 @@ public final class TopicRoutes {
     /** Whether the cluster level lets a topic skip the subscriptions that its index rules out. */
     boolean looksUp;
 
-    TopicRoutes() {}
+    TopicRoutes(Tuning tuning) {
+        this.tuning = tuning;
+    }
 
     /** Cluster level 2 is reached: every replica routes from here on. */
     void enable() {
@@ -107,7 +108,7 @@ public final class TopicRoutes {
                     .filter(each -> each.getValue().matches(name.name()))
                     .map(Map.Entry::getKey)
                     .toList();
-            if (cachedReferences > MAX_CACHED_REFERENCES) {
+            if (cachedReferences > tuning.get(Threshold.CACHED_ROUTES)) {
                 clearCache();
             }
             cachedReferences += 1 + found.size();
@@ -133,7 +134,7 @@ public final class TopicRoutes {
                         each -> each.bySelector() == null
                                 ? 0
                                 : each.subscriptions().size())
-                >= MANY_SUBSCRIPTIONS;
+                >= tuning.get(Threshold.MANY_SUBSCRIPTIONS);
     }
 
     private long sum(Destination destination, ToIntFunction<Destination> count) {

@@ -10,6 +10,7 @@ import io.corduroy.broker.record.Settlement;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MessageIdentity;
 import java.nio.ByteBuffer;
@@ -23,7 +24,6 @@ public final class TraceIndex {
     private static final int MIN_ZONES = 64;
     private static final int MAX_ZONES = 32_768;
     private static final int LANE_BYTES_PER_ZONE = 512;
-    private static final int ROWS_PER_ITEM = 1_024;
     private static final int TRANSACTIONS = 0;
     private static final int FIRST_FOREIGN_MESSAGES = 1;
     /** The first messages of all producers share keys, or a producer per message would take a zone per message. */
@@ -145,13 +145,13 @@ public final class TraceIndex {
 
     void write(ItemWriter writer) {
         zones.dropDeleted();
-        for (int from = 0; from == 0 || from < zones.size(); from += ROWS_PER_ITEM) {
-            int count = Math.min(ROWS_PER_ITEM, zones.size() - from);
+        for (int from = 0; from == 0 || from < zones.size(); from += writer.tuning.get(Threshold.TRACE_ROWS_PER_ITEM)) {
+            int count = Math.min(writer.tuning.get(Threshold.TRACE_ROWS_PER_ITEM), zones.size() - from);
             writer.begin(ItemType.ZONES, count * ZoneMap.ZONE_BYTES);
             zones.write(writer.out, from, from + count);
         }
-        for (int from = 0; from < removed.size(); from += ROWS_PER_ITEM) {
-            int count = Math.min(ROWS_PER_ITEM, removed.size() - from);
+        for (int from = 0; from < removed.size(); from += writer.tuning.get(Threshold.TRACE_ROWS_PER_ITEM)) {
+            int count = Math.min(writer.tuning.get(Threshold.TRACE_ROWS_PER_ITEM), removed.size() - from);
             writer.begin(ItemType.REMOVED_ENTRIES, count * RemovedEntries.ENTRY_BYTES);
             removed.write(writer.out, from, from + count);
         }

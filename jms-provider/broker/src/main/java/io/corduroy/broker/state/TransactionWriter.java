@@ -5,6 +5,7 @@ import io.corduroy.broker.state.Transaction.Acknowledgment;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.state.checkpoint.SnapshotPart;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.CheckpointState.Sink;
 import io.corduroy.protocol.LaneRange;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.List;
 
 /** Streams one open transaction of a snapshot; {@link ItemType} describes the items. */
 final class TransactionWriter extends ItemWriter {
-    private static final int SENDS_PER_ITEM = 4_096;
     private static final int MAX_SEND_BYTES = 34;
 
     private final Sink sink;
@@ -21,22 +21,23 @@ final class TransactionWriter extends ItemWriter {
 
     private final Transaction.Sends sends;
 
-    private TransactionWriter(Sink sink, int version, Transaction transaction, Transaction.Sends sends) {
-        super(version);
+    private TransactionWriter(Sink sink, int version, Tuning tuning, Transaction transaction, Transaction.Sends sends) {
+        super(version, tuning);
         this.sink = sink;
         this.transaction = transaction;
         this.sends = sends;
     }
 
     /** A snapshot of the transaction. */
-    static SnapshotPart frozen(Transaction transaction, int version) {
+    static SnapshotPart frozen(Transaction transaction, int version, Tuning tuning) {
         Transaction.Sends sends = transaction.durableSends().frozen();
         List<Acknowledgment> acknowledgments = List.copyOf(transaction.acknowledgments());
-        return (sink, emptied) -> new TransactionWriter(sink, version, transaction, sends).writeAll(acknowledgments);
+        return (sink, emptied) ->
+                new TransactionWriter(sink, version, tuning, transaction, sends).writeAll(acknowledgments);
     }
 
     private void writeAll(List<Acknowledgment> all) throws IOException {
-        int firstSends = firstItemCount(sends.count, SENDS_PER_ITEM);
+        int firstSends = firstItemCount(sends.count);
         List<Acknowledgment> first = isVersion1() ? all : List.of();
         beginItem(ItemType.TRANSACTION, MAX_SEND_BYTES * firstSends + maxBytes(first));
         Varints.put(out, transaction.client().number());
@@ -44,9 +45,9 @@ final class TransactionWriter extends ItemWriter {
         Varints.put(out, transaction.number());
         sends(0, firstSends);
         acknowledgments(first);
-        for (int from = firstSends; from < sends.count; from += SENDS_PER_ITEM) {
-            beginItem(ItemType.MORE_SENDS, MAX_SEND_BYTES * SENDS_PER_ITEM);
-            sends(from, Math.min(sends.count, from + SENDS_PER_ITEM));
+        for (int from = firstSends; from < sends.count; from += elementsPerItem()) {
+            beginItem(ItemType.MORE_SENDS, MAX_SEND_BYTES * elementsPerItem());
+            sends(from, Math.min(sends.count, from + elementsPerItem()));
         }
         for (int i = first.size(); i < all.size(); i++) {
             List<Acknowledgment> one = all.subList(i, i + 1); // it came from one record, so it fits an entry

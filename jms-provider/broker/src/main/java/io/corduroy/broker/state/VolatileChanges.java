@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.MoveReason;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
@@ -16,8 +17,6 @@ import java.util.function.Consumer;
  * <p>Changes for a deleted subscription are ignored, so that they cannot touch the entries of other subscriptions.
  */
 public final class VolatileChanges {
-    /** Messages of an ended subscription that one turn releases. */
-    private static final int RELEASED_AT_ONCE = 8_192;
 
     private final ArrayDeque<Subscription> releasing = new ArrayDeque<>();
     private final Lanes lanes;
@@ -41,7 +40,9 @@ public final class VolatileChanges {
         if (subscription.isDurable()) {
             throw new IllegalArgumentException("subscription " + subscription.id() + " is durable");
         }
-        if (!subscription.ending && !subscription.isDeleted() && subscription.depth() > RELEASED_AT_ONCE) {
+        if (!subscription.ending
+                && !subscription.isDeleted()
+                && subscription.depth() > lanes.tuning.get(Threshold.RELEASED_AT_ONCE)) {
             beginMove(subscription);
             releasing.add(subscription);
         }
@@ -56,7 +57,8 @@ public final class VolatileChanges {
     /** Releases a slice of the large backlogs that ended subscriptions have left; returns whether more remains. */
     public boolean releaseEnded() {
         Subscription next = releasing.peek();
-        if (next != null && (next.isDeleted() || !lanes.releaseSome(next, RELEASED_AT_ONCE))) {
+        if (next != null
+                && (next.isDeleted() || !lanes.releaseSome(next, lanes.tuning.get(Threshold.RELEASED_AT_ONCE)))) {
             endMove(releasing.remove());
         }
         return !releasing.isEmpty();

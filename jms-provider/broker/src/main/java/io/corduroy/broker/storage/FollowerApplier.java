@@ -4,13 +4,12 @@ import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.RecordBatch;
 
 /** Applies committed batches on a follower, so that it can become leader at any time. It appends nothing. */
 public final class FollowerApplier {
-    private static final int BATCHES_PER_TURN = 256;
-    private static final int READ_BYTES = 1 << 20;
 
     private final PartitionLog log;
     private final PartitionState state;
@@ -39,9 +38,12 @@ public final class FollowerApplier {
      */
     public void run() {
         long commit = Math.min(replication.commitPosition(), log.writtenPosition());
-        long lastVisit = state.visits() + PartitionState.VISITS_PER_TURN;
+        long lastVisit = state.visits() + state.tuning().get(Threshold.VISITS_PER_TURN);
         for (int i = 0;
-                i < BATCHES_PER_TURN && state.visits() < lastVisit && log.appliedPosition() < commit && !reading;
+                i < state.tuning().get(Threshold.APPLIED_BATCHES_PER_TURN)
+                        && state.visits() < lastVisit
+                        && log.appliedPosition() < commit
+                        && !reading;
                 i++) {
             if (state.hasLeftovers()) {
                 return; // each of their slices starts another turn
@@ -52,7 +54,9 @@ public final class FollowerApplier {
             RecordBatch batch = log.cached(log.appliedPosition());
             if (batch == null) { // written before the restart, or evicted
                 reading = true;
-                shell.submitRead(LogKind.DURABLE, log.read(log.appliedPosition(), READ_BYTES));
+                shell.submitRead(
+                        LogKind.DURABLE,
+                        log.read(log.appliedPosition(), state.tuning().get(Threshold.LOG_BYTES_PER_STEP)));
             } else {
                 state.apply(batch);
                 log.onApplied(batch);

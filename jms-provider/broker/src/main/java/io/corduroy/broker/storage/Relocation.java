@@ -9,6 +9,7 @@ import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.Admission;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
@@ -42,9 +43,6 @@ import org.slf4j.LoggerFactory;
 final class Relocation {
     private static final Logger LOG = LoggerFactory.getLogger(Relocation.class);
 
-    private static final int LANES_PER_PORTION = 1_000;
-    private static final int CHUNKS_PER_PORTION = 8;
-    private static final int HOLDERS_PER_ROUND = 4_096;
     /** Generous overhead of a record that needs a new batch. */
     private static final int ROOM_BYTES = 256;
 
@@ -309,9 +307,10 @@ final class Relocation {
     }
 
     private boolean walk() {
-        int chunksLeft = CHUNKS_PER_PORTION;
-        int lanesLeft = LANES_PER_PORTION;
-        while (found.size() < HOLDERS_PER_ROUND && destinationIndex < destinations.length) {
+        int chunksLeft = state.tuning().get(Threshold.RELOCATION_CHUNKS);
+        int lanesLeft = state.tuning().get(Threshold.RELOCATION_LANES);
+        while (found.size() < state.tuning().get(Threshold.RELOCATION_HOLDERS)
+                && destinationIndex < destinations.length) {
             if (chunksLeft == 0 || lanesLeft == 0) {
                 return true;
             }
@@ -338,8 +337,9 @@ final class Relocation {
             state.holders().visitPendingSends(isTransient(), base, end, this::add);
             state.holders().visitPieces(isTransient(), base, end, this::add);
         }
-        if (destinationIndex > destinations.length && found.size() < HOLDERS_PER_ROUND) {
-            int room = HOLDERS_PER_ROUND - found.size();
+        if (destinationIndex > destinations.length
+                && found.size() < state.tuning().get(Threshold.RELOCATION_HOLDERS)) {
+            int room = state.tuning().get(Threshold.RELOCATION_HOLDERS) - found.size();
             scheduledSlot = state.holders().visitScheduled(isTransient(), scheduledSlot, base, end, room, this::add);
         }
         found.sort(Comparator.comparingLong(Found::position).thenComparingInt(Found::place));

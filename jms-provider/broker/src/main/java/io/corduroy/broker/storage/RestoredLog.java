@@ -5,6 +5,7 @@ import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.state.Liveness;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.Durability;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.LogFullException;
@@ -55,10 +56,17 @@ public final class RestoredLog {
     /** Reads a log's state and writes nothing. The caller closes the log. */
     public static PartitionState read(int partition, OpenedLog opened, long laneMemoryBytes, int entriesPerChunk)
             throws IOException {
+        return read(partition, opened, laneMemoryBytes, entriesPerChunk, Tuning.DEFAULTS);
+    }
+
+    /** The same for a log that was written with the given thresholds. */
+    public static PartitionState read(
+            int partition, OpenedLog opened, long laneMemoryBytes, int entriesPerChunk, Tuning tuning)
+            throws IOException {
         PartitionLog log = opened.log();
         Liveness live = new LogLiveness(log); // a log has no record of the transient one
         PartitionState state =
-                new PartitionState(live, live, new LaneMemory(laneMemoryBytes, entriesPerChunk, log::read));
+                new PartitionState(live, live, new LaneMemory(laneMemoryBytes, entriesPerChunk, tuning, log::read));
         new StateRecovery(partition, log, state).run(opened);
         return state;
     }

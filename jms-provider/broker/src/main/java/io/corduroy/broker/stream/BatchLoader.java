@@ -6,6 +6,7 @@ import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.MessageLog;
 import io.corduroy.broker.record.KafkaBatchRecord;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.stream.Streams;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Loads the log batches of a stream into the read cache, ahead of its readers. See {@code decisions/0135-reading-a-shared-log.md}. */
 final class BatchLoader {
-    private static final int MAX_READS = 64;
 
     /** What a log batch has besides its messages, about. */
     private static final int BATCH_OVERHEAD_BYTES = 96;
@@ -86,7 +86,12 @@ final class BatchLoader {
         boolean sequential = batches.hasBatch() && windows.isMuchRead(batches.position());
         long wanted = bytes;
         long room = log.config().readCacheBytes() / CACHE_PART;
-        for (; batches.hasBatch() && wanted > 0 && room > 0 && reading.size() < MAX_READS; batches.advance()) {
+        for (;
+                batches.hasBatch()
+                        && wanted > 0
+                        && room > 0
+                        && reading.size() < dispatcher.tuning().get(Threshold.MAX_PENDING_READS);
+                batches.advance()) {
             RecordBatch loaded = log.peek(batches.position());
             if (loaded == null && readCovering(batches.position()) < 0) {
                 if (sequential) {

@@ -2,6 +2,7 @@ package io.corduroy.broker.stream;
 
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.KafkaBatchRecord;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.BatchTransfer;
 import io.corduroy.protocol.frame.KafkaBatchSink;
 import java.nio.ByteBuffer;
@@ -14,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  * Kafka batches, and a reader thread stops at the first that is none.
  */
 final class KafkaTransfer implements BatchTransfer {
-
-    /** A system call for each smaller batch would cost more than the cache does. */
-    private static final int MIN_BATCH_BYTES = 4 << 10;
 
     /** Smaller batches must lie close together. A cold disk serves scattered ones faster to the cache's parallel reads. */
     private static final int SCATTERED_BATCH_BYTES = 64 << 10;
@@ -46,7 +44,7 @@ final class KafkaTransfer implements BatchTransfer {
             long following = lane.nextRetained(offset + count);
             long bytes = count * lane.lengthOf(offset);
             boolean scattered = following >= 0 && lane.positionOf(following) - position > 2 * SCATTERED_BATCH_BYTES;
-            if (bytes < (scattered ? SCATTERED_BATCH_BYTES : MIN_BATCH_BYTES)
+            if (bytes < (scattered ? SCATTERED_BATCH_BYTES : lane.tuning().get(Threshold.MIN_TRANSFER_BYTES))
                     || bytes > maxBytes - totalBytes
                     || count > endOffset - offset) {
                 break;

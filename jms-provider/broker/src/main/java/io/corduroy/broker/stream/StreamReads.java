@@ -13,6 +13,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.SelectorBudget;
 import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
 import io.corduroy.log.RecordBatch;
@@ -50,7 +51,6 @@ public final class StreamReads {
     private static final int UNWRITABLE_RETRY_MS = 50;
     private static final int STEPS_PER_RUN = 8;
     private static final int MAX_TRANSFERS = 64;
-    private static final int SELECTED_PER_READ = 8_192;
 
     /** A response counts its offsets in an int, and gaps can be longer. */
     private static final int MAX_RESPONSE_OFFSETS = 1 << 30;
@@ -80,7 +80,7 @@ public final class StreamReads {
     private final Map<ClientInstanceId, Integer> requestsByClient = new HashMap<>();
     private final Map<ReadTask, PendingRead> transfers = new HashMap<>();
     private final SelectorView view = new SelectorView();
-    private final SelectorBudget budget = new SelectorBudget();
+    private final SelectorBudget budget;
     private int requests;
     private long nextNumber;
 
@@ -105,6 +105,7 @@ public final class StreamReads {
         this.undecodable = undecodable;
         this.partition = context.partition();
         this.state = context.state();
+        budget = new SelectorBudget(state.tuning());
         this.journal = context.journal();
         this.access = access;
         this.log = log;
@@ -415,7 +416,7 @@ public final class StreamReads {
         RecordScanner scanner = scanner(read, lane);
         EntryPacker packer = new EntryPacker(offset, end, maxBytes);
         offset = lane.nextRetained(offset);
-        for (long left = selector == null ? Long.MAX_VALUE : SELECTED_PER_READ;
+        for (long left = selector == null ? Long.MAX_VALUE : state.tuning().get(Threshold.STREAM_RECORDS_PER_STEP);
                 offset >= 0 && offset < end && left > 0 && !budget.isSpent() && scanner.read(offset);
                 left--, offset = lane.nextRetained(offset + 1)) {
             Verdict verdict = selector == null

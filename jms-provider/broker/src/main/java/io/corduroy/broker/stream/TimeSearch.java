@@ -3,6 +3,7 @@ package io.corduroy.broker.stream;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.StreamIndex;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.stream.Streams;
 import java.util.Optional;
 
@@ -13,7 +14,6 @@ import java.util.Optional;
  * starts from the highest timestamp that the first has seen, and raises it with each message that it finds.
  */
 final class TimeSearch {
-    private static final int RECORDS_PER_STEP = 8_192;
     private static final int PREFETCH_BYTES = 2 << 20;
 
     private final Destination stream;
@@ -70,7 +70,9 @@ final class TimeSearch {
         RecordScanner scanner = new RecordScanner(loader, lane);
         long end = range.get().end();
         moveTo(lane, range.get().first());
-        for (int left = RECORDS_PER_STEP; left > 0 && next < end; left--, moveTo(lane, next + 1)) {
+        for (int left = stream.tuning().get(Threshold.STREAM_RECORDS_PER_STEP);
+                left > 0 && next < end;
+                left--, moveTo(lane, next + 1)) {
             if (!scanner.read(next)) {
                 if (prefetchedAt != next) { // once only: in a small cache, reading ahead can evict the awaited batch
                     prefetchedAt = next;

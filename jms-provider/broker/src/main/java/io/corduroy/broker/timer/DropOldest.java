@@ -14,6 +14,7 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,15 +29,9 @@ import org.slf4j.LoggerFactory;
 public final class DropOldest {
     private static final Logger LOG = LoggerFactory.getLogger(DropOldest.class);
 
-    /** The approximate number of messages and subscriptions per turn. */
-    private static final int PER_RUN = 4_096;
-
     /** The lanes of one priority, in the order in which they lose messages. */
     private static final List<Integer> FIRST_LANES =
             List.of(LaneRange.FIRST_VOLATILE, LaneRange.FIRST_PERSISTENT_FOR_NOBODY, 0);
-
-    /** A lane with more unfiltered or undecided messages counts no bytes until they are settled. */
-    private static final int MAX_UNSETTLED = 16_384;
 
     private final PartitionState state;
     private final Journal journal;
@@ -79,15 +74,15 @@ public final class DropOldest {
             return false;
         }
         int work = 0;
-        while (work < PER_RUN && !toCheck.isEmpty()) {
+        while (work < state.tuning().get(Threshold.ENTRIES_PER_STEP) && !toCheck.isEmpty()) {
             Destination destination = toCheck.iterator().next();
             toCheck.remove(destination);
             int dropped = 0;
             List<Subscription> subscriptions = destination.isDeleted() ? List.of() : destination.subscriptions();
-            for (int i = 0; i < subscriptions.size() && dropped < PER_RUN; i++) {
-                dropped += trim(subscriptions.get(i), PER_RUN - dropped);
+            for (int i = 0; i < subscriptions.size() && dropped < state.tuning().get(Threshold.ENTRIES_PER_STEP); i++) {
+                dropped += trim(subscriptions.get(i), state.tuning().get(Threshold.ENTRIES_PER_STEP) - dropped);
             }
-            if (dropped == PER_RUN) {
+            if (dropped == state.tuning().get(Threshold.ENTRIES_PER_STEP)) {
                 toCheck.add(destination);
             }
             work += 1 + subscriptions.size() + dropped;
@@ -157,7 +152,7 @@ public final class DropOldest {
                 long unsettled = Math.max(0, progress.lane().nextSequence() - end);
                 sum = sum.plus(
                         Math.max(0, progress.pendingCount() - progress.takenCount() - unsettled),
-                        unsettled > MAX_UNSETTLED ? 0 : bytesBelow(progress, end));
+                        unsettled > state.tuning().get(Threshold.MAX_UNSETTLED) ? 0 : bytesBelow(progress, end));
             }
         }
         return sum;

@@ -7,6 +7,7 @@ import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.ScheduleCursor;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.Set;
  * first, and copied into the batch of its record.
  */
 public final class DueMessages {
-    private static final int PER_ROUND = 512;
     private static final int READS_PER_ROUND = 32;
 
     private final PartitionState state;
@@ -56,7 +56,9 @@ public final class DueMessages {
     /** Stops at the leftovers of a deleted destination, all of which a record would have to pass in one step. */
     private List<DelayedMessage> findDue() {
         List<DelayedMessage> due = new ArrayList<>();
-        for (ScheduleCursor cursor = state.delayed().durableInOrder(); due.size() < PER_ROUND; cursor.pass()) {
+        for (ScheduleCursor cursor = state.delayed().durableInOrder();
+                due.size() < state.tuning().get(Threshold.TIMED_PER_TURN);
+                cursor.pass()) {
             DelayedMessage next = cursor.peek();
             if (next == null
                     || next.dueMs() > journal.wallClockMs()
@@ -92,7 +94,7 @@ public final class DueMessages {
     private void release(List<DelayedMessage> due) {
         long visits = 0;
         int count = 0;
-        for (int i = 0; i < due.size() && visits < PartitionState.VISITS_PER_TURN; i++, count++) {
+        for (int i = 0; i < due.size() && visits < state.tuning().get(Threshold.VISITS_PER_TURN); i++, count++) {
             DelayedMessage next = due.get(i);
             boolean copied = wantsCopy(next) && port.cached(next.lane(), next.position()) != null;
             if (copied) {

@@ -10,6 +10,7 @@ import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import java.util.HashSet;
@@ -31,8 +32,6 @@ public final class Expiry {
     private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
     private static final int MAX_WARNINGS = 1_000;
     private static final int INTERVAL_MS = 1_000;
-    private static final int DESTINATIONS_PER_STEP = 128;
-    private static final int VISITS_PER_STEP = 4_096;
 
     private final PartitionState state;
     private final Journal journal;
@@ -93,8 +92,8 @@ public final class Expiry {
             destinations = state.destinations().sortedKeys();
             swept = 0;
         }
-        visitsLeft = VISITS_PER_STEP;
-        int end = Math.min(destinations.length, swept + DESTINATIONS_PER_STEP);
+        visitsLeft = state.tuning().get(Threshold.ENTRIES_PER_STEP);
+        int end = Math.min(destinations.length, swept + state.tuning().get(Threshold.EXPIRY_DESTINATIONS_PER_STEP));
         while (swept < end && mayContinue(atMost)) {
             Destination destination = state.destination(destinations[swept++]);
             if (destination != null && !destination.name().isOutbox() && !unfinished.containsKey(destination)) {

@@ -8,6 +8,7 @@ import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.record.RetainedLength;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;
@@ -23,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * read or record is pending.
  */
 public final class Measurement implements Dispatcher.ReadWaiter {
-    private static final int PER_RECORD = 256;
-    private static final int VISITS_PER_STEP = 16_384;
 
     private final PartitionState state;
     private final Journal journal;
@@ -80,7 +79,10 @@ public final class Measurement implements Dispatcher.ReadWaiter {
             LaneBytes bytes = lane == null ? null : lane.bytes();
             if (lane != null && bytes != null && !bytes.isComplete()) {
                 int of = number;
-                if (bytes.count(destination.progressIn(number), VISITS_PER_STEP, s -> lengthOrRead(of, lane, s))
+                if (bytes.count(
+                                destination.progressIn(number),
+                                state.tuning().get(Threshold.COUNTED_PER_STEP),
+                                s -> lengthOrRead(of, lane, s))
                         || waiting) {
                     return true;
                 }
@@ -95,7 +97,9 @@ public final class Measurement implements Dispatcher.ReadWaiter {
         for (int number = 0; number < LaneRange.FIRST_VOLATILE && !waiting; number++) {
             Lane lane = destination.laneIfPresent(number);
             long sequence = lane == null ? -1 : lane.nextUnmeasured(0);
-            while (lane != null && sequence >= 0 && lengths.size() < PER_RECORD) {
+            while (lane != null
+                    && sequence >= 0
+                    && lengths.size() < state.tuning().get(Threshold.MEASURED_PER_RECORD)) {
                 long length =
                         lengths.isEmpty() ? lengthOrRead(number, lane, sequence) : cachedLength(number, lane, sequence);
                 if (length == 0) {

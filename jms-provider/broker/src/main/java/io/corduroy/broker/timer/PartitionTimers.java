@@ -3,12 +3,11 @@ package io.corduroy.broker.timer;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 
 /** Runs a partition's time-based work. The leader decides by its clock and logs the decisions as records. */
 public final class PartitionTimers {
     public static final long NEVER = Long.MAX_VALUE;
-    /** Maximum messages per record or turn. */
-    private static final int AT_ONCE = 512;
 
     private final PartitionState state;
     private final Journal journal;
@@ -48,14 +47,14 @@ public final class PartitionTimers {
      */
     public boolean run() {
         long wallClockMs = journal.wallClockMs();
-        boolean more = redelivery.run(AT_ONCE);
+        boolean more = redelivery.run(state.tuning().get(Threshold.TIMED_PER_TURN));
         due.run();
         more |= selectors.run();
-        more |= expiry.sweep(AT_ONCE, this::check);
+        more |= expiry.sweep(state.tuning().get(Threshold.TIMED_PER_TURN), this::check);
         expiry.removeFound();
         more |= retention.run();
         more |= measure.run();
-        state.releaseTransient(wallClockMs, AT_ONCE);
+        state.releaseTransient(wallClockMs, state.tuning().get(Threshold.TIMED_PER_TURN));
         more |= dropOldest.run();
         more |= state.volatileChanges().releaseEnded();
         return more || state.nextTransientDueMs() <= wallClockMs;

@@ -5,6 +5,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.storage.EarlyDiscards;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.LaneRange;
 import java.util.Arrays;
@@ -18,9 +19,6 @@ import java.util.Arrays;
  */
 public final class RetentionSweep {
     private static final int INTERVAL_MS = 1_000;
-    private static final int DESTINATIONS_PER_STEP = 256;
-    /** Keeps the turn that applies a record short. */
-    private static final int ENTRIES_PER_RECORD = 4_096;
 
     private static final int LANES = LaneRange.FIRST_VOLATILE;
 
@@ -45,7 +43,7 @@ public final class RetentionSweep {
         if (appending || journal.isAltering() || !begin()) {
             return false;
         }
-        int last = Math.min(destinations.length, swept + DESTINATIONS_PER_STEP);
+        int last = Math.min(destinations.length, swept + state.tuning().get(Threshold.ITEMS_PER_STEP));
         while (swept < last && !appending) {
             Destination destination = state.retention().destinations().get(destinations[swept]);
             if (destination == null || !sweep(destination)) {
@@ -81,7 +79,7 @@ public final class RetentionSweep {
         long excess = settings.retentionBytes() == 0 ? 0 : destination.retainedBytes() - settings.retentionBytes();
         Arrays.fill(ends, -1);
         int entries = 0;
-        while (entries < ENTRIES_PER_RECORD) {
+        while (entries < state.tuning().get(Threshold.ENTRIES_PER_RECORD)) {
             int oldest = oldestLane(destination);
             Lane lane = oldest < 0 ? null : destination.laneIfPresent(oldest);
             if (lane == null

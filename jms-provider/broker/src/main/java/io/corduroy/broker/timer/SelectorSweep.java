@@ -13,6 +13,7 @@ import io.corduroy.broker.state.SelectorProgress;
 import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
@@ -26,10 +27,6 @@ import java.util.Map;
  * the leader; one read is pending at a time.
  */
 public final class SelectorSweep implements Dispatcher.ReadWaiter {
-    /** Messages looked at for one lane of a subscription before the next has its turn; they fit one record. */
-    private static final int PER_STEP = 256;
-
-    private static final int PER_RUN = 1_024;
 
     private final PartitionState state;
     private final DeliveryPort port;
@@ -37,7 +34,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
     private final Discards discards;
     private final MessageRecord message = new MessageRecord();
     private final SelectorView view = new SelectorView();
-    private final SelectorBudget budget = new SelectorBudget();
+    private final SelectorBudget budget;
     private final ArrayDeque<Span> turns = new ArrayDeque<>();
     private final Map<Key, Span> spans = new HashMap<>(); // for look-ups only
     private boolean begun;
@@ -63,6 +60,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
 
     public SelectorSweep(PartitionState state, Journal journal, DeliveryPort port, Dispatcher dispatcher) {
         this.state = state;
+        budget = new SelectorBudget(state.tuning());
         this.port = port;
         this.ahead = dispatcher.readAhead(this);
         this.discards = new Discards(state, journal);
@@ -99,7 +97,8 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
             begin();
         }
         budget.renew();
-        for (int left = PER_RUN; left > 0 && !budget.isSpent() && !reading && !turns.isEmpty(); ) {
+        for (int left = state.tuning().get(Threshold.SWEPT_PER_RUN);
+                left > 0 && !budget.isSpent() && !reading && !turns.isEmpty(); ) {
             Span span = turns.remove();
             left -= 1 + step(span);
             if (span.next >= span.end) {
@@ -133,7 +132,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
             span.end = progress.lane().nextSequence();
         }
         int looked = 0;
-        while (looked < PER_STEP && !budget.isSpent()) {
+        while (looked < state.tuning().get(Threshold.SWEPT_PER_STEP) && !budget.isSpent()) {
             long sequence = progress == null ? -1 : progress.nextUntaken(span.next);
             if (progress == null || sequence < 0 || sequence >= span.end) {
                 span.next = span.end;

@@ -12,6 +12,7 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.Transaction;
 import io.corduroy.broker.state.TransactionName;
 import io.corduroy.broker.timer.PartitionTimers;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ClientInstanceId;
 import java.util.ArrayList;
@@ -31,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InDoubtTransactions {
     public static final int POLL_INTERVAL_MS = 1_000;
-    private static final int ASKED_AT_ONCE = 256;
 
     private final PartitionState state;
     private final Journal journal;
@@ -245,7 +245,7 @@ public final class InDoubtTransactions {
         List<Part> due = new ArrayList<>();
         nextAskMs = PartitionTimers.NEVER;
         parts.forEach(part -> {
-            if (part.askAtMs <= journal.nowMs() && due.size() < ASKED_AT_ONCE) {
+            if (part.askAtMs <= journal.nowMs() && due.size() < journal.tuning().get(Threshold.OUTCOMES_AT_ONCE)) {
                 due.add(part);
                 part.askAtMs = journal.nowMs() + POLL_INTERVAL_MS;
             }

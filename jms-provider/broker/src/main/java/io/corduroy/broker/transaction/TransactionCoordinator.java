@@ -9,6 +9,7 @@ import io.corduroy.broker.state.Prepared;
 import io.corduroy.broker.state.Transaction;
 import io.corduroy.broker.state.TransactionName;
 import io.corduroy.broker.timer.PartitionTimers;
+import io.corduroy.broker.tuning.Threshold;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,9 +21,6 @@ import java.util.Set;
  */
 public final class TransactionCoordinator {
     public static final int RESEND_MS = 1_000;
-    private static final int TOLD_AT_ONCE = 256;
-    /** Confirmed commits are forgotten in one record at this count, or after a delay. */
-    private static final int FORGOTTEN_AT_ONCE = 64;
 
     private static final int FORGET_AFTER_MS = 1_000;
 
@@ -117,7 +115,7 @@ public final class TransactionCoordinator {
 
     /** Resends unconfirmed commits and forgets fully confirmed ones. */
     public void run() {
-        if (forgetAtMs <= journal.nowMs() || toForget.size() >= FORGOTTEN_AT_ONCE) {
+        if (forgetAtMs <= journal.nowMs() || toForget.size() >= journal.tuning().get(Threshold.FORGOTTEN_AT_ONCE)) {
             journal.append(journal.write.transactionsForgotten(toForget));
             toForget.clear();
             forgetAtMs = PartitionTimers.NEVER;
@@ -131,7 +129,8 @@ public final class TransactionCoordinator {
         int[] reported = new int[1];
         nextTellMs = PartitionTimers.NEVER;
         unconfirmed.forEach(waiting -> {
-            if (waiting.tellAtMs <= journal.nowMs() && reported[0] < TOLD_AT_ONCE) {
+            if (waiting.tellAtMs <= journal.nowMs()
+                    && reported[0] < journal.tuning().get(Threshold.OUTCOMES_AT_ONCE)) {
                 waiting.tellAtMs = journal.nowMs() + RESEND_MS;
                 reported[0]++;
                 waiting.by.forEach(other -> sendOutcome(other, waiting.decision.name(), true));

@@ -12,6 +12,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Prepared;
 import io.corduroy.broker.state.Transaction;
 import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.ErrorCode;
@@ -43,8 +44,6 @@ public final class XABranches {
 
     /** Limit on heuristic outcomes that are not forgotten; further ones are rejected. */
     private static final int HEURISTIC_AT_MOST = 10_000;
-
-    private static final int LISTED_AT_ONCE = 1_000;
 
     private final int partition;
     private final PartitionState state;
@@ -305,7 +304,7 @@ public final class XABranches {
     public void onRecover(AttachedClient client, RecoverBranches command) {
         List<Branches.Outcome> all = new ArrayList<>();
         long[] ids = state.transactions().sortedKeys();
-        for (int i = 0; i < ids.length && all.size() <= LISTED_AT_ONCE; i++) {
+        for (int i = 0; i < ids.length && all.size() <= journal.tuning().get(Threshold.BRANCHES_PER_PAGE); i++) {
             Transaction open = ids[i] > command.after() ? state.transactions().get(ids[i]) : null;
             Prepared prepared = open == null ? null : open.prepared();
             BranchId branch = prepared == null ? null : prepared.branch();
@@ -319,8 +318,8 @@ public final class XABranches {
             }
         });
         all.sort(Comparator.comparingLong(Branches.Outcome::number));
-        boolean more = all.size() > LISTED_AT_ONCE;
-        List<Branches.Outcome> page = more ? all.subList(0, LISTED_AT_ONCE) : all;
+        boolean more = all.size() > journal.tuning().get(Threshold.BRANCHES_PER_PAGE);
+        List<Branches.Outcome> page = more ? all.subList(0, journal.tuning().get(Threshold.BRANCHES_PER_PAGE)) : all;
         long next = more ? page.get(page.size() - 1).number() : 0;
         client.link.send(new ServerFrame.Branches(
                 partition,

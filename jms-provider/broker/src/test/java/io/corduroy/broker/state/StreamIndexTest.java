@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -12,17 +14,19 @@ import org.junit.jupiter.api.Test;
 
 class StreamIndexTest {
     private static final int MIB = 1 << 20;
-    private final StreamIndex index = new StreamIndex();
+    private static final int MAX_BLOCKS = 2 * Threshold.TIME_BLOCK_PAIRS.standard();
+
+    private final StreamIndex index = new StreamIndex(Tuning.DEFAULTS);
 
     @Test
     void mergesBlocksAtItsLimitAndSurvivesACheckpoint() {
-        long end = 3L * StreamIndex.MAX_BLOCKS;
+        long end = 3L * MAX_BLOCKS;
         for (long offset = 0; offset < end; offset++) {
             index.onAppended(offset, 10 * offset, MIB, 0);
         }
         ItemWriter writer = new ItemWriter(2) {};
         index.write(writer, 7);
-        StreamIndex restored = new StreamIndex();
+        StreamIndex restored = new StreamIndex(Tuning.DEFAULTS);
         for (ByteBuffer entry : writer.takeEntries()) {
             while (entry.hasRemaining()) {
                 assertThat(List.of(Varints.get(entry), Varints.get(entry))).containsExactly(66L, 7L);
@@ -30,7 +34,7 @@ class StreamIndexTest {
             }
         }
 
-        assertThat(restored.blockCount()).isEqualTo(3 * StreamIndex.MAX_BLOCKS / 4);
+        assertThat(restored.blockCount()).isEqualTo(3 * MAX_BLOCKS / 4);
         assertThat(restored.candidates(1_000_011, 0, end)).contains(new StreamIndex.Range(100_000, 100_004));
         assertThat(restored.candidates(10 * end, 0, end)).isEmpty();
     }
@@ -59,7 +63,7 @@ class StreamIndexTest {
     @Test
     void indexesABatchAsItsSingleMessages() {
         Random random = new Random(3);
-        StreamIndex singles = new StreamIndex();
+        StreamIndex singles = new StreamIndex(Tuning.DEFAULTS);
         long offset = 0;
         for (int batch = 0; batch < 200; batch++) {
             int count = 1 + random.nextInt(batch % 2 == 0 ? 10 : 3_000);

@@ -97,7 +97,8 @@ public final class StandaloneSite implements Site {
                     files.directory("partition-" + partition),
                     environment.settings().log());
             logs.add(new LogAtRest(
-                    RestoredLog.read(partition, opened, broker.laneMemoryBytes(), broker.entriesPerChunk()),
+                    RestoredLog.read(
+                            partition, opened, broker.laneMemoryBytes(), broker.entriesPerChunk(), broker.tuning()),
                     opened.log(),
                     Optional.empty()));
         }

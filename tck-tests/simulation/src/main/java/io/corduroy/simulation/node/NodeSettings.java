@@ -1,10 +1,12 @@
 package io.corduroy.simulation.node;
 
 import io.corduroy.broker.BrokerConfig;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.simulation.world.Thresholds;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -54,6 +56,13 @@ public record NodeSettings(
     public NodeSettings withTailCache(long bytes) {
         LogConfig changed = log.withCacheBytes(bytes, log.readCacheBytes());
         return new NodeSettings(partitions, broker, changed, transientLog, usualTurnUs, usualFlushUs);
+    }
+
+    /** The same settings with the thresholds of a run. */
+    public NodeSettings with(Thresholds drawn) {
+        Tuning tuning = new Tuning(each -> drawn.draw(each.name(), each.minimum(), each.standard()));
+        return new NodeSettings(
+                partitions, broker.toBuilder().tuning(tuning).build(), log, transientLog, usualTurnUs, usualFlushUs);
     }
 
     /** The chunk size; 0 if chunks do not fit into a record. */

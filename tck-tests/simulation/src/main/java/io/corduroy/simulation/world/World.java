@@ -19,6 +19,7 @@ public final class World {
     private final long seed;
     private final PriorityQueue<ScheduledEvent> events = new PriorityQueue<>();
     private final Trace trace;
+    private final Thresholds thresholds;
     private final List<String> violations = new ArrayList<>();
     private final Set<String> concerns = new TreeSet<>();
     private long nowUs;
@@ -31,6 +32,7 @@ public final class World {
 
     public World(long seed, boolean keepsTrace) {
         this.seed = seed;
+        thresholds = new Thresholds(seed);
         Chance upgrade = new Chance(seed, "upgrade");
         if (upgrade.oneIn(4)) {
             upgradeAtUs = upgrade.between(1L, 5_000_000L);
@@ -62,6 +64,10 @@ public final class World {
     /** Aims a fault at an operation that is too short to be hit by chance. */
     public void inviteFault() {
         aimedFault.run();
+    }
+
+    public Thresholds thresholds() {
+        return thresholds;
     }
 
     public long seed() {

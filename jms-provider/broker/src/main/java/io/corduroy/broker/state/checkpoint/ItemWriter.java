@@ -1,6 +1,8 @@
 package io.corduroy.broker.state.checkpoint;
 
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.CheckpointState.Sink;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,7 +13,6 @@ import java.util.function.BiConsumer;
 
 /** Packs items into entries of a checkpoint. */
 public abstract class ItemWriter {
-    private static final int ENTRY_BYTES = 256 << 10;
 
     private List<ByteBuffer> entries = new ArrayList<>();
     /** The buffer for the current item. */
@@ -20,20 +21,32 @@ public abstract class ItemWriter {
     /** The state version being written. */
     protected final int version;
 
+    public final Tuning tuning;
+
     /** A writer of items that every state version has. */
     ItemWriter() {
         this(1);
     }
 
     protected ItemWriter(int version) {
+        this(version, Tuning.DEFAULTS);
+    }
+
+    protected ItemWriter(int version, Tuning tuning) {
         this.version = version;
+        this.tuning = tuning;
+    }
+
+    /** A longer list continues in further items. */
+    public final int elementsPerItem() {
+        return tuning.get(Threshold.ELEMENTS_PER_ITEM);
     }
 
     /** A part that writes immutable values as items, on the checkpoint thread. */
     public final <T> SnapshotPart later(Collection<T> values, BiConsumer<T, ItemWriter> writing) {
         List<T> frozen = List.copyOf(values);
         return (sink, emptied) -> {
-            ItemWriter items = new ItemWriter(version) {};
+            ItemWriter items = new ItemWriter(version, tuning) {};
             for (T each : frozen) {
                 writing.accept(each, items);
                 write(items.takeFullEntries(), sink);
@@ -48,8 +61,8 @@ public abstract class ItemWriter {
     }
 
     /** How many elements of a list go into its first item. */
-    protected final int firstItemCount(int count, int perItem) {
-        return isVersion1() ? count : Math.min(count, perItem);
+    protected final int firstItemCount(int count) {
+        return isVersion1() ? count : Math.min(count, elementsPerItem());
     }
 
     /** Begins an item of up to {@code atMostBytes}, not counting its type and a few numbers. */
@@ -58,9 +71,9 @@ public abstract class ItemWriter {
             throw new IllegalStateException("checkpoint item " + type + " does not exist in state version " + version);
         }
         int needed = 256 + atMostBytes;
-        if (out.position() > 0 && out.position() + needed > ENTRY_BYTES) {
+        if (out.position() > 0 && out.position() + needed > tuning.get(Threshold.CHECKPOINT_ENTRY_BYTES)) {
             entries.add(trimmed(out.flip()));
-            out = ByteBuffer.allocate(Math.max(ENTRY_BYTES, needed));
+            out = ByteBuffer.allocate(Math.max(tuning.get(Threshold.CHECKPOINT_ENTRY_BYTES), needed));
         } else if (out.remaining() < needed) {
             ByteBuffer larger = ByteBuffer.allocate(Math.max(2 * out.capacity(), out.position() + needed));
             out = larger.put(out.flip());

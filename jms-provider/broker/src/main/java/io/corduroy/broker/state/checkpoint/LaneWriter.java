@@ -4,6 +4,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneImage;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.CheckpointState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -13,7 +14,6 @@ import java.util.Set;
 
 /** Writes the lanes of a snapshot, the bulk of a state with a backlog; {@link ItemType} describes the items. */
 public final class LaneWriter extends ItemWriter implements LaneImage.Items {
-    private static final int ENTRIES_PER_ITEM = 4_096;
 
     private final CheckpointState.Sink sink;
     private ByteBuffer scratch = ByteBuffer.allocate(0);
@@ -40,7 +40,8 @@ public final class LaneWriter extends ItemWriter implements LaneImage.Items {
         }
     }
 
-    LaneWriter(CheckpointState.Sink sink) {
+    LaneWriter(CheckpointState.Sink sink, Tuning tuning) {
+        super(1, tuning);
         this.sink = sink;
     }
 
@@ -144,10 +145,10 @@ public final class LaneWriter extends ItemWriter implements LaneImage.Items {
         if (sequence < 0 || sequence >= end) {
             return;
         }
-        long[] sequences = new long[ENTRIES_PER_ITEM];
+        long[] sequences = new long[elementsPerItem()];
         while (sequence >= 0 && sequence < end) {
             int count = 0;
-            while (sequence >= 0 && sequence < end && count < ENTRIES_PER_ITEM) {
+            while (sequence >= 0 && sequence < end && count < elementsPerItem()) {
                 sequences[count++] = sequence;
                 sequence = entries.next(sequence + 1);
             }
@@ -187,7 +188,7 @@ public final class LaneWriter extends ItemWriter implements LaneImage.Items {
         long first = lane.nextRetained(0);
         while (first >= 0) {
             int count = 1;
-            while (count < ENTRIES_PER_ITEM && lane.isRetained(first + count)) {
+            while (count < elementsPerItem() && lane.isRetained(first + count)) {
                 count++;
             }
             retainedItem(lane, first, count);

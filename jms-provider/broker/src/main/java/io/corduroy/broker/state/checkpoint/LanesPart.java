@@ -1,5 +1,6 @@
 package io.corduroy.broker.state.checkpoint;
 
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.CheckpointState.Sink;
 import java.io.IOException;
 import java.util.List;
@@ -7,10 +8,11 @@ import java.util.Map;
 import java.util.Set;
 
 /** The lanes of a snapshot. */
-public record LanesPart(List<LaneWriter.FrozenLane> whole, List<LaneWriter.PagedLane> paged) implements SnapshotPart {
+public record LanesPart(List<LaneWriter.FrozenLane> whole, List<LaneWriter.PagedLane> paged, Tuning tuning)
+        implements SnapshotPart {
     @Override
     public void writeTo(Sink sink, Set<Long> emptied) throws IOException {
-        LaneWriter writer = new LaneWriter(sink);
+        LaneWriter writer = new LaneWriter(sink, tuning);
         for (LaneWriter.FrozenLane lane : whole) {
             writer.write(lane);
         }

@@ -1,0 +1,167 @@
+package io.corduroy.broker.tuning;
+
+/**
+ * The numbers at which a partition takes another path, or splits its work or its stored items. What is delivered must not depend on
+ * them, and the simulator checks that with every value from the minimum up.
+ */
+public enum Threshold {
+    // Checkpoints
+
+    /** A longer list continues in further checkpoint items. */
+    ELEMENTS_PER_ITEM(1, 4_096),
+    /** The same for the trace index. */
+    TRACE_ROWS_PER_ITEM(1, 1_024),
+    /** Items fill a checkpoint entry up to this size. */
+    CHECKPOINT_ENTRY_BYTES(1, 256 << 10),
+    /** With more subscriptions, a lane is written as pages; the other form costs entries times subscriptions. */
+    MAX_UNPAGED_SLOTS(0, 64),
+    /** Retained entries rarely change, so from this many on checkpoints write them once instead of each time. */
+    PAGED_FROM_RETAINED(1, 1 << 16),
+
+    // Replicated state: all replicas must have the same values, and so must a replay
+
+    /** The selector work of applying one batch; further subscriptions take their messages unfiltered. */
+    FAN_OUT_WORK_PER_BATCH(0, 1 << 24),
+    /** Postponing an evaluation costs as much as this, so a cheaper one is never postponed. */
+    TRIVIAL_SELECTOR_COST(0, 256),
+    /** The records of decided Kafka transactions that one log batch settles. */
+    SETTLED_PER_BATCH(1, 8_192),
+    /** The records that share an entry of a stream's time index. */
+    TIME_BLOCK_BYTES(1, 1 << 20),
+    /** At this many pairs of such entries, neighbours are merged: searches scan more, and memory stays at 1 MiB. */
+    TIME_BLOCK_PAIRS(2, 1 << 15),
+
+    // Topics and selectors
+
+    /** From this many subscriptions on, it pays to evaluate their selectors before a message enters them. */
+    MANY_SUBSCRIPTIONS(1, 32),
+    /** Up to this many, the size of a batch limits its cost; with more, sends are paced. */
+    FEW_SUBSCRIPTIONS(0, 8),
+    /** The messages that one commit copies for selective subscriptions. */
+    MAX_COPIES(1, 32_768),
+    /** Beyond this, the cache of matching wildcard topics is emptied. */
+    CACHED_ROUTES(0, 20_000),
+    /** The selector work of one step, a few milliseconds. An evaluation above an eighth of it runs in slices. */
+    SELECTOR_WORK_PER_STEP(16, 1 << 21),
+    /** Unfiltered messages looked at for one lane of a subscription before the next has its turn; they fit one record. */
+    SWEPT_PER_STEP(1, 256),
+    /** The same for all subscriptions in one turn. */
+    SWEPT_PER_RUN(1, 1_024),
+
+    // Dispatch
+
+    /** Messages looked at for one subscription before the next one has its turn. */
+    DISPATCH_BUDGET(1, 64),
+    /** Such turns before the event loop gets control. */
+    DISPATCH_TURNS(1, 64),
+    /** How often one step asks the waiting lists again for a message. */
+    DISPATCH_RETRIES(1, 64),
+    /** The share of the partition's heap for waiting lists, and again for selector indexes; without room, dispatch scans. */
+    LIST_BYTES_PER_MIB(0, 32 << 10),
+    /** A waiting list may have so many entries even if that share is used up. */
+    GUARANTEED_LIST_ENTRIES(1, 16),
+    /** Waiting lists that are kept for a consumer that may return. */
+    MAX_UNUSED_LISTS(0, 256),
+    /** Considering recalls passes over all consumers, so with more it is not done after every round. */
+    FEW_CONSUMERS(0, 16),
+    /** Readers of backlogs and of streams wait for their turn at this many pending reads. */
+    MAX_PENDING_READS(1, 64),
+    /** The most reads that one step of read-ahead starts. */
+    READS_AHEAD_PER_STEP(1, 16),
+    /** The most entries that it looks at. */
+    ENTRIES_AHEAD_PER_STEP(1, 4_096),
+    /** The chunks of a large message that are sent before the next request has its turn. */
+    BODY_CHUNKS_PER_TURN(1, 4),
+
+    // Slices of work
+
+    /** How many visits of subscriptions and entries take a few milliseconds. */
+    VISITS_PER_TURN(4, 32_768),
+    /** A deeper subscription ends in slices of this many messages. */
+    RELEASED_AT_ONCE(1, 8_192),
+    /** The entries that a record of retention or of a trim removes; this keeps the turn that applies it short. */
+    ENTRIES_PER_RECORD(1, 4_096),
+    /** The destinations, subscriptions or messages that one step of a sweep or of an administrative task examines. */
+    ITEMS_PER_STEP(1, 256),
+    /** The delayed messages that one record changes, and those of other destinations that one call skips. */
+    DELAYED_PER_RECORD(1, 1_024),
+    /** The messages that become due or expire in one record or turn. */
+    TIMED_PER_TURN(1, 512),
+    /** The destinations that one step of expiry examines. */
+    EXPIRY_DESTINATIONS_PER_STEP(1, 128),
+    /** The entries that one step of expiry, of dropping the oldest messages or of a reverse search examines. */
+    ENTRIES_PER_STEP(1, 4_096),
+    /** For dropping the oldest, a lane with more unfiltered or undecided messages counts no bytes until they are settled. */
+    MAX_UNSETTLED(0, 16_384),
+    /** The message lengths in one record of a measurement. */
+    MEASURED_PER_RECORD(1, 256),
+    /** The entries that one step of counting a destination's bytes visits. */
+    COUNTED_PER_STEP(1, 16_384),
+    /** The messages that one record moves from a topic to a bound queue. */
+    MESSAGES_PER_MOVE(1, 256),
+    /** Such records in one turn. */
+    MOVES_PER_TURN(1, 64),
+    /** The outboxes that forward at the same time. */
+    MAX_RUNNING_OUTBOXES(1, 8),
+    /** Dead letters that are being copied. Further ones wait in their subscription, which does not end before they are pinned. */
+    MAX_PINNED(1, 4_096),
+    /** The wildcard subscriptions that are sent to another partition at once. */
+    WILDCARD_COPIES_PER_ROUND(1, 64),
+    /** What a client may send in its turn, or during one wait for background work. */
+    DEFERRED_BYTES_PER_TURN(1, 256 << 10),
+    /** The size from which a transaction is large, and how far a session can get ahead of the rate. */
+    BULK_BYTES(1, 256 << 10),
+    /** The blocked sends of one destination that are admitted in a turn. */
+    BLOCKED_CALLS_PER_TURN(1, 64),
+    /** The outcomes of transactions that a partition tells, or asks for, at once. */
+    OUTCOMES_AT_ONCE(1, 256),
+    /** Confirmed commits are forgotten in one record at this count, or after a delay. */
+    FORGOTTEN_AT_ONCE(1, 64),
+    /** The XA branches in one response. */
+    BRANCHES_PER_PAGE(1, 1_000),
+    /** The encoded bytes of the consumer groups that one step of their sweep unpacks. */
+    GROUP_SWEEP_BYTES(1, 256 << 10),
+
+    // Logs
+
+    /** The batches that a follower applies in a turn. */
+    APPLIED_BATCHES_PER_TURN(1, 256),
+    /** What a follower reads, a scan examines and dead letters copy in one step. */
+    LOG_BYTES_PER_STEP(1, 1 << 20),
+    /** The chunks that a search of a lane skips before it pauses. */
+    PASSED_CHUNKS(1, 512),
+    /** The lanes that one portion of relocation searches. */
+    RELOCATION_LANES(1, 1_000),
+    /** The chunks that it searches. */
+    RELOCATION_CHUNKS(1, 8),
+    /** The holders of records that one round of relocation collects. */
+    RELOCATION_HOLDERS(1, 4_096),
+    /** The chunks that one portion of a rewind or fork covers. */
+    REPLAY_CHUNKS(1, 4),
+    /** The messages that one step of its selection reads. */
+    REPLAY_READS(1, 512),
+    /** The messages that one step of the search for its start reads. */
+    START_SEARCH_READS(1, 2_048),
+    /** The records that one selective read, or one step of a search by time, examines. */
+    STREAM_RECORDS_PER_STEP(1, 8_192),
+    /** Smaller Kafka batches are read through the cache, which costs less than a system call for each. */
+    MIN_TRANSFER_BYTES(1, 4 << 10);
+
+    private final int minimum;
+    private final int standard;
+
+    Threshold(int minimum, int standard) {
+        this.minimum = minimum;
+        this.standard = standard;
+    }
+
+    /** The smallest value that has a meaning. */
+    public int minimum() {
+        return minimum;
+    }
+
+    /** The value in production. */
+    public int standard() {
+        return standard;
+    }
+}
