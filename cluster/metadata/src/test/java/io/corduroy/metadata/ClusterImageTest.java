@@ -189,6 +189,16 @@ class ClusterImageTest {
                 .containsExactly(3, 1, 2);
     }
 
+    /** The ID is stored, and a node of an earlier release recognizes its replacement by it. */
+    @Test
+    void theIdOfAReplacementKeepsItsDerivation() {
+        long golden = 0x4770824b09abcdefL;
+
+        assertThat(ClusterImage.replacementOf(4711, 0x0123456789abcdeeL)).isEqualTo(golden);
+        assertThat(ClusterImage.hasReplaced(golden, 4711)).isTrue();
+        assertThat(ClusterImage.hasReplaced(golden, 4712)).isFalse();
+    }
+
     @Test
     void knowsWhichPartitionsAnOlderReleaseLeads() {
         ClusterImage image = EMPTY.with(HISTORY.subList(0, 10), 1)

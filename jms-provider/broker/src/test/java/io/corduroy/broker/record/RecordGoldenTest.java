@@ -123,8 +123,24 @@ class RecordGoldenTest {
                 "DESTINATION_CREATED with origins",
                 write.destinationCreated(
                         NEWS, 0, Map.of(SettingOrigins.KEY, SettingOrigins.ofCreation(List.of("overflow")))));
+        Origin ofStream = new Origin("topic://a", "COMMAND" + MessageRecord.IN_STREAM_ORDER, origin.identity());
+        Send inOrder = new Send(1, 7, 300, 5, 0, true, false, 9, 5, 0, 0, "", 0, ofStream, ByteBuffer.allocate(0));
+        add("MESSAGE head in stream order", write.messageHead(inOrder, 0, false, false, 0));
 
         assertThat(written).containsExactlyEntriesOf(golden());
+    }
+
+    @Test
+    void aMessageInStreamOrderKeepsItsPriorityButIsNotRankedByIt() throws IOException {
+        MessageRecord record = new MessageRecord();
+
+        record.read(
+                ByteBuffer.wrap(HexFormat.of().parseHex(golden().getOrDefault("MESSAGE head in stream order", ""))), 0);
+
+        assertThat(record.priority()).isEqualTo(9);
+        assertThat(record.rank()).isEqualTo(4);
+        assertThat(record.origin())
+                .isEqualTo(new Origin("topic://a", "COMMAND", Optional.of(new MessageIdentity(-2, 3, 300))));
     }
 
     private static Map<String, String> golden() throws IOException {
