@@ -28,12 +28,16 @@ final class GatewayWorkload {
     private final String name;
     private final boolean applies;
     private final boolean storesMembers;
+    private final KafkaBatchWorkload batches;
+    private final KafkaTransactionWorkload transactions;
     private final Map<String, String> messageIds = new HashMap<>();
 
     GatewayWorkload(String name, Release release) {
         this.name = "gateway-" + name;
         this.applies = release.hasGateway();
         this.storesMembers = release.level() >= 5;
+        this.batches = new KafkaBatchWorkload(this.name + "-batches", release);
+        this.transactions = new KafkaTransactionWorkload(this.name + "-transactions");
     }
 
     void write(Listeners server) throws Exception {
@@ -42,8 +46,11 @@ final class GatewayWorkload {
         }
         write(name + ".openwire", classic(server));
         write(name + ".amqp", qpid(server));
+        KafkaClients kafka = new KafkaClients(server.kafka());
+        batches.write(kafka);
+        transactions.write(kafka);
         if (storesMembers) {
-            new KafkaGroupWorkload(name + "-kafka", server.kafka()).write();
+            new KafkaGroupWorkload(name + "-kafka", kafka).write();
         }
         try (StompClient client = new StompClient(server.stomp())) {
             client.connect("1.2");
@@ -82,8 +89,11 @@ final class GatewayWorkload {
         }
         check(name + ".openwire", classic(server));
         check(name + ".amqp", qpid(server));
+        KafkaClients kafka = new KafkaClients(server.kafka());
+        batches.check(kafka);
+        transactions.check(kafka);
         if (storesMembers) {
-            new KafkaGroupWorkload(name + "-kafka", server.kafka()).check();
+            new KafkaGroupWorkload(name + "-kafka", kafka).check();
         }
         try (StompClient client = new StompClient(server.stomp())) {
             client.connect("1.2").subscribe("/queue/" + name);

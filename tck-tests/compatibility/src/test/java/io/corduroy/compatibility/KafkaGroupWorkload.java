@@ -7,18 +7,13 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Leaves a KIP-848 group with an offset and a static member, which keeps its assignment while it is away. */
-record KafkaGroupWorkload(String name, int port) {
+record KafkaGroupWorkload(String name, KafkaClients kafka) {
     void write() throws Exception {
-        try (var producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", address()), new StringSerializer(), new StringSerializer())) {
+        try (var producer = kafka.producer(Map.of())) {
             producer.send(new ProducerRecord<>(name, "first")).get();
             producer.send(new ProducerRecord<>(name, "second")).get();
         }
@@ -26,7 +21,7 @@ record KafkaGroupWorkload(String name, int port) {
     }
 
     void check() throws Exception {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", address()))) {
+        try (Admin admin = Admin.create(kafka.withAddress(Map.of()))) {
             assertThat(admin.describeConsumerGroups(List.of(name))
                             .all()
                             .get()
@@ -43,22 +38,17 @@ record KafkaGroupWorkload(String name, int port) {
 
     private void consume(String expected) {
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", address(),
                 "group.protocol", "consumer",
                 "group.id", name,
                 "group.instance.id", "instance",
                 "auto.offset.reset", "earliest",
                 "max.poll.records", "1");
-        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+        try (var consumer = kafka.consumer(settings)) {
             consumer.subscribe(List.of(name));
             assertThat(consumer.poll(Duration.ofMinutes(2)))
                     .extracting(ConsumerRecord::value)
                     .containsExactly(expected);
             consumer.commitSync();
         }
-    }
-
-    private String address() {
-        return "127.0.0.1:" + port;
     }
 }
