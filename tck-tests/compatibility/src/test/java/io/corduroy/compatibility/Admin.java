@@ -7,6 +7,7 @@ import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Sends administrative requests with this build's client, which saves the start of a command's JVM. */
 final class Admin implements AutoCloseable {
@@ -23,6 +24,11 @@ final class Admin implements AutoCloseable {
     /** The first row of {@code queue stat} or {@code topic stat}. */
     Map<String, String> stat(AdminVerb verb, String name) throws JMSException {
         return ask(verb, Map.of("name", name)).get(0);
+    }
+
+    /** A number in that row. */
+    long metric(AdminVerb verb, String name, String column) throws JMSException {
+        return Long.parseLong(Objects.requireNonNull(stat(verb, name).get(column), column));
     }
 
     @Override

@@ -42,6 +42,10 @@ final class Workload {
         if (level >= 6) {
             new DelayedWorkload(name).write(client, url);
         }
+        if (level >= 7) {
+            new BindingWorkload(name).write(client, url);
+            new SelectorsWorkload(name).write(client, url);
+        }
         try (JMSContext context = client.client(url).createContext(JMSContext.SESSION_TRANSACTED)) {
             context.createSharedDurableConsumer(context.createTopic(name), name, "number >= " + CONSUMED)
                     .close();
@@ -101,6 +105,10 @@ final class Workload {
         }
         if (level >= 6) {
             new DelayedWorkload(name).check(client, url);
+        }
+        if (level >= 7) {
+            new BindingWorkload(name).check(client, url);
+            new SelectorsWorkload(name).check(client, url);
         }
         try (JMSContext context = client.client(url).createContext()) {
             List<JMSConsumer> consumers = new ArrayList<>();
