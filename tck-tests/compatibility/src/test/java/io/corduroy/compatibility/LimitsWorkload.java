@@ -35,6 +35,8 @@ final class LimitsWorkload {
     private final String name;
     private final boolean canDrop;
     private final boolean hasStreams;
+    private final boolean countsBytes;
+    private final DelayedBytesWorkload delayed;
     private final List<Integer> sentSizes = new ArrayList<>();
     private Map<String, Map<String, String>> storedSettings = Map.of();
 
@@ -42,6 +44,8 @@ final class LimitsWorkload {
         this.name = "limits-" + name;
         this.canDrop = release.level() >= 3;
         this.hasStreams = release.level() >= 2;
+        this.countsBytes = release.level() >= 7;
+        this.delayed = new DelayedBytesWorkload(this.name + ".delayed");
     }
 
     /** Writes the defaults and rules that the release's servers need, and returns the option that names the file. */
@@ -55,7 +59,11 @@ final class LimitsWorkload {
                       max-bytes: %s
                       redelivery-delay: 5s
                 """.formatted(LIMIT) + (release.level() >= 3 ? "      overflow: drop-oldest\n" : "");
-        return "--config=" + Files.writeString(directory.resolve("limits.yaml"), yaml);
+        return "--config=" + Files.writeString(configFile(directory), yaml);
+    }
+
+    static Path configFile(Path directory) {
+        return directory.resolve("limits.yaml");
     }
 
     /** The large message comes first, so that the release's own estimate stays below the limit. */
@@ -72,6 +80,9 @@ final class LimitsWorkload {
                 "queue alter NAME.altered --max-bytes " + LIMIT + (canDrop ? " --overflow drop-oldest" : ""));
         if (hasStreams) {
             run(released, url, "stream create NAME.stream");
+        }
+        if (countsBytes) {
+            delayed.write(released, url);
         }
 
         storedSettings = settings(url);
@@ -125,6 +136,9 @@ final class LimitsWorkload {
                 context.commit();
             }
         }
+        if (countsBytes) {
+            delayed.check(client, url);
+        }
     }
 
     private void assertAllWait(String url) throws JMSException {
@@ -133,6 +147,9 @@ final class LimitsWorkload {
                 assertThat(admin.stat(AdminVerb.QUEUE_STAT, queue))
                         .as(queue)
                         .containsEntry("messages", Integer.toString(sentSizes.size()));
+            }
+            if (countsBytes) {
+                delayed.assertCounted(admin);
             }
         }
     }

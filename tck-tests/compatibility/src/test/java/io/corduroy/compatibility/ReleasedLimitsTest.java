@@ -24,18 +24,33 @@ final class ReleasedLimitsTest {
         LimitsWorkload inCheckpoint = new LimitsWorkload("checkpoint", release);
         LimitsWorkload inLog = new LimitsWorkload("log", release);
         List<LimitsWorkload> both = List.of(inCheckpoint, inLog);
+        boolean hasSources = release.level() >= 7;
+        SettingSourcesWorkload sourcesInCheckpoint = new SettingSourcesWorkload("checkpoint");
+        SettingSourcesWorkload sourcesInLog = new SettingSourcesWorkload("log");
+        List<SettingSourcesWorkload> sources = hasSources ? List.of(sourcesInCheckpoint, sourcesInLog) : List.of();
         try (BrokerProcess server = released.server(data, LimitsWorkload.configOption(release, directory))) {
             server.start();
             inCheckpoint.write(released, server.url());
+            if (hasSources) {
+                sourcesInCheckpoint.write(server.url());
+                SettingSourcesWorkload.addRule(LimitsWorkload.configFile(directory));
+            }
             server.terminate(60_000);
             server.start();
             inLog.write(released, server.url());
+            if (hasSources) {
+                sourcesInLog.write(server.url());
+                SettingSourcesWorkload.applyRule(released, server.url());
+            }
             server.kill();
 
             server.useJar(current.jar());
             server.start();
             for (LimitsWorkload workload : both) {
                 workload.sendMore(current, server.url());
+            }
+            for (SettingSourcesWorkload workload : sources) {
+                workload.checkWithRule(server.url());
             }
             server.terminate(60_000);
         }
@@ -46,6 +61,9 @@ final class ReleasedLimitsTest {
             for (LimitsWorkload workload : both) {
                 workload.sendMore(released, withoutRules.url());
                 workload.check(current, withoutRules.url());
+            }
+            for (SettingSourcesWorkload workload : sources) {
+                workload.checkWithoutRule(withoutRules.url());
             }
         }
     }
