@@ -67,6 +67,9 @@ final class ReleasedServerTest {
             inLog.check(released, server.url());
             foreignInCheckpoint.check(listeners);
             foreignInLog.check(listeners);
+            if (release.level() >= 7) {
+                ClosingSenders.closeAtFullQueue(released, server.url(), "full");
+            }
         }
         try (BrokerProcess restored = current.server(directory.resolve("data/backups/copy"))) {
             restored.start();
@@ -144,7 +147,7 @@ final class ReleasedServerTest {
 
     @ParameterizedTest
     @MethodSource("releasesThatStoreUsers")
-    void aStoredUserLogsInAfterTheUpgrade(Release release) throws Exception {
+    void aStoredUserLogsInAndSendsAfterTheUpgrade(Release release) throws Exception {
         Build released = release.build();
         assertThat(released.corduroy("--version").succeeded()).contains(release.version());
         String users = directory.resolve("users").toString();
@@ -161,6 +164,11 @@ final class ReleasedServerTest {
             factory.createConnection("shop", password).close();
             assertThatThrownBy(() -> factory.createConnection("shop", "wrong"))
                     .isInstanceOf(JMSSecurityException.class);
+            if (release.level() >= 7) {
+                try (Admin admin = new Admin(server.url() + operator)) {
+                    ClosingSenders.closeUnderRateLimit(released, server.url(), admin, "shop", password);
+                }
+            }
         }
     }
 
