@@ -2,12 +2,16 @@ package io.corduroy.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.transport.LocalPorts;
+import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,6 +66,7 @@ final class ReleasedClusterTest {
         restart(1, current);
         restart(2, current);
         current.corduroy("cluster", "drain", "3", "--url", url).succeeded();
+        awaitLeadersOtherThan("3", url);
         mixed.write(current, url);
         foreignMixed.write(listeners.get(1));
         assertThat(current.corduroy("cluster", "upgrade", "--url", url).status())
@@ -112,6 +117,17 @@ final class ReleasedClusterTest {
         node.terminate(60_000);
         node.useJar(build.jar());
         node.start();
+    }
+
+    /** A drain returns before the leaders have moved. */
+    private static void awaitLeadersOtherThan(String node, String url) throws JMSException {
+        try (Admin admin = new Admin(url)) {
+            Await.until(
+                    "other nodes than " + node + " lead all partitions",
+                    () -> admin.ask(AdminVerb.CLUSTER_PARTITIONS, Map.of()).stream()
+                            .map(partition -> partition.getOrDefault("leader", ""))
+                            .noneMatch(leader -> leader.isEmpty() || leader.equals(node)));
+        }
     }
 
     /** The command is refused until the node that restarted last has reported its release. */
