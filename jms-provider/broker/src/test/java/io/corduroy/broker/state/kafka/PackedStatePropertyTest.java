@@ -3,6 +3,9 @@ package io.corduroy.broker.state.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.record.BatchRecord;
+import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.state.checkpoint.ItemType;
+import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.group.GroupOffset;
 import io.corduroy.protocol.group.GroupWriter;
@@ -38,7 +41,9 @@ class PackedStatePropertyTest {
 
             ByteBuffer item = ByteBuffer.allocate(1 + packed.heapBytes());
             packed.write(item);
-            assertThat(PackedOffsets.read(item.flip())).isEqualTo(packed);
+            PackedOffsets read = PackedOffsets.read(item.flip());
+            assertThat(read).isEqualTo(packed);
+            packed = read;
             assertThat(packed.all()).isEqualTo(List.copyOf(model.values()));
             assertThat(packed.encodedBytes())
                     .isEqualTo(model.values().stream()
@@ -74,7 +79,18 @@ class PackedStatePropertyTest {
                     new BatchRecord(1, 1 + random.nextInt(65_534), 1, epoch, sequence, 1, false, false, 3, 1);
             RecentBatches next = RecentBatches.after(old, batch, number() & Long.MAX_VALUE, number());
             model.put(share, next);
-            row = row.with(share, next);
+            row = readBack(row.with(share, next));
+            assertThat(row.usedMs).isEqualTo(next.usedMs());
         }
+        assertThat(row.key).isEqualTo(new ProducerRow.Key(1, 2));
+        assertThat(row.owner).isEqualTo(3);
+    }
+
+    private static ProducerRow readBack(ProducerRow row) {
+        ItemWriter items = new ItemWriter(ItemType.VERSION) {};
+        row.write(items);
+        ByteBuffer item = items.takeEntries().get(0);
+        assertThat(Varints.getInt(item)).isEqualTo(ItemType.PRODUCER_ROW);
+        return ProducerRow.read(item);
     }
 }
