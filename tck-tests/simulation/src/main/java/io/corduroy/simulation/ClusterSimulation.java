@@ -23,6 +23,7 @@ import io.corduroy.simulation.script.Feature;
 import io.corduroy.simulation.script.Mix;
 import io.corduroy.simulation.script.Stage;
 import io.corduroy.simulation.world.Chance;
+import io.corduroy.simulation.world.Ingredient;
 import io.corduroy.simulation.world.Sizes;
 import io.corduroy.simulation.world.World;
 import java.util.List;
@@ -101,6 +102,7 @@ public final class ClusterSimulation implements Run {
                 .withReaders(topic -> newDestinations.apply(topic).stream())
                 .withBurst(Sizes.thresholdOf(seed), world.chance("bursts"))
                 .withLimitedQueue(newDestinations.apply(Scenario.LIMITED).overflow() == OverflowPolicy.BLOCK)
+                .withAudience(world, mix)
                 .in(mix);
         quietUs = scenario.roles().isEmpty()
                 ? QuietPhase.WITHOUT_APPLICATIONS_US
@@ -132,7 +134,9 @@ public final class ClusterSimulation implements Run {
             zones.ifPresent(faults -> faults.start(() -> calm));
             administrator.start();
             PartitionAdditions.start(world, cluster, streams, () -> calm);
-            repeat(chance.pick(List.of(1_000L, 10_000L, 100_000L)), network::disturb);
+            if (world.has(Ingredient.BROKEN_LINKS)) {
+                repeat(chance.pick(List.of(1_000L, 10_000L, 100_000L)), network::disturb);
+            }
             repeat(chance.pick(List.of(2_000L, 10_000L)), population::strike);
         });
         world.run(chance.between(3, 9) * SECOND_US + mix.extraTroubleUs() / 2);

@@ -4,6 +4,7 @@ import io.corduroy.simulation.application.Population;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.node.SimulatedNode;
 import io.corduroy.simulation.world.Chance;
+import io.corduroy.simulation.world.Ingredient;
 import io.corduroy.simulation.world.World;
 import java.util.List;
 
@@ -33,7 +34,9 @@ final class NodeFaults {
             }
         });
         repeat(chance, Math.max(1_000, chance.pick(EVERY_MS)), () -> {
-            if (chance.oneIn(3)) {
+            if (!world.has(Ingredient.CRASHES)) {
+                node.shutDown();
+            } else if (chance.oneIn(3)) {
                 node.crashSoon();
             } else if (ofShutdowns.oneIn(3)) {
                 node.shutDown();
@@ -41,7 +44,9 @@ final class NodeFaults {
                 node.crash(chance.oneIn(2));
             }
         });
-        repeat(chance, chance.pick(EVERY_MS), network::disturb);
+        if (world.has(Ingredient.BROKEN_LINKS)) {
+            repeat(chance, chance.pick(EVERY_MS), network::disturb);
+        }
         repeat(chance, Math.max(1_000, chance.pick(EVERY_MS)), population::strike);
         if (ofDisk.oneIn(3)) {
             repeat(ofDisk, ofDisk.pick(EVERY_MS), node.diskTrouble()::fill);

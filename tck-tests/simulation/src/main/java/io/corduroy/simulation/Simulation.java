@@ -82,6 +82,7 @@ public final class Simulation implements Run {
                 .withReaders(topic -> newDestinations.apply(topic).stream())
                 .withBurst(Sizes.thresholdOf(seed), world.chance("bursts"))
                 .withLimitedQueue(newDestinations.apply(Scenario.LIMITED).overflow() == OverflowPolicy.BLOCK)
+                .withAudience(world, mix)
                 .in(mix);
         // Messages between partitions are lost to the end, so the last commit across them may be resent several times.
         quietUs = scenario.roles().isEmpty() && mix != Mix.RULES && mix != Mix.LIMITS

@@ -23,6 +23,9 @@ final class Workloads {
     /** Compaction still spills its keys to disk. */
     private static final long SMALL_HEAP_BYTES = 1 << 20;
 
+    /** Holds 300 subscriptions and their consumers, also on each of several stream partitions. */
+    private static final long AUDIENCE_HEAP_BYTES = 64 << 20;
+
     private Workloads() {}
 
     static World worldOf(Mix mix, long seed, boolean keepsTrace) {
@@ -49,6 +52,17 @@ final class Workloads {
         NodeSettings settings = mix == Mix.SELECTORS && seed % 4 != 0 ? given.withTailCache(1 << 20) : given;
         if (mix == Mix.RULES) {
             return RulesWorkload.configure(settings);
+        }
+        if (mix.has(Feature.AUDIENCE, seed) && settings.broker().memoryBytes() < AUDIENCE_HEAP_BYTES) {
+            return new NodeSettings(
+                    settings.partitions(),
+                    settings.broker().toBuilder()
+                            .memoryBytes(AUDIENCE_HEAP_BYTES)
+                            .build(),
+                    settings.log(),
+                    settings.transientLog(),
+                    settings.usualTurnUs(),
+                    settings.usualFlushUs());
         }
         if (!mix.has(Feature.KAFKA, seed) || settings.broker().memoryBytes() > SMALL_HEAP_BYTES) {
             return settings;

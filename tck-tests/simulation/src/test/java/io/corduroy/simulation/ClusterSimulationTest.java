@@ -86,6 +86,8 @@ class ClusterSimulationTest {
 
         System.out.println("simulation of 3 nodes and 3 partitions: " + runs.totals());
         assertThat(runs.failures()).isEmpty();
+        assertThat(runs.totals().of("round trips with pages")).isPositive();
+        assertThat(runs.totals().of("offline subscriptions")).isPositive();
         assertThat(runs.totals().of("parts to prepare")).isGreaterThan(50L * SimulationTest.SCALE);
     }
 

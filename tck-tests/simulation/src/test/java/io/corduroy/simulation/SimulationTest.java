@@ -112,6 +112,14 @@ class SimulationTest {
 
         System.out.println("simulation of three partitions: " + runs.totals());
         assertThat(runs.failures()).isEmpty();
+        for (String what : List.of(
+                "round trips with pages",
+                "offline subscriptions",
+                "subscribers that came or went",
+                "subscriptions deleted")) {
+            assertThat(runs.totals().of(what)).as(what).isPositive();
+        }
+        assertThat(runs.totals().of("online subscriptions")).isGreaterThan(500L * SCALE);
         assertThat(runs.totals().of("parts to prepare")).isGreaterThan(150L * SCALE);
         assertThat(runs.totals().of("messages between partitions")).isGreaterThan(150L * SCALE);
         assertThat(runs.totals().of("branches over several partitions")).isGreaterThan(50L * SCALE);

@@ -6,6 +6,8 @@ enum ApplicationKind {
     ORDINARY,
     /** Uses XA transactions. */
     GLOBAL,
+    /** Has the durable subscriptions of an {@link Audience}. */
+    AUDIENCE,
     /** Reads streams by offset. */
     READER,
     /** Decides other applications' XA branches heuristically. */

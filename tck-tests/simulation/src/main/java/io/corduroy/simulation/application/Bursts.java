@@ -57,7 +57,7 @@ final class Bursts {
                 groups,
                 8,
                 SUBSCRIBED_US,
-                new Burst(messages, !chance.oneIn(4)));
+                new Burst(messages, !chance.oneIn(4), false));
         return new SessionRole(plan, List.of());
     }
 

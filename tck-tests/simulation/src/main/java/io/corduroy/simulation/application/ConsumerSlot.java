@@ -93,6 +93,7 @@ final class ConsumerSlot {
                                 client.ledger.exists(subscription, name);
                             }
                             client.ledger.totals().count("consumers");
+                            session.onOpened();
                             session.proceed();
                         },
                         failure -> {
@@ -105,7 +106,6 @@ final class ConsumerSlot {
 
     private SubscriptionRecord subscriptionFor(int consumerId) {
         Ledger ledger = client.ledger;
-        String prefix = client.config.clientId().isEmpty() ? "" : client.config.clientId() + ":";
         return switch (plan.kind()) {
             case QUEUE -> ledger.queue(plan.destination());
             case UNSHARED ->
@@ -114,13 +114,21 @@ final class ConsumerSlot {
             case SHARED -> {
                 // It exists only while it has consumers, so it must get only the messages sent while one stays open.
                 SubscriptionRecord shared =
-                        ledger.subscribing(plan.destination(), "shared " + prefix + plan.name(), false, plan.colour());
+                        ledger.subscribing(plan.destination(), "shared " + qualifiedName(), false, plan.colour());
                 ledger.ended(shared);
                 yield shared;
             }
-            case UNSHARED_DURABLE, SHARED_DURABLE ->
-                ledger.subscribing(plan.destination(), prefix + plan.name(), true, plan.colour());
+            case UNSHARED_DURABLE, SHARED_DURABLE -> durableSubscription();
         };
+    }
+
+    /** Its subscription, which must be durable, also while it has no consumer. */
+    SubscriptionRecord durableSubscription() {
+        return client.ledger.subscribing(plan.destination(), qualifiedName(), true, plan.colour());
+    }
+
+    private String qualifiedName() {
+        return (client.config.clientId().isEmpty() ? "" : client.config.clientId() + ":") + plan.name();
     }
 
     Inbox.Arrived take() {

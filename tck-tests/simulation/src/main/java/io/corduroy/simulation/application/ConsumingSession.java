@@ -7,12 +7,13 @@ import io.corduroy.simulation.application.SessionPlan.Mode;
 import io.corduroy.simulation.history.Outcome;
 import io.corduroy.simulation.history.UnitOfWork;
 import io.corduroy.simulation.world.Chance;
+import io.corduroy.simulation.world.Ingredient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** A session that consumes, in one of the acknowledgment modes; a transacted one may send as well. */
-public final class ConsumingSession extends ReceivingSession {
+public class ConsumingSession extends ReceivingSession {
 
     private static final int MAX_UNCONFIRMED = 8;
     private static final long LATEST_ACKNOWLEDGMENT_US = 12_000;
@@ -64,7 +65,7 @@ public final class ConsumingSession extends ReceivingSession {
 
     // Settling
 
-    private void settle() {
+    void settle() {
         switch (plan.acknowledges()) {
             case AUTO -> acknowledge(false);
             case CLIENT -> acknowledge(true);
@@ -96,7 +97,7 @@ public final class ConsumingSession extends ReceivingSession {
 
     /** Sometimes sends a receipt first, and the acknowledgment before or after the broker has settled that. */
     private void afterReceipt(HeldDelivery first, Runnable acknowledgment) {
-        if (receipts.oneIn(4) && client.sendReceipt(first.delivery)) {
+        if (receipts.oneIn(4) && client.world.has(Ingredient.RECEIPTS) && client.sendReceipt(first.delivery)) {
             client.ledger.totals().count("receipts");
             client.world.after(receipts.between(0L, LATEST_ACKNOWLEDGMENT_US), () -> client.call(acknowledgment));
         } else {

@@ -10,6 +10,7 @@ import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.replay.Replayer;
 import io.corduroy.simulation.script.Workload;
 import io.corduroy.simulation.world.Chance;
+import io.corduroy.simulation.world.Ingredient;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,12 @@ public final class Population {
     /** Starts one application per role. */
     public void start() {
         scenario.roles().forEach(this::fill);
+        scenario.audience()
+                .ifPresent(audience -> audience.startPublishersBy(role -> {
+                    if (!calm) {
+                        fill(role);
+                    }
+                }));
         watch();
         if (scenario.mayHaveReplays() && world.chance("replays").oneIn(Integer.getInteger("replays.every", 6))) {
             startReplayer();
@@ -147,7 +154,7 @@ public final class Population {
                 1_000);
     }
 
-    private static SimulatedSession play(
+    private SimulatedSession play(
             ApplicationKind profession, Scenario.SessionRole role, SimulatedClient client, Application application) {
         List<ConsumerPlan> consumers = role.consumers();
         if (profession == ApplicationKind.OPERATOR) {
@@ -155,6 +162,10 @@ public final class Population {
         }
         if (profession == ApplicationKind.GLOBAL) {
             return new BranchSession(client, role.plan(), consumers, application.coordinator());
+        }
+        if (profession == ApplicationKind.AUDIENCE) {
+            return new AudienceSession(
+                    client, role.plan(), consumers.get(0), scenario.audience().orElseThrow());
         }
         if (profession == ApplicationKind.READER) {
             return new ReadingSession(client, role.plan(), consumers.get(0));
@@ -173,7 +184,7 @@ public final class Population {
 
     /** One of the applications dies, or closes its connection in the middle of its work. */
     public void strike() {
-        if (places.isEmpty()) {
+        if (places.isEmpty() || !world.has(Ingredient.APPLICATION_DEATHS)) {
             return;
         }
         Application application = chance.pick(places).application;

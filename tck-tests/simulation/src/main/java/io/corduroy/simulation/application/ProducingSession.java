@@ -3,6 +3,7 @@ package io.corduroy.simulation.application;
 import io.corduroy.simulation.application.SessionPlan.Mode;
 import io.corduroy.simulation.history.Outcome;
 import io.corduroy.simulation.history.UnitOfWork;
+import io.corduroy.simulation.world.Ingredient;
 import io.corduroy.simulation.world.Sizes;
 import java.util.Optional;
 
@@ -46,7 +47,7 @@ public final class ProducingSession extends SimulatedSession {
         UnitOfWork ending = unit.orElseThrow();
         unit = Optional.empty();
         sentBeforeUnit = sender.sent();
-        if (!isCalm() && chance.oneIn(plan.mischief())) {
+        if (!isCalm() && chance.oneIn(plan.mischief()) && client.world.has(Ingredient.ROLLBACKS)) {
             client.engine.rollback(id(), then(outcome -> client.ledger.ended(ending, Outcome.VOID)));
         } else {
             ending.ending();

@@ -6,6 +6,7 @@ import io.corduroy.simulation.history.Consumption;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.Outcome;
 import io.corduroy.simulation.history.TestMessage;
+import io.corduroy.simulation.world.Ingredient;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,13 @@ abstract class ReceivingSession extends SimulatedSession {
     boolean isIdle() {
         return super.isIdle() && held.isEmpty() && hasNothingToTake();
     }
+
+    ConsumerSlot firstSlot() {
+        return slots.get(0);
+    }
+
+    /** The broker has confirmed one of its consumers. */
+    void onOpened() {}
 
     boolean hasConsumers() {
         return !slots.isEmpty();
@@ -169,12 +177,18 @@ abstract class ReceivingSession extends SimulatedSession {
     void disrupt() {
         ConsumerSlot slot = chance.pick(slots);
         switch (chance.between(0, 5)) {
-            case 0, 1 -> rollBack();
-            case 2 -> slot.close();
-            case 3, 4 -> slot.drain();
-            default -> pause();
+            case 0, 1 -> ifRunHas(Ingredient.ROLLBACKS, this::rollBack);
+            case 2 -> ifRunHas(Ingredient.CONSUMER_CLOSES, slot::close);
+            case 3, 4 -> ifRunHas(Ingredient.DRAINS, slot::drain);
+            default -> ifRunHas(Ingredient.PAUSES, this::pause);
         }
         wake();
+    }
+
+    private void ifRunHas(Ingredient ingredient, Runnable action) {
+        if (client.world.has(ingredient)) {
+            action.run();
+        }
     }
 
     /** Rolls back or recovers the current work. */

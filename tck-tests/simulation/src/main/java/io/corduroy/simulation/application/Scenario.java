@@ -6,10 +6,13 @@ import io.corduroy.protocol.SubscriptionSpec.Kind;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.simulation.history.SubscriptionRecord;
+import io.corduroy.simulation.script.Feature;
 import io.corduroy.simulation.script.Mix;
 import io.corduroy.simulation.world.Chance;
+import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -66,6 +69,7 @@ public final class Scenario {
     private boolean hasLimitedQueue;
     private Mix mix = Mix.ORDINARY;
     private int named;
+    private Optional<Audience> audience = Optional.empty();
 
     /** @param isPartitioned whether a queue is on several partitions: then it cannot have exclusive consumers */
     public Scenario(Chance chance, int partitions, Predicate<DestinationName> isPartitioned) {
@@ -159,6 +163,19 @@ public final class Scenario {
         roles.add(new Role(
                 "", reconnectTimeoutMs(), List.of(new SessionRole(slow, List.of(queueConsumer(LIMITED)))), false));
         return this;
+    }
+
+    /** Adds a topic with many durable subscriptions to the runs that have that workload. */
+    public Scenario withAudience(World world, Mix given) {
+        if (given.has(Feature.AUDIENCE, world.seed())) {
+            audience = Optional.of(new Audience(world, partitions));
+            roles.add(audience.get().subscribers());
+        }
+        return this;
+    }
+
+    Optional<Audience> audience() {
+        return audience;
     }
 
     /** Adds a producer and an application that reads by offset for each stream. */

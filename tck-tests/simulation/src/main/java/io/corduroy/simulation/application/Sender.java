@@ -14,6 +14,7 @@ import io.corduroy.simulation.history.SentMessage;
 import io.corduroy.simulation.history.TestMessage;
 import io.corduroy.simulation.history.UnitOfWork;
 import io.corduroy.simulation.world.Chance;
+import io.corduroy.simulation.world.Ingredient;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -118,7 +119,7 @@ final class Sender {
         }
         long sequence = lastSequences.merge(partition, 1L, Long::sum);
         sent++;
-        if (sendsBurst()) {
+        if (!plan.burst().anyLength()) {
             send(
                     message,
                     partition,
@@ -128,7 +129,9 @@ final class Sender {
             return;
         }
         int chunkBytes = session.client.node.chunkBytes();
-        if (chunkBytes == 0 || session.client.ledger.settingsOf(destination).stream() || !session.chance.oneIn(LARGE)) {
+        if (chunkBytes == 0
+                || session.client.ledger.settingsOf(destination).stream()
+                || !draws(Ingredient.LARGE_MESSAGES, LARGE)) {
             send(message, partition, sequence, 0, TestMessage.write(message, session.chance.between(0, LONGEST_BODY)));
             return;
         }
@@ -213,15 +216,19 @@ final class Sender {
 
     private SentMessage.Attributes attributesFor(DestinationName destination, String ordered) {
         Chance chance = session.chance;
-        boolean extraordinary = plan.delays() && chance.oneIn(10);
+        boolean extraordinary = plan.delays() && chance.oneIn(sendsBurst() ? 3 : 10);
         return new SentMessage.Attributes(
                 destination,
                 ordered,
-                plan.burst().oneLane() || !chance.oneIn(4),
-                !plan.burst().oneLane() && chance.oneIn(3) ? chance.between(0, 9) : 4,
+                plan.burst().oneLane() || !draws(Ingredient.NON_PERSISTENT_SENDS, 4),
+                !plan.burst().oneLane() && draws(Ingredient.PRIORITIES, 3) ? chance.between(0, 9) : 4,
                 chance.between(0, COLOURS - 1),
                 plan.groups() && chance.oneIn(2) ? "group " + chance.between(1, GROUPS) : "",
-                extraordinary && chance.oneIn(2) ? chance.between(1, 2_000) : 0,
-                extraordinary && chance.oneIn(2) ? chance.between(1, 3_000) : 0);
+                extraordinary && draws(Ingredient.EXPIRATIONS, 2) ? chance.between(1, 2_000) : 0,
+                extraordinary && draws(Ingredient.DELIVERY_DELAYS, 2) ? chance.between(1, 3_000) : 0);
+    }
+
+    private boolean draws(Ingredient ingredient, int oneIn) {
+        return session.chance.oneIn(oneIn) && session.client.world.has(ingredient);
     }
 }

@@ -15,7 +15,7 @@ import java.util.List;
  * @param groups whether it sends messages in groups
  * @param mischief one in this many steps is recover, rollback, close of a consumer …
  * @param startUs how long it waits before its first step
- * @param burst whether it sends a fixed number of short messages, and how many
+ * @param burst whether it sends a fixed number of messages, and how many
  */
 public record SessionPlan(
         Mode acknowledges,
@@ -37,13 +37,14 @@ public record SessionPlan(
     }
 
     /**
-     * A number of short messages that a session sends before it stops.
+     * A number of messages that a session sends before it stops.
      *
      * @param oneLane whether all are persistent and of one priority
+     * @param anyLength whether they may be long or large
      */
-    public record Burst(int messages, boolean oneLane) {
+    public record Burst(int messages, boolean oneLane, boolean anyLength) {
         /** The session sends messages of any length for as long as the faults last. */
-        public static final Burst NONE = new Burst(Integer.MAX_VALUE, false);
+        public static final Burst NONE = new Burst(Integer.MAX_VALUE, false, true);
     }
 
     /** A session that starts at once and sends no burst. */

@@ -21,6 +21,7 @@ import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.world.Chance;
+import io.corduroy.simulation.world.Ingredient;
 import io.corduroy.simulation.world.ScheduledEvent;
 import io.corduroy.simulation.world.Sizes;
 import io.corduroy.simulation.world.World;
@@ -104,7 +105,7 @@ public final class SimulatedClient {
                             open = true;
                             world.after(0, () -> call(engine::start));
                             Chance stops = world.chance(name + " stops");
-                            if (stops.oneIn(4)) {
+                            if (stops.oneIn(4) && world.has(Ingredient.CONNECTION_STOPS)) {
                                 stopLater(stops);
                             }
                             sessions.forEach(SimulatedSession::begin);

@@ -4,6 +4,7 @@ import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.metadata.Fact.Nominated;
 import io.corduroy.metadata.Fact.Nomination;
 import io.corduroy.simulation.world.Chance;
+import io.corduroy.simulation.world.Ingredient;
 import io.corduroy.simulation.world.World;
 import java.util.List;
 
@@ -38,7 +39,9 @@ public final class ClusterFaults {
                 leader.crash(chance.oneIn(2));
             }
         });
-        repeat(Math.max(2_000, chance.pick(EVERY_MS)), this::crash);
+        if (world.has(Ingredient.CRASHES)) {
+            repeat(Math.max(2_000, chance.pick(EVERY_MS)), this::crash);
+        }
         if (chance.oneIn(2)) {
             repeat(chance.pick(EVERY_MS), this::cut);
         }

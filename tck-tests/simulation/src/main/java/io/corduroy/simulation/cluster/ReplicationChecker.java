@@ -10,6 +10,7 @@ import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.PeerMessage.AppendRequest;
 import io.corduroy.simulation.cluster.WatchedPartition.Opening;
 import io.corduroy.simulation.history.Totals;
+import io.corduroy.simulation.meaning.RoundTrips;
 import io.corduroy.simulation.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,6 +30,7 @@ final class ReplicationChecker {
     private final World world;
     private final Totals totals;
     private final SimulatedCluster cluster;
+    private final RoundTrips roundTrips;
     private final Map<PartitionEpoch, MachineProcess> leaders = new HashMap<>();
     private final Map<Integer, Committed> committed = new HashMap<>();
     private final Map<Copy, Long> fsynced = new HashMap<>();
@@ -59,6 +61,7 @@ final class ReplicationChecker {
         this.world = world;
         this.totals = totals;
         this.cluster = cluster;
+        roundTrips = new RoundTrips(world, totals);
     }
 
     private Committed committed(int partition) {
@@ -148,6 +151,7 @@ final class ReplicationChecker {
             opening.hashedPosition = applied;
             compareState(partition, opening);
         }
+        unlessDamaged(partition, () -> roundTrips.onStep(partition, opening.engine.state()));
     }
 
     private void judgeServing(WatchedPartition partition, long commit) {
@@ -284,18 +288,25 @@ final class ReplicationChecker {
 
     /** Checks that replicas at the same applied position have the same state, whatever their role or checkpoint. */
     void compareState(WatchedPartition partition, Opening opening) {
-        long position = opening.log.appliedPosition();
-        long found;
+        unlessDamaged(partition, () -> compareHash(partition, opening));
+    }
+
+    /** A check may meet the injected damage before the node does; {@link BitRot} checks the repair. */
+    private static void unlessDamaged(WatchedPartition partition, Runnable check) {
         try {
-            found = opening.engine.state().stateHash();
+            check.run();
         } catch (UncheckedIOException e) {
-            if (e.getCause() instanceof CorruptLogException damage
+            if (!(e.getCause() instanceof CorruptLogException damage
                     && partition.process.machine.flippedFiles.contains(
-                            "/partition-" + partition.number + "/" + damage.file())) {
-                return; // hashing met the injected damage before the node did; BitRot checks the repair
+                            "/partition-" + partition.number + "/" + damage.file()))) {
+                throw e;
             }
-            throw e;
         }
+    }
+
+    private void compareHash(WatchedPartition partition, Opening opening) {
+        long position = opening.log.appliedPosition();
+        long found = opening.engine.state().stateHash();
         Long known = committed(partition.number).hashes.putIfAbsent(position, found);
         if (known != null) {
             totals.count("states compared");

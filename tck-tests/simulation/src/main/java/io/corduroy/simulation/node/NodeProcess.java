@@ -5,6 +5,7 @@ import io.corduroy.log.storage.Storage;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.simulation.history.Totals;
+import io.corduroy.simulation.meaning.RoundTrips;
 import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;
 import io.corduroy.simulation.world.Chance;
@@ -24,6 +25,7 @@ public final class NodeProcess {
     final Totals totals;
     final Mutant mutant;
     final NodeClients clients;
+    final RoundTrips roundTrips;
     private final Storage storage;
     private final SimulatedNode node;
     private final List<SimulatedPartition> partitions = new ArrayList<>();
@@ -47,6 +49,7 @@ public final class NodeProcess {
         this.node = node;
         this.totals = totals;
         this.mutant = mutant;
+        roundTrips = node.roundTrips;
         clients = new NodeClients(this, node.network(), node.addresses());
     }
 

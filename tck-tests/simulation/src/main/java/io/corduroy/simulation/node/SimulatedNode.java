@@ -8,6 +8,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.simulation.application.NodeView;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.Totals;
+import io.corduroy.simulation.meaning.RoundTrips;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.script.Feature;
 import io.corduroy.simulation.script.OpenCalls;
@@ -42,6 +43,7 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
     private final Chance chance;
     private final SimulatedDisk disk;
     private final DiskTrouble diskTrouble;
+    final RoundTrips roundTrips;
     private final TreeMap<ClientInstanceId, Long> awaySinceMs = new TreeMap<>();
     private final TreeMap<ClientInstanceId, Long> wasAwaySinceMs = new TreeMap<>();
     /** By client: the partitions that may have expired it without its knowledge. */
@@ -66,6 +68,7 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         chance = world.chance("node");
         disk = new SimulatedDisk(chance.between(0, Long.MAX_VALUE - 1));
         diskTrouble = new DiskTrouble(world, disk, totals, "disk");
+        roundTrips = new RoundTrips(world, totals);
     }
 
     /** Starts the process. It may crash during recovery. */

@@ -209,6 +209,9 @@ public final class SimulatedPartition {
                     engine().assertInvariants();
                     countBacklogs();
                 }
+                if (!engine().isFailed()) {
+                    process.roundTrips.onStep("partition " + number, engine().state());
+                }
                 if (process.chance.oneIn(TURNS_PER_COMPARISON)) {
                     process.compareWithReplay();
                 }

@@ -29,6 +29,7 @@ public final class World {
     private Runnable aimedFault = () -> {};
     private long upgradeAtUs;
     private final int firstLevel;
+    private final Set<Ingredient> ingredients;
 
     public World(long seed, boolean keepsTrace) {
         this.seed = seed;
@@ -54,6 +55,7 @@ public final class World {
             firstLevel = ClusterLevel.L7;
         }
         this.trace = new Trace(keepsTrace);
+        ingredients = Ingredient.draw(new Chance(seed, "ingredients"));
     }
 
     /** Sets the fault that {@link #inviteFault} causes. */
@@ -68,6 +70,11 @@ public final class World {
 
     public Thresholds thresholds() {
         return thresholds;
+    }
+
+    /** Whether this run has a kind of operation or fault. */
+    public boolean has(Ingredient ingredient) {
+        return ingredients.contains(ingredient);
     }
 
     public long seed() {
