@@ -288,10 +288,13 @@ final class LeaderState {
                 && peer.nextPosition < copy.endPosition()
                 && peer.nextPosition - peer.matchPosition < peer.windowBytes) {
             int maxBytes = peer.backingOff ? 1 : (int) Math.min(config.maxAppendBytes(), peer.windowBytes);
-            List<RecordBatch> batches = copy.inMemory(peer.nextPosition, maxBytes);
+            // The state in a checkpoint may have been repaired, and a replay of the whole log would not give it.
+            boolean needsCheckpoint = peer.nextPosition == 0 && copy.hasCheckpoint() && !copy.isFull();
+            List<RecordBatch> batches = needsCheckpoint ? null : copy.inMemory(peer.nextPosition, maxBytes);
             if (batches == null) {
-                Optional<ReadTask> task =
-                        isBetterCopied(peer) ? Optional.empty() : copy.read(peer.nextPosition, maxBytes);
+                Optional<ReadTask> task = needsCheckpoint || isBetterCopied(peer)
+                        ? Optional.empty()
+                        : copy.read(peer.nextPosition, maxBytes);
                 if (task.isEmpty()) {
                     offerCopy(peer, nowNs);
                 } else {

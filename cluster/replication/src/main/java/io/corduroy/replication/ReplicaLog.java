@@ -231,4 +231,8 @@ final class ReplicaLog {
     boolean isFull() {
         return log.admission() == Admission.RESERVE_ONLY;
     }
+
+    boolean hasCheckpoint() {
+        return log.checkpointPosition() > 0;
+    }
 }

@@ -98,6 +98,8 @@ final class ClusterCheck {
                 .filter(row -> !ignored.contains(cell(row, AdminColumn.PROBLEM)))
                 // A lasting choice of configuration must not stop the scripts that wait for a healthy cluster.
                 .filter(row -> !cell(row, AdminColumn.PROBLEM).equals(ProblemKind.PEER_PORT_OPEN.key()))
+                // Neither must a repair, which a rolling upgrade brings about and completes.
+                .filter(row -> !cell(row, AdminColumn.PROBLEM).equals(ProblemKind.STATE_REPAIRED.key()))
                 .map(row -> "node " + cell(row, AdminColumn.NODE) + ", " + cell(row, AdminColumn.PROBLEM) + ": "
                         + cell(row, AdminColumn.DETAIL) + ". " + cell(row, AdminColumn.REMEDY))
                 .toList();

@@ -1,5 +1,7 @@
 package io.corduroy.cli;
 
+import io.corduroy.broker.state.StateMismatch;
+import io.corduroy.broker.storage.CheckpointCheck;
 import io.corduroy.log.LogInspector;
 import io.corduroy.log.storage.FileStorage;
 import java.io.IOException;
@@ -12,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -33,6 +37,7 @@ import picocli.CommandLine.Parameters;
             "  corduroy log dump /var/lib/corduroy --from 8388608 --limit 100"
         })
 final class LogCommand extends CommandGroup {
+    private static final Pattern PARTITION = Pattern.compile("partition-([1-9][0-9]{0,8})");
 
     @Command(
             name = "dump",
@@ -80,7 +85,8 @@ final class LogCommand extends CommandGroup {
 
     @Command(
             name = "verify",
-            description = "Verify all logs; exits with status 6 if durable data is corrupted.",
+            description =
+                    "Verify all logs and the state in their checkpoints; exits with status 6 if durable data is corrupted.",
             mixinStandardHelpOptions = true)
     int verify(
             @Parameters(paramLabel = "DIR", description = "Data directory or partition directory.") Path directory,
@@ -89,18 +95,23 @@ final class LogCommand extends CommandGroup {
         List<Map<String, String>> rows = new ArrayList<>();
         boolean damaged = false;
         for (Map.Entry<String, Path> log : logs(directory).entrySet()) {
-            for (LogInspector.Problem problem : inspector(log.getValue()).verify(progress())) {
-                Map<String, String> row = new LinkedHashMap<>();
-                row.put("log", log.getKey());
-                row.put(
-                        "severity",
-                        problem.severity().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-                row.put("file", problem.file());
-                row.put("position", String.valueOf(problem.position()));
-                row.put("found", problem.found());
-                row.put("expected", problem.expected());
-                rows.add(row);
-                damaged |= problem.severity() == LogInspector.Severity.DAMAGE;
+            List<LogInspector.Problem> problems = inspector(log.getValue()).verify(progress());
+            for (LogInspector.Problem each : problems) {
+                rows.add(row(
+                        log.getKey(),
+                        each.severity(),
+                        each.file(),
+                        String.valueOf(each.position()),
+                        each.found(),
+                        each.expected()));
+            }
+            if (isDamage(problems)) {
+                damaged = true;
+                continue;
+            }
+            for (StateMismatch each : mismatchesIn(log.getValue())) {
+                rows.add(row(log.getKey(), each.kind(), "", "", each.found(), each.expected()));
+                damaged |= each.kind() != StateMismatch.Kind.MISREAD;
             }
         }
         if (rows.isEmpty() && !output.isJson()) {
@@ -110,6 +121,32 @@ final class LogCommand extends CommandGroup {
         }
         spec.commandLine().getOut().flush();
         return damaged ? ExitCode.DAMAGED : ExitCode.OK;
+    }
+
+    private static Map<String, String> row(
+            String log, Enum<?> severity, String file, String position, String found, String expected) {
+        Map<String, String> row = new LinkedHashMap<>();
+        row.put("log", log);
+        row.put("severity", severity.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        row.put("file", file);
+        row.put("position", position);
+        row.put("found", found);
+        row.put("expected", expected);
+        return row;
+    }
+
+    /** Checks the state in a log partition's checkpoint. Partition 0 has another kind of state, and a server changes its files. */
+    private List<StateMismatch> mismatchesIn(Path log) throws IOException {
+        Matcher name = PARTITION.matcher(String.valueOf(log.toRealPath().getFileName()));
+        List<StateMismatch> found = new ArrayList<>();
+        if (name.matches() && !isInUse(log)) {
+            try {
+                CheckpointCheck.run(Integer.parseInt(name.group(1)), FileStorage.readOnly(log), found::add);
+            } catch (IOException e) {
+                warn(log + ": its state was not checked: " + e.getMessage());
+            }
+        }
+        return found;
     }
 
     @Command(
@@ -172,14 +209,21 @@ final class LogCommand extends CommandGroup {
     }
 
     private LogInspector inspector(Path log) throws IOException {
-        Path node = log.toAbsolutePath().getParent();
-        if (node != null && FileStorage.isLocked(node)) {
-            spec.commandLine()
-                    .getErr()
-                    .println("a server is using " + node + ": writes in progress may be reported as a torn tail");
-            spec.commandLine().getErr().flush();
+        if (isInUse(log)) {
+            warn("a server is using " + log.toAbsolutePath().getParent()
+                    + ": writes in progress may be reported as a torn tail, and the state is not checked");
         }
         return new LogInspector(FileStorage.readOnly(log));
+    }
+
+    private static boolean isInUse(Path log) throws IOException {
+        Path node = log.toAbsolutePath().getParent();
+        return node != null && FileStorage.isLocked(node);
+    }
+
+    private void warn(String text) {
+        spec.commandLine().getErr().println(text);
+        spec.commandLine().getErr().flush();
     }
 
     private LogInspector.Progress progress() {
@@ -188,8 +232,11 @@ final class LogCommand extends CommandGroup {
     }
 
     private boolean report(String log, List<LogInspector.Problem> problems) {
-        problems.forEach(problem -> spec.commandLine().getErr().println(log + ": " + problem));
-        spec.commandLine().getErr().flush();
+        problems.forEach(problem -> warn(log + ": " + problem));
+        return isDamage(problems);
+    }
+
+    private static boolean isDamage(List<LogInspector.Problem> problems) {
         return problems.stream().anyMatch(problem -> problem.severity() == LogInspector.Severity.DAMAGE);
     }
 

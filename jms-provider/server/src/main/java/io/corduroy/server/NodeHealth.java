@@ -123,9 +123,26 @@ final class NodeHealth implements AutoCloseable {
                         host.neighbours().fence().rejection(),
                         host.runners().get(0).mirrors())
                 .problems(host.node());
-        return Stream.of(running.stream(), files.problems(host.node(), Instant.now()).stream(), openPeerPort.stream())
+        return Stream.of(
+                        running.stream(),
+                        files.problems(host.node(), Instant.now()).stream(),
+                        openPeerPort.stream(),
+                        repairs().stream())
                 .flatMap(each -> each)
                 .toList();
+    }
+
+    private Optional<Problem> repairs() {
+        List<Integer> repaired = host.runners().stream()
+                .filter(PartitionRunner::hasRepairedState)
+                .map(PartitionRunner::number)
+                .toList();
+        return repaired.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Problem(
+                        host.node(),
+                        ProblemKind.STATE_REPAIRED,
+                        "the stored state of partitions " + repaired + " needed a repair"));
     }
 
     /** One failed write stops a partition, and the server may exit before the watch has seen the errors last. */

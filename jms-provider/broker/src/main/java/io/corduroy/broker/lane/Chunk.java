@@ -1,6 +1,7 @@
 package io.corduroy.broker.lane;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,8 @@ final class Chunk extends ChunkSummary {
     private int changes;
     /** Bytes charged to the lane memory; 0 until the chunk is full. */
     long countedBytes;
+    /** How many slots it had when it was read; 0 if it was not read. */
+    int storedSlots;
 
     Chunk(long firstSequence) {
         this(firstSequence, INITIAL);
@@ -131,6 +134,17 @@ final class Chunk extends ChunkSummary {
         return sequenceAt(i);
     }
 
+    BitSet liveEntries() {
+        BitSet found = new BitSet(count);
+        found.set(0, count);
+        for (int i = 0; i < count && live < count; i++) {
+            if (references[i] == 0) {
+                found.clear(i);
+            }
+        }
+        return found;
+    }
+
     // Paging
 
     @Nullable
@@ -149,7 +163,8 @@ final class Chunk extends ChunkSummary {
         return changes;
     }
 
-    private void onChange() {
+    /** Makes the next checkpoint write it again. */
+    void onChange() {
         changes++;
         page = null;
     }
@@ -510,15 +525,14 @@ final class Chunk extends ChunkSummary {
         marks.exclude(i, slotCount);
     }
 
-    /** Makes a retained entry pending again for a slot. */
-    void unacknowledge(int slot, int i) {
+    /** Adds a reference to a live entry. */
+    void addReference(int i) {
         onChange();
         if (referencesAreShared) {
             references = references.clone();
             referencesAreShared = false;
         }
         references[i]++;
-        marks.setAcknowledged(slot, i, false);
         if (expirationMs(i) != 0) {
             lowestExpirationMs = Math.min(lowestExpirationMs, expirationMs(i));
         }

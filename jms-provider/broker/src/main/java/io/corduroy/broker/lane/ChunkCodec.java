@@ -109,13 +109,14 @@ final class ChunkCodec {
         readEntries(in, count, features, chunk);
         for (int i = 0; i < count && slots > 0; i++) {
             if (2 * chunk.references(i) < slots) {
-                chunk.marks.exclude(i, slots); // takes less memory
+                chunk.marks.exclude(i, 0); // takes less memory
             }
         }
         for (int slot = 0; slot < slots; slot++) {
             int words = Varints.getInt(in);
             chunk.marks.restore(slot, words == 0 ? new long[0] : column(in, words));
         }
+        chunk.storedSlots = slots;
         chunk.tightenBounds();
         return chunk;
     }

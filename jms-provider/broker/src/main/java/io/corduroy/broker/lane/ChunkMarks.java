@@ -46,7 +46,7 @@ final class ChunkMarks {
     }
 
     /** Raises {@link #slots}. The excluded entries stay pending for the added slots. */
-    private void growTo(int count) {
+    void growTo(int count) {
         if (count > slots && !isZero(excluded)) {
             EntryBits pending = new EntryBits();
             for (int word = 0; word < excluded.length; word++) {
@@ -188,11 +188,15 @@ final class ChunkMarks {
         return words;
     }
 
-    /** Gives a slot the result of {@link #acknowledgedWords}, before it is used. Any entry may be excluded beforehand. */
+    /** Gives a slot the result of {@link #acknowledgedWords}, in the order of the slots. Any entry may be excluded beforehand. */
     void restore(int slot, long[] words) {
-        growTo(slot + 1);
+        if (slot >= slots && isZero(words)) {
+            return;
+        }
+        growTo(slot);
+        slots = Math.max(slots, slot + 1);
         for (int word = 0; word < Math.max(words.length, excluded.length); word++) {
-            long different = wordOf(words, word) ^ acknowledgedWord(slot, find(slot), word);
+            long different = wordOf(words, word) ^ wordOf(excluded, word);
             if (different != 0) {
                 obtain(slot).differences.flipAll(word, different);
             }

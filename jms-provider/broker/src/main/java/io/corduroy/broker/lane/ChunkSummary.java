@@ -27,4 +27,13 @@ abstract sealed class ChunkSummary permits Chunk, Page {
     final boolean isOutside(long lowPosition, long highPosition) {
         return lowestPosition >= highPosition || highestPosition < lowPosition;
     }
+
+    /** Whether this is a true summary of a chunk. */
+    final boolean describes(Chunk chunk) {
+        return firstSequence == chunk.firstSequence
+                && endSequence == chunk.endSequence
+                && live == chunk.live
+                && lowestPosition <= chunk.lowestPosition
+                && highestPosition >= chunk.highestPosition;
+    }
 }

@@ -26,6 +26,10 @@ final class ChunkTable {
 
     private boolean paged;
 
+    /** Null if the lane has no owner. */
+    @Nullable
+    PageCheck check;
+
     ChunkTable(LaneMemory memory) {
         this.memory = memory;
         this.chunkShift = memory.chunkShift();
@@ -109,6 +113,10 @@ final class ChunkTable {
         ChunkSummary found = summary(sequence);
         Chunk chunk = found == null ? null : load(found);
         return chunk == null || (chunk.isSparse() && chunk.indexOf(sequence) < 0) ? null : chunk;
+    }
+
+    int slotCount() {
+        return check == null ? 0 : check.owner.slotCount();
     }
 
     /** The number of chunks. */
@@ -286,6 +294,9 @@ final class ChunkTable {
 
     private Chunk pageIn(Page page) {
         Chunk chunk = memory.read(page);
+        if (check != null && !check.passes(page, chunk)) {
+            memory.onSuspicion();
+        }
         chunk.lowestExpirationMs = page.lowestExpirationMs;
         chunk.onPageStored(page, chunk.changes());
         chunks[find(page.firstSequence)] = chunk;

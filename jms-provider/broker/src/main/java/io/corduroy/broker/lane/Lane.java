@@ -43,6 +43,12 @@ public final class Lane {
         this(new ChunkTable(memory));
     }
 
+    /** An empty lane whose pages are checked against its owner's subscriptions when they are read. */
+    public Lane(LaneMemory memory, LaneOwner owner) {
+        this(memory);
+        chunks.check = new PageCheck(this, owner);
+    }
+
     private Lane(ChunkTable chunks) {
         this.chunks = chunks;
     }
@@ -228,15 +234,15 @@ public final class Lane {
 
     // Retention
 
-    /** Makes a retained entry pending again for a slot. */
-    void unacknowledge(int slot, long sequence) {
+    /** Adds a reference to a live entry. */
+    void addReference(long sequence) {
         Chunk chunk = Objects.requireNonNull(chunkWith(sequence));
         int i = chunk.indexOf(sequence);
-        if (chunk.references(i) == 1) {
+        if (sequence >= retainedFrom && chunk.references(i) == 1) {
             totals.retainedCount--;
             totals.retainedBytes -= chunk.lengthBytes(i);
         }
-        chunk.unacknowledge(slot, i);
+        chunk.addReference(i);
     }
 
     /** Starts retention at the next entry, unless it is already on. */
@@ -390,7 +396,7 @@ public final class Lane {
      * @param volatileNeeds progress of the non-durable subscriptions
      */
     public LaneImage image(List<LaneProgress> volatileNeeds) {
-        LaneImage image = new LaneImage(this, volatileNeeds, chunks.size());
+        LaneImage image = new LaneImage(this, volatileNeeds, chunks.slotCount(), chunks.size());
         chunks.forEach(each -> {
             if (each instanceof Chunk chunk) {
                 image.add(chunk, chunks.isFull(chunk));
@@ -414,6 +420,21 @@ public final class Lane {
         totals.retainedCount = count;
         totals.retainedBytes = bytes;
         totals.unmeasuredCount = unmeasured;
+    }
+
+    void restoreLiveCount(long count) {
+        liveCount = count;
+    }
+
+    /** Whether a page has failed its check, so that the lane needs a {@link LaneAudit}. */
+    public boolean isSuspect() {
+        return chunks.check != null && chunks.check.hasFailed;
+    }
+
+    public void clearSuspicion() {
+        if (chunks.check != null) {
+            chunks.check.hasFailed = false;
+        }
     }
 
     /** The sequence that the next message will get. */

@@ -27,6 +27,7 @@ public final class LaneImage {
 
     private final Lane lane;
     private final List<LaneProgress> volatileNeeds;
+    private final int slotCount;
     /** In order: a page for each chunk in an older checkpoint, a frozen copy for the others. */
     private final List<ChunkSummary> chunks;
 
@@ -69,7 +70,8 @@ public final class LaneImage {
         ByteBuffer scratch(int bytes);
     }
 
-    LaneImage(Lane lane, List<LaneProgress> volatileNeeds, int chunks) {
+    LaneImage(Lane lane, List<LaneProgress> volatileNeeds, int slotCount, int chunks) {
+        this.slotCount = slotCount;
         this.lane = lane;
         this.volatileNeeds = volatileNeeds;
         this.chunks = new ArrayList<>(chunks);
@@ -169,6 +171,7 @@ public final class LaneImage {
         if (chunk.live == 0) {
             return;
         }
+        MisreadChunks.prevent(chunk, slotCount);
         if (!of.full || changed) {
             ChunkCodec.put(items.begin(false, ChunkCodec.maxBytes(chunk)), chunk);
             return;

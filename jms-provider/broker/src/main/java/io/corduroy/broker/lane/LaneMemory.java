@@ -29,6 +29,8 @@ public final class LaneMemory {
     /** Bytes in use after the last checkpoint. */
     private long keptBytes;
 
+    private boolean hasSuspects;
+
     /** Reads pages from checkpoints. */
     @FunctionalInterface
     public interface Reader {
@@ -140,6 +142,19 @@ public final class LaneMemory {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    void onSuspicion() {
+        hasSuspects = true;
+    }
+
+    /** Whether one of its lanes may be {@linkplain Lane#isSuspect suspect}. */
+    public boolean hasSuspects() {
+        return hasSuspects;
+    }
+
+    public void clearSuspicion() {
+        hasSuspects = false;
     }
 
     /** Registers a chunk that is in memory and has a page as an eviction candidate. */

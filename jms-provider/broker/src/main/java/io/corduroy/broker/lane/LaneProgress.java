@@ -1,5 +1,6 @@
 package io.corduroy.broker.lane;
 
+import java.util.BitSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -24,6 +25,9 @@ public final class LaneProgress {
     private long dispatchMark;
     private long redeliveredBelow;
     private long flaggedBelow;
+    /** No record lowers {@link #redeliveredBelow} below this: its writer did not know of the doubt. */
+    private long doubtedBelow;
+
     private ReplayCursor replay = ReplayCursor.NONE;
     private boolean suspended;
 
@@ -257,7 +261,7 @@ public final class LaneProgress {
 
     /** Deliveries of earlier epochs from a sequence on are accounted for. */
     public void lowerRedeliveredBelow(long sequence) {
-        redeliveredBelow = Math.min(redeliveredBelow, sequence);
+        redeliveredBelow = Math.min(redeliveredBelow, Math.max(sequence, doubtedBelow));
     }
 
     public void raiseDispatchMark(long sequence) {
@@ -311,17 +315,48 @@ public final class LaneProgress {
         if (!lane.isRetained(sequence) || isPending(sequence)) {
             return false;
         }
-        lane.unacknowledge(slot, sequence);
+        lane.addReference(sequence);
+        setAcknowledged(sequence, false);
         LaneBytes bytes = lane.bytes();
         if (bytes != null) {
             bytes.onRewound(slot, sequence);
         }
+        onPendingAgain(sequence);
+        redeliveredBelow = Math.max(redeliveredBelow, redelivered ? sequence + 1 : 0);
+        return true;
+    }
+
+    private void onPendingAgain(long sequence) {
         lowestRewound = Math.min(lowestRewound, sequence);
         rewoundCount++;
         pendingCount++;
         lowestAvailable = Math.min(lowestAvailable, sequence);
-        redeliveredBelow = Math.max(redeliveredBelow, redelivered ? sequence + 1 : 0);
-        return true;
+    }
+
+    /** The entries of a chunk, live or not, that the subscription covers and that have or lack the mark of an acknowledgment. */
+    BitSet markedIn(Chunk chunk, boolean acknowledged) {
+        BitSet found = BitSet.valueOf(chunk.marks.acknowledgedWords(slot));
+        if (!acknowledged) {
+            found.flip(0, chunk.count);
+        }
+        found.clear(0, chunk.ceilingIndex(startSequence));
+        if (replay.next() < replay.joinedAt()) {
+            found.clear(chunk.ceilingIndex(replay.next()), chunk.ceilingIndex(replay.joinedAt()));
+        }
+        return found;
+    }
+
+    /** For a {@link LaneAudit}: removes a mark that may be wrong, and leaves the entry's references as they are. */
+    void restorePending(Chunk chunk, int i) {
+        chunk.setAcknowledged(slot, i, false);
+        onPendingAgain(chunk.sequenceAt(i));
+        doubtUpTo(chunk.sequenceAt(i));
+    }
+
+    /** Flags the entries up to a sequence as redelivered, because it is not known whether they were delivered. */
+    void doubtUpTo(long sequence) {
+        doubtedBelow = Math.max(doubtedBelow, sequence + 1);
+        redeliveredBelow = Math.max(redeliveredBelow, doubtedBelow);
     }
 
     /** How many entries {@link #unacknowledge} has restored; volatile. */

@@ -61,7 +61,8 @@ public enum Feature {
     SELECTOR_LOOKUP(7, "ruling out subscriptions by the values that their selectors require"),
     SELECTOR_CHANGES(7, "changing the selector of a binding"),
     LARGE_KAFKA_BATCHES(7, "storing a Kafka batch compressed that expands to more than 2 MiB"),
-    SETTING_SOURCES(7, "unsetting a setting, or applying changed rules,");
+    SETTING_SOURCES(7, "unsetting a setting, or applying changed rules,"),
+    AUDITED_CHECKPOINTS(8, "trusting that release 0.7.0 has not read a checkpoint");
 
     private final int since;
     private final String description;

@@ -10,6 +10,7 @@ import io.corduroy.broker.state.Inventory;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateSnapshot;
 import io.corduroy.broker.storage.RestoredLog;
+import io.corduroy.broker.storage.UnchangedStorage;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.CopiedFile;
 import io.corduroy.log.LogConfig;

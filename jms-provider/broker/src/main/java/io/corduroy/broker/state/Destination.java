@@ -4,6 +4,7 @@ import io.corduroy.broker.lane.ByteCounting;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.lane.LaneMemory;
+import io.corduroy.broker.lane.LaneOwner;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.CompactionMark;
@@ -20,6 +21,7 @@ import io.corduroy.protocol.routing.VirtualQueue;
 import io.corduroy.protocol.stream.Streams;
 import io.corduroy.selector.SelectorTable;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +31,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A queue or topic: its lanes, each created with its first message, and its subscriptions. */
-public final class Destination {
+public final class Destination implements LaneOwner {
     private boolean grouped;
     private final int id;
     private final DestinationName name;
@@ -296,6 +298,11 @@ public final class Destination {
                 .toList();
     }
 
+    @Override
+    public List<LaneProgress> progressIn(Lane lane) {
+        return progressIn(Arrays.asList(lanes).indexOf(lane));
+    }
+
     /** Counts waiting messages that every selector has rejected, and whose removal is not applied yet; leader only. */
     public void addDiscarding(long change, long changeBytes) {
         discardingBytes += changeBytes;
@@ -511,7 +518,7 @@ public final class Destination {
     Lane lane(int number, long firstSequence) {
         Lane lane = lanes[number];
         if (lane == null) {
-            lane = new Lane(number < Lanes.FIRST_TRANSIENT ? laneMemory : laneMemory.withoutBound());
+            lane = number < Lanes.FIRST_TRANSIENT ? new Lane(laneMemory, this) : new Lane(laneMemory.withoutBound());
             lane.skipTo(firstSequence, 0);
             if (settings.retains() && number < Lanes.FIRST_TRANSIENT) {
                 lane.retain();
@@ -576,7 +583,8 @@ public final class Destination {
         }
     }
 
-    int slotCount() {
+    @Override
+    public int slotCount() {
         return slotCount;
     }
 

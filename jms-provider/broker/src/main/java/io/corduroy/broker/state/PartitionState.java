@@ -62,6 +62,8 @@ public final class PartitionState {
     private final MirrorState mirrors = new MirrorState();
     private final MovableTopics movableTopics = new MovableTopics(this);
     private final SplitState split = new SplitState(this);
+    private final StateAudit audit = new StateAudit(this);
+    private final StateDigests digests = new StateDigests(this);
 
     /**
      * An empty state.
@@ -163,6 +165,7 @@ public final class PartitionState {
             }
         }
         lanes.onApplied();
+        digests.onApplied(batch);
     }
 
     /** Whether a batch is a membership record, which the replication layer appends instead of the journal. */
@@ -391,6 +394,14 @@ public final class PartitionState {
         return movableTopics;
     }
 
+    public StateAudit audit() {
+        return audit;
+    }
+
+    public StateDigests digests() {
+        return digests;
+    }
+
     public SplitState split() {
         return split;
     }
@@ -462,15 +473,18 @@ public final class PartitionState {
 
     /**
      * Whether this replica still holds the delayed messages of a deleted destination, or what one retained before its retention was
-     * turned off. They are no longer part of the replicated state, and a snapshot releases them all first.
+     * turned off. They are no longer part of the replicated state, and a snapshot releases them all first. A lane that awaits a
+     * {@linkplain StateAudit repair} counts too.
      */
     public boolean hasLeftovers() {
-        return schedules.hasDropped() || retention.isEnding();
+        return laneMemory.hasSuspects() || schedules.hasDropped() || retention.isEnding();
     }
 
     /** Releases as many leftovers as one turn has time for. */
     public void releaseSomeLeftovers() {
-        if (schedules.hasDropped()) {
+        if (laneMemory.hasSuspects()) {
+            audit.repairSuspects();
+        } else if (schedules.hasDropped()) {
             schedules.removeSomeDropped();
         } else if (retention.isEnding()) {
             retention.releaseSome();
@@ -725,6 +739,7 @@ public final class PartitionState {
      * @throws IllegalStateException if one is violated
      */
     public void assertInvariants() {
+        audit.assertNothingRepaired();
         destinations.assertInvariants();
         largeMessages(false).assertInvariants();
         largeMessages(true).assertInvariants();

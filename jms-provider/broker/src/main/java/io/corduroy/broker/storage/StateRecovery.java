@@ -43,6 +43,11 @@ public final class StateRecovery {
      * @param replicas receives the entry that belongs to {@code Replication}
      */
     public void restore(OpenedLog opened, Consumer<ByteBuffer> replicas) throws IOException {
+        restore(opened, replicas, false);
+    }
+
+    /** The same; with {@code auditsAll} it checks every page. */
+    void restore(OpenedLog opened, Consumer<ByteBuffer> replicas, boolean auditsAll) throws IOException {
         StateReader reader = new StateReader(state);
         opened.restore(entry -> {
             if (entry.hasRemaining() && entry.get(entry.position()) == 0) {
@@ -56,6 +61,7 @@ public final class StateRecovery {
                 throw new IllegalStateException("the checkpoint of partition " + partition + " ends too early");
             }
             forgetVolatileNeeds();
+            state.audit().onRestored(log, auditsAll);
         }
     }
 

@@ -6,6 +6,8 @@ import java.util.Optional;
 
 /** The location of corrupt data in a replica's files. */
 record Damage(String file, long position, String description) {
+    /** In place of a file: the replica's files are intact, but its state is not that of the others. */
+    static final String STATE = "state";
 
     /** The damage that caused a failure; empty if it had another cause. */
     static Optional<Damage> of(Throwable failure) {
@@ -24,6 +26,6 @@ record Damage(String file, long position, String description) {
 
     /** Whether the damage lies in a part of the log that is applied and still needed. */
     boolean isIn(PartitionLog log) {
-        return log.extents().stream().anyMatch(extent -> extent.contains(file, position));
+        return file.equals(STATE) || log.extents().stream().anyMatch(extent -> extent.contains(file, position));
     }
 }

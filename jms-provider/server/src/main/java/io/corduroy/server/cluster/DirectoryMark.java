@@ -10,7 +10,13 @@ public enum DirectoryMark {
     JOINING("joining"),
 
     /** It has reached a cluster that took the place of its own. */
-    SUPERSEDED("superseded");
+    SUPERSEDED("superseded"),
+
+    /** In a replica's directory: it has repaired its state, and has not seen all replicas agree since. */
+    STATE_REPAIRED("state-repaired"),
+
+    /** In a replica's directory: that repair has removed messages which other replicas may still have. */
+    MESSAGES_LOST("messages-lost");
 
     private final String file;
 

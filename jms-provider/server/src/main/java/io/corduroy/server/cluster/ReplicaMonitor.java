@@ -26,6 +26,7 @@ final class ReplicaMonitor {
     private final IntSupplier metadataLeader;
     private final HealthTracker tracker = new HealthTracker();
     private final Map<Integer, ReplicaRepair> repairs = new ConcurrentHashMap<>();
+    private final Map<Integer, ReplicaAgreement> agreements = new ConcurrentHashMap<>();
 
     ReplicaMonitor(
             int node,
@@ -48,8 +49,13 @@ final class ReplicaMonitor {
         repairs.put(partition, repair);
     }
 
+    void register(int partition, ReplicaAgreement agreement) {
+        agreements.put(partition, agreement);
+    }
+
     void unregister(int partition) {
         repairs.remove(partition);
+        agreements.remove(partition);
     }
 
     void publish(ReplicaStatus status) {
@@ -91,13 +97,17 @@ final class ReplicaMonitor {
             ReplicaStatus.decode(note).forEach(status -> tracker.onStatus(from, status, loop.nowNs()));
             return true;
         }
-        if (subject != BatchExchange.REQUEST && subject != BatchExchange.RESPONSE) {
+        if (subject != BatchExchange.REQUEST && subject != BatchExchange.RESPONSE && subject != DigestNote.SUBJECT) {
             return false;
         }
         try {
             ByteBuffer in = note.duplicate();
-            ReplicaRepair repair = repairs.get(in.getInt());
-            if (repair != null && subject == BatchExchange.REQUEST) {
+            int partition = in.getInt();
+            ReplicaRepair repair = repairs.get(partition);
+            if (subject == DigestNote.SUBJECT) {
+                Optional.ofNullable(agreements.get(partition))
+                        .ifPresent(own -> own.onNote(from, DigestNote.decode(in)));
+            } else if (repair != null && subject == BatchExchange.REQUEST) {
                 repair.onBatchRequest(from, in.getLong());
             } else if (repair != null) {
                 repair.onChunk(from, BatchExchange.Chunk.decode(in));

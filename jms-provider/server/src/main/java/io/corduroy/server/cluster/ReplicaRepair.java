@@ -163,6 +163,13 @@ final class ReplicaRepair {
                 && hint.position() >= running.log().appliedPosition();
     }
 
+    /** The leader has a better state than this replica, which only a rebuild can give it. */
+    void onDiverged(String description) {
+        if (damage == null && state == State.RUNNING) {
+            onDamage(new Damage(Damage.STATE, 0, description));
+        }
+    }
+
     /** A message from another replica, while this one is closed. */
     void onNoResponse(PeerMessage message) {
         witness.onMessage(message);

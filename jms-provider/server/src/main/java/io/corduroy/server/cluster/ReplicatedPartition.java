@@ -68,6 +68,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     private final ReplicaDisk disk;
     private final ReplicaMonitor monitor;
     private final ReplicaRepair repair;
+    private final ReplicaAgreement agreement;
     private final Surroundings around;
     private final IntSupplier copying;
     private final ReplicaAssignment assignment;
@@ -140,6 +141,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         stuck = new StuckLeadership(disk.nowNs());
         assignment = new ReplicaAssignment(node, known, disk.nowNs());
         repair = new ReplicaRepair(number, this, config, monitor, disk, files.logDirectory());
+        agreement = new ReplicaAgreement(number, monitor, repair, disk, files.logDirectory());
         reporter = new ReplicaReporter(number, whenChanged);
     }
 
@@ -186,7 +188,10 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
                     + " contains no replica membership: it was written by a standalone node, or is damaged;"
                     + " start this node with an empty directory");
         }
+        ReplicaAgreement.Marks marks =
+                agreement.beforeFollowing(opened.engine().state().audit());
         runner.loop().execute(() -> {
+            agreement.onOpened(marks);
             log = openedLog;
             history = found[0];
             wasStandalone = !isKept[0];
@@ -200,6 +205,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     /** Starts to take part in elections. */
     void start() {
         monitor.register(number, repair);
+        monitor.register(number, agreement);
         disk.onLoop(this::tick);
     }
 
@@ -223,6 +229,11 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
             }
             if (assignment.hasMovedAway(mine)) {
                 deleteReplica();
+            }
+        });
+        runner.let(engine -> {
+            if (replica != null) {
+                agreement.onTick(replica, engine.state(), appliedPosition());
             }
         });
         if (!givenUp) {

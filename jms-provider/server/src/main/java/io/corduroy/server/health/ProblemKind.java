@@ -38,7 +38,10 @@ public enum ProblemKind {
     NODE_REMOVED(false, "Shut this node down, and use the others."),
     VIEW_MISMATCH(
             false,
-            "The node joins the membership group again by itself. If the problem lasts, check that its name leads to it and that both peer ports are open between all nodes.");
+            "The node joins the membership group again by itself. If the problem lasts, check that its name leads to it and that both peer ports are open between all nodes."),
+    STATE_REPAIRED(
+            false,
+            "See \"repairing the state\" in the node's log for the subscriptions that get messages again. The problem ends when the node restarts.");
 
     private static final String RENEW =
             "Replace its files; no restart is needed. If you have, look for \"cannot reload\" in the node's log.";

@@ -78,6 +78,7 @@ final class EngineTurns {
     private long turnStartNs;
     private long turnMark;
     private volatile @Nullable Throwable failure;
+    private volatile boolean hasRepairedState;
 
     EngineTurns(Loop loop, LongSupplier clockMs, NodeAccess access, Stalls stalls, Consumer<Throwable> whenFailed) {
         this.stalls = stalls;
@@ -139,6 +140,9 @@ final class EngineTurns {
             role.onTurnEnding(running);
             running.onTurnEnd(clock.wallClockMs());
             access.offer(running.state().access().policy());
+            if (running.state().audit().findingCount() > 0) {
+                hasRepairedState = true;
+            }
             role.onTurnEnd(running);
             while (!atNextTurnEnd.isEmpty()) {
                 atNextTurnEnd.remove().run(running);
@@ -216,5 +220,10 @@ final class EngineTurns {
     @Nullable
     Throwable failure() {
         return failure;
+    }
+
+    /** Whether this or an earlier engine has had to repair its state. Any thread. */
+    boolean hasRepairedState() {
+        return hasRepairedState;
     }
 }

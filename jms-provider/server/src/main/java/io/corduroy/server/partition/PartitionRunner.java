@@ -462,6 +462,11 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         return Optional.ofNullable(turns.failure());
     }
 
+    /** Whether its stored state has needed a repair since the node started. Any thread. */
+    public boolean hasRepairedState() {
+        return turns.hasRepairedState();
+    }
+
     /** Records the recovery time, for metrics. */
     public void onRecovered(long tookMs) {
         metrics.recoveryMs = tookMs;

@@ -1,4 +1,4 @@
-package io.corduroy.broker.split;
+package io.corduroy.broker.storage;
 
 import io.corduroy.log.storage.LogFile;
 import io.corduroy.log.storage.Storage;
@@ -10,7 +10,7 @@ import java.util.List;
  * Lets recovery open a log without changing it. Recovery only deletes unused files, rewrites equal bytes and clears what
  * follows the last batch, so a reader needs none of its writes.
  */
-record UnchangedStorage(Storage real) implements Storage {
+public record UnchangedStorage(Storage real) implements Storage {
     @Override
     public String location() {
         return real.location();
