@@ -275,7 +275,7 @@ final class InVmLink<F> implements Link<F>, NettyLoop.OwnedLink {
         }
         moveTo(State.CLOSING, reason.text());
         lastReason = reason;
-        lingerTimer = loop.schedule(options.lingerMs(), () -> end(reason));
+        lingerTimer = Linger.start(loop, options.lingerMs(), () -> end(reason));
         listening.tellLastWords(reason);
     }
 

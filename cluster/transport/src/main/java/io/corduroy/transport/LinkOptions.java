@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param writeIdleMs when nothing was sent for so long, {@link LinkHandler#onIdle} is called
  * @param lowWaterMarkBytes queued bytes at which an unwritable link becomes writable again
  * @param highWaterMarkBytes queued bytes beyond which a link is not writable
- * @param lingerMs how long {@link Link#closeAfter} may take
+ * @param lingerMs how long {@link Link#closeAfter} may take, apart from pauses of this process
  * @param tcpNoDelay whether small writes go out at once (they are already gathered per turn of the loop)
  * @param tls empty for plain TCP
  * @param secret what both ends must know before a frame is read; empty for none

@@ -536,7 +536,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     private void readToEnd(CloseReason reason) {
         stopSending();
         if (lingerTimer == null) {
-            lingerTimer = loop.schedule(options.lingerMs(), () -> {
+            lingerTimer = Linger.start(loop, options.lingerMs(), () -> {
                 drain();
                 end(reason);
             });
@@ -594,7 +594,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
             ctx.channel().config().setAutoRead(true); // to see the peer's end
         }
         int lingerMs = Math.max(options.lingerMs(), fault == null ? raisedLingerMs : 0);
-        lingerTimer = loop.schedule(lingerMs, () -> end(reported));
+        lingerTimer = Linger.start(loop, lingerMs, () -> end(reported));
         if (sender.isDrained()) { // another thread closed it, and the loop had written the frame before it came here
             endOurHalf();
         }

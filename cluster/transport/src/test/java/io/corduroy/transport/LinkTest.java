@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -232,6 +233,28 @@ final class LinkTest {
                 assertThat(handler.reason()).isNotNull(); // completes, or the peer responds first
                 assertThat(acceptedNext().reason()).isNotNull();
             }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TCP", "TLS"})
+    void aLastFrameIsWrittenThoughThisSideIsPausedForLongerThanTheLinger(Wire wire) throws Exception {
+        int lingerMs = 100;
+        try (Wire.Road road = listen(
+                wire,
+                Recorder.PATIENT.withLingerMs(lingerMs),
+                () -> new Recorder((link, note) -> {
+                    link.closeAfter(Note.of(1, "goodbye"), "done");
+                    long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2L * lingerMs);
+                    while (endNs - System.nanoTime() > 0) {
+                        LockSupport.parkNanos(endNs - System.nanoTime());
+                    }
+                }))) {
+            Recorder handler = new Recorder();
+            road.connect(here.next(), handler).send(Note.of(0));
+
+            assertThat(handler.reason().kind()).isEqualTo(CloseReason.Kind.PEER);
+            assertThat(handler.notes).extracting(Note::text).containsExactly("goodbye");
         }
     }
 

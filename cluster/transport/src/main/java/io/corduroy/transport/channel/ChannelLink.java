@@ -7,6 +7,7 @@ import io.corduroy.transport.DispatchRoom;
 import io.corduroy.transport.FrameCodec;
 import io.corduroy.transport.HandlerCalls;
 import io.corduroy.transport.InliningBarrier;
+import io.corduroy.transport.Linger;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Log;
@@ -392,7 +393,8 @@ final class ChannelLink<F> implements Link<F> {
             return;
         }
         output.signal(new Packet.Close<>(number));
-        setTimer(options.lingerMs(), () -> end(reason));
+        setTimer(0, () -> {});
+        timer = Linger.start(loop, options.lingerMs(), () -> end(reason));
         on.updateReading();
     }
 
