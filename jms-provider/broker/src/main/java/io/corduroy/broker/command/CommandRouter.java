@@ -18,6 +18,7 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.broker.transaction.XABranches;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.LogFullException;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -31,9 +32,6 @@ import org.jspecify.annotations.Nullable;
 public final class CommandRouter implements ClientFrame.CommandHandler {
     /** Commands that may follow an Attach before its response; released clients send none. */
     private static final int MAX_DEFERRED = 8;
-
-    /** After a batch of more slices, the client waits until it is applied; otherwise one turn would apply several. */
-    private static final int MAX_PIPELINED_SLICES = 8;
 
     private final int partition;
     private final Journal journal;
@@ -410,7 +408,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         long before = journal.appendedRecords();
         sends.onAppend(client, command);
         long messages = journal.appendedRecords() - before - 1; // one record heads the batch
-        if (messages > (long) MAX_PIPELINED_SLICES * client.work.sliceSize()) {
+        if (messages > (long) journal.tuning().get(Threshold.PIPELINED_SLICES) * client.work.sliceSize()) {
             client.work.yieldUntilApplied();
             client.work.then(client.work::yieldUntilApplied); // and for what others have appended meanwhile
         }

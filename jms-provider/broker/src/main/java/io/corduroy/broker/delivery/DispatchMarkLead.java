@@ -5,15 +5,20 @@ package io.corduroy.broker.delivery;
  * mark, or consumers stall. It should be no larger, because a crash flags every message below the mark as redelivered.
  */
 final class DispatchMarkLead {
-    static final int MIN_MESSAGES = 256;
     static final int MAX_MESSAGES = 1 << 14;
     /** The lead grows if a mark lasts less than this, and shrinks if it lasts several times as long. */
     static final long RENEWAL_MS = 50;
 
     private static final int MAX_CREDIT = 1 << 20;
 
-    private int messages = MIN_MESSAGES;
+    private final int minMessages;
+    private int messages;
     private long renewedMs = Long.MIN_VALUE / 2;
+
+    DispatchMarkLead(int minMessages) {
+        this.minMessages = minMessages;
+        messages = minMessages;
+    }
 
     /**
      * The lead in messages. The mark is renewed when half of it is used.
@@ -31,9 +36,9 @@ final class DispatchMarkLead {
         if (lastedMs < RENEWAL_MS) {
             messages = Math.min(2 * messages, MAX_MESSAGES);
         } else if (lastedMs > 16 * RENEWAL_MS) {
-            messages = MIN_MESSAGES;
+            messages = minMessages;
         } else if (lastedMs > 4 * RENEWAL_MS) {
-            messages = Math.max(messages / 2, MIN_MESSAGES);
+            messages = Math.max(messages / 2, minMessages);
         }
     }
 }

@@ -2,13 +2,14 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRangeSet;
 
 /** Keeps the dispatch marks of one subscription ahead of its deliveries: the log records a possible delivery before it happens. */
 final class DispatchMarks {
     private final DeliveryPort port;
     private final Subscription subscription;
-    private final DispatchMarkLead ahead = new DispatchMarkLead();
+    private final DispatchMarkLead ahead;
     /** Appended, whether or not they are durable yet. */
     private final LaneEnds requested = new LaneEnds();
 
@@ -20,6 +21,7 @@ final class DispatchMarks {
 
     DispatchMarks(DeliveryPort port, Subscription subscription) {
         this.port = port;
+        this.ahead = new DispatchMarkLead(port.tuning().get(Threshold.MIN_MARK_LEAD));
         this.subscription = subscription;
     }
 

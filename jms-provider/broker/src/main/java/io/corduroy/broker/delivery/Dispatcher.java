@@ -66,7 +66,7 @@ public final class Dispatcher {
         selectorBudget = new SelectorBudget(port.tuning());
         reads = new BatchReads(port);
         budget = new DeliveryBudget(memoryBytes);
-        groupOwners = new GroupOwners(memoryBytes);
+        groupOwners = new GroupOwners(memoryBytes, port.tuning());
         listMemory = new ListMemory(memoryBytes, port.tuning());
         indexMemory = new ListMemory(memoryBytes, port.tuning());
     }

@@ -1,6 +1,8 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +21,7 @@ final class GroupOwners {
         Consumer consumer;
     }
 
+    private final int perMib;
     private long generationSize;
     private NumberMap<Owner> current = new NumberMap<>();
     private NumberMap<Owner> previous = new NumberMap<>();
@@ -26,12 +29,13 @@ final class GroupOwners {
     private final Set<Holdings.Listener> filing = new LinkedHashSet<>();
 
     /** @param memoryBytes the partition's heap budget */
-    GroupOwners(long memoryBytes) {
+    GroupOwners(long memoryBytes, Tuning tuning) {
+        perMib = tuning.get(Threshold.GROUP_OWNERS_PER_MIB);
         resize(memoryBytes);
     }
 
     void resize(long memoryBytes) {
-        generationSize = Math.max(16, memoryBytes / 2_048);
+        generationSize = Math.max(1, (long) (memoryBytes / 1_048_576.0 * perMib));
     }
 
     /** The open consumer that a group sticks to, if any. */

@@ -1,6 +1,7 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.WireFeature;
@@ -12,8 +13,6 @@ import java.util.List;
  * would search all consumers for each such message. Valid until a message returns or a reservation ends.
  */
 final class ReservedRuns {
-    /** How many sequences one step examines. */
-    private static final int SLICE = 8_192;
 
     private final LaneRangeSet runs = new LaneRangeSet();
 
@@ -25,7 +24,8 @@ final class ReservedRuns {
             }
             return;
         }
-        LaneRange slice = new LaneRange(lane, first, first + SLICE - 1);
+        LaneRange slice =
+                new LaneRange(lane, first, first + progress.lane().tuning().get(Threshold.RESERVED_PER_STEP) - 1);
         BitSet reserved = new BitSet();
         for (Consumer each : consumers) {
             if (each.isCurrent() && WireFeature.MARKED_RELEASES.isIn(each.link().protocolVersion())) {

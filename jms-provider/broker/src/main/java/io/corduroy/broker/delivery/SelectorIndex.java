@@ -1,6 +1,7 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.selector.MessageView;
 import io.corduroy.selector.RequiredValues;
@@ -18,7 +19,6 @@ final class SelectorIndex {
     private static final int SEQUENCE_BITS = 40;
     private static final long SEQUENCE_MASK = (1L << SEQUENCE_BITS) - 1;
     private static final int ENTRY_BYTES = 64;
-    private static final int MAX_VALUES = 16;
 
     private final ListMemory memory;
     private final @Nullable LaneIndex[] lanes = new LaneIndex[LaneRange.LANES];
@@ -29,9 +29,11 @@ final class SelectorIndex {
         this.memory = memory;
     }
 
-    private static @Nullable RequiredValues termOf(@Nullable Selector selector) {
+    private @Nullable RequiredValues termOf(@Nullable Selector selector) {
         List<RequiredValues> terms = selector == null ? List.of() : selector.requiredValues();
-        return terms.isEmpty() || terms.get(0).count() > MAX_VALUES ? null : terms.get(0);
+        return terms.isEmpty() || terms.get(0).count() > memory.tuning.get(Threshold.MAX_INDEXED_VALUES)
+                ? null
+                : terms.get(0);
     }
 
     void onSelector(@Nullable Selector selector) {

@@ -412,7 +412,8 @@ final class WaitingLists implements GroupLists.Listener {
         }
         dispatcher.selectorBudget.charge(view.headerBytes());
         boolean isFor = offer(table.unindexed(), consumer, lane, moved, group, view);
-        isFor |= offer(table.lookUp(view.reading(table.identifiers())), consumer, lane, moved, group, view);
+        isFor |= offer(
+                table.lookUp(view.reading(table.identifiers(), memory.tuning)), consumer, lane, moved, group, view);
         return isFor && (group == Groups.NONE || holdings.mayTake(consumer, group));
     }
 

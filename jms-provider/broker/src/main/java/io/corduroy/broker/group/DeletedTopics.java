@@ -4,6 +4,7 @@ import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -19,7 +20,6 @@ import java.util.stream.Collectors;
  * neither a late notice nor a deposed leader can remove the offsets of a stream that exists.
  */
 public final class DeletedTopics {
-    private static final int PER_NOTICE = 256;
 
     private final PartitionState state;
     private final Journal journal;
@@ -87,9 +87,11 @@ public final class DeletedTopics {
     }
 
     private void send(int to, boolean deleted, List<TopicRef> topics) {
-        for (int from = 0; from < topics.size(); from += PER_NOTICE) {
-            TopicNotice notice =
-                    new TopicNotice(deleted, topics.subList(from, Math.min(topics.size(), from + PER_NOTICE)));
+        for (int from = 0; from < topics.size(); from += state.tuning().get(Threshold.TOPICS_PER_NOTICE)) {
+            TopicNotice notice = new TopicNotice(
+                    deleted,
+                    topics.subList(
+                            from, Math.min(topics.size(), from + state.tuning().get(Threshold.TOPICS_PER_NOTICE))));
             if (to == placement.partition()) {
                 onNotice(to, notice);
             } else if (Feature.OFFSET_REMOVAL.isAt(journal.level())) {

@@ -16,6 +16,7 @@ import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.settings.SettingsResolver;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.Admission;
 import io.corduroy.log.Durability;
@@ -42,9 +43,6 @@ import java.util.function.Function;
 
 /** Appends the leader's records to the log and applies them to the state, in order, once they are committed. */
 public final class Journal {
-
-    /** More bytes than this, neither written nor applied, end the linger. */
-    private static final int MAX_LINGER_BYTES = 256 << 10;
 
     private static final long MS_PER_S = 1_000;
 
@@ -551,7 +549,8 @@ public final class Journal {
 
     public boolean isFlushDue() {
         return linger.isOver(nowMs)
-                || log.endPosition() - Math.max(log.writtenPosition(), log.appliedPosition()) > MAX_LINGER_BYTES;
+                || log.endPosition() - Math.max(log.writtenPosition(), log.appliedPosition())
+                        > state.tuning().get(Threshold.MAX_LINGER_BYTES);
     }
 
     /** When the linger ends; {@link Long#MAX_VALUE} if nothing lingers or a flush is already due. */

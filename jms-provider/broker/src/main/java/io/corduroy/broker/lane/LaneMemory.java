@@ -1,5 +1,6 @@
 package io.corduroy.broker.lane;
 
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.KeptEntry;
 import java.io.IOException;
@@ -15,8 +16,6 @@ import java.util.ArrayDeque;
  */
 public final class LaneMemory {
     private static final long UNBOUNDED = Long.MAX_VALUE;
-    /** Maximum candidates that one {@link #trim} examines. */
-    private static final int LOOKS = 1_024;
 
     private final int chunkShift;
     private final Tuning tuning;
@@ -173,7 +172,9 @@ public final class LaneMemory {
 
     /** Evicts chunks while the budget is exceeded. The caller must not hold a chunk. */
     public void trim() {
-        for (int left = Math.min(LOOKS, candidates.size()); left > 0 && isExceeded(); left--) {
+        for (int left = Math.min(tuning.get(Threshold.EVICTIONS_AT_ONCE), candidates.size());
+                left > 0 && isExceeded();
+                left--) {
             Candidate next = candidates.remove();
             if (next.chunks.isPagedChunkInMemory(next.firstSequence) && !next.chunks.pageOut(next.firstSequence)) {
                 candidates.add(next); // it has taken entries

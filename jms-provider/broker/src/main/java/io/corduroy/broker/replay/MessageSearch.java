@@ -8,6 +8,7 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MessageIdentity;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the records of a JMSMessageID on this partition, and the current or recently removed entries for them. */
 final class MessageSearch {
-    private static final int LANES_PER_STEP = 64;
 
     final List<Copy> copies = new ArrayList<>();
     final Set<LaneEntry> entries = new LinkedHashSet<>();
@@ -125,7 +125,7 @@ final class MessageSearch {
     }
 
     private void findEntries(Runnable then) {
-        for (int step = 0; step < LANES_PER_STEP; step++) {
+        for (int step = 0; step < work.state.tuning().get(Threshold.SEARCHED_LANES); step++) {
             if (!cursors.isEmpty()) {
                 search(cursors.remove());
             } else if (!destinations.isEmpty()) {

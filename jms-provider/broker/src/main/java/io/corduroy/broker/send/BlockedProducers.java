@@ -45,8 +45,6 @@ final class BlockedProducers {
     /** How long the first in a line keeps smaller messages waiting while the backlog does not shrink. */
     private static final int STANDSTILL_MS = 1_000;
 
-    private static final int LINES_PER_TURN = 32;
-
     /** A session has one open transaction, and at most a few suspended XA branches. */
     private static final int MAX_TRANSACTIONS = 256;
 
@@ -325,7 +323,9 @@ final class BlockedProducers {
                 end(block);
             }
         }
-        for (int left = Math.min(LINES_PER_TURN, lines.size()); left > 0; left--) {
+        for (int left = Math.min(journal.tuning().get(Threshold.BLOCKED_LINES_PER_TURN), lines.size());
+                left > 0;
+                left--) {
             Line line = lines.iterator().next();
             call(line);
             lines.remove(line);
@@ -387,6 +387,10 @@ final class BlockedProducers {
         if (lines.isEmpty()) {
             return Long.MAX_VALUE;
         }
-        return journal.nowMs() + Math.max(1, CHECK_INTERVAL_MS / (1 + lines.size() / LINES_PER_TURN));
+        return journal.nowMs()
+                + Math.max(
+                        1,
+                        CHECK_INTERVAL_MS
+                                / (1 + lines.size() / journal.tuning().get(Threshold.BLOCKED_LINES_PER_TURN)));
     }
 }

@@ -396,7 +396,7 @@ final class Lanes {
             consider(topic.subscriptions(), lane, addressed, message != null);
         } else {
             consider(table.unindexed(), lane, addressed, true);
-            consider(table.lookUp(view.reading(table.identifiers())), lane, addressed, true);
+            consider(table.lookUp(view.reading(table.identifiers(), tuning)), lane, addressed, true);
         }
         return wanted.size();
     }

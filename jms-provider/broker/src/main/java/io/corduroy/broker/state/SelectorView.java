@@ -2,6 +2,8 @@ package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.DestinationText;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.EncodedMessage;
@@ -21,15 +23,15 @@ public final class SelectorView implements MessageView {
     /** Stands for the header fields that are not in the encoded message. */
     private static final int RECORD_FIELDS_BYTES = 32;
 
-    private static final int FEW_IDENTIFIERS = 8;
+    private static final int KNOWN_VALUES = 8;
 
     private final EncodedMessage encoded = new EncodedMessage();
     private final MessageView encodedProperties = encoded::property;
 
     /** The first values that selectors have read of the current message, which many selectors usually share. */
-    private final String[] knownNames = new String[FEW_IDENTIFIERS];
+    private final String[] knownNames = new String[KNOWN_VALUES];
 
-    private final @Nullable Object[] knownValues = new Object[FEW_IDENTIFIERS];
+    private final @Nullable Object[] knownValues = new Object[KNOWN_VALUES];
     private int knownCount;
 
     private @Nullable MessageRecord message;
@@ -85,8 +87,8 @@ public final class SelectorView implements MessageView {
     }
 
     /** This view, or a quicker one if many identifiers are going to be read. */
-    public MessageView reading(Set<String> identifiers) {
-        if (identifiers.size() <= FEW_IDENTIFIERS) {
+    public MessageView reading(Set<String> identifiers, Tuning tuning) {
+        if (identifiers.size() <= tuning.get(Threshold.FEW_IDENTIFIERS)) {
             return this;
         }
         MessageView properties = encoded.properties(identifiers)::get;
@@ -117,7 +119,7 @@ public final class SelectorView implements MessageView {
             }
         }
         Object value = value(identifier, encodedProperties);
-        if (knownCount < FEW_IDENTIFIERS) {
+        if (knownCount < KNOWN_VALUES) {
             knownNames[knownCount] = identifier;
             knownValues[knownCount++] = value;
         }

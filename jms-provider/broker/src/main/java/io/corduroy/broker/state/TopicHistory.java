@@ -1,5 +1,6 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.HashSet;
@@ -11,7 +12,6 @@ import java.util.function.Consumer;
  * deletion is assumed to match any pattern.
  */
 public final class TopicHistory {
-    private static final int MAX_NAMES = 256;
 
     private final Destinations destinations;
     private final Set<String> deletedNames = new HashSet<>();
@@ -37,7 +37,7 @@ public final class TopicHistory {
         DestinationName name = deleted.name();
         if (!isMatchable(name) || deletedNames.contains(name.name())) {
             knownDeletions++;
-        } else if (deletedNames.size() < MAX_NAMES) {
+        } else if (deletedNames.size() < deleted.tuning().get(Threshold.DELETED_TOPIC_NAMES)) {
             deletedNames.add(name.name());
             knownDeletions++;
         }

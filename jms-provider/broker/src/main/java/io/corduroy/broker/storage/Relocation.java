@@ -49,7 +49,6 @@ final class Relocation {
     /** What framing and the head add to most records of a shared batch. */
     private static final int OVERHEAD_BYTES = 32;
 
-    private static final int BYTES_PER_APPEND = 1 << 20;
     private static final long THROTTLED_MS = 20;
     /** The newest segments are skipped: consumers usually drain them. */
     private static final int YOUNG_SEGMENTS = 2;
@@ -370,7 +369,7 @@ final class Relocation {
             return append();
         }
         refill();
-        while (copyIndex < found.size() && copiedBytes < BYTES_PER_APPEND) {
+        while (copyIndex < found.size() && copiedBytes < state.tuning().get(Threshold.RELOCATION_BYTES)) {
             Found next = found.get(copyIndex);
             if (!isNeeded(next)) {
                 copyIndex++;
@@ -460,7 +459,7 @@ final class Relocation {
         if (refilledMs == Long.MIN_VALUE) {
             refilledMs = now - THROTTLED_MS;
         }
-        long most = Math.max(BYTES_PER_APPEND, bytesPerSecond / 10);
+        long most = Math.max(Threshold.RELOCATION_BYTES.standard(), bytesPerSecond / 10);
         long sinceMs = Math.min(10_000, now - refilledMs);
         allowanceBytes = Math.min(most, allowanceBytes + sinceMs * bytesPerSecond / 1_000);
         refilledMs = now;

@@ -3,6 +3,7 @@ package io.corduroy.broker.storage;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.SegmentInfo;
 import io.corduroy.protocol.stream.Streams;
@@ -24,7 +25,6 @@ final class SegmentSurvey {
     /** About what framing and relocation add to a record. With it, a segment of relocated records is never sparse. */
     private static final int OVERHEAD_BYTES = 16;
 
-    private static final int CHUNKS_PER_STEP = 4;
     private static final int MIN_PAUSE_MS = 1_000;
     /** Keeps surveys at a few percent of the partition's time. */
     private static final int PAUSE_MS_PER_CHUNK = 5;
@@ -95,7 +95,7 @@ final class SegmentSurvey {
 
     /** Does a slice of the survey; returns whether it is complete. */
     boolean step(long nowMs) {
-        for (int left = CHUNKS_PER_STEP; left > 0 && !streams.isEmpty(); left--) {
+        for (int left = state.tuning().get(Threshold.SURVEYED_CHUNKS); left > 0 && !streams.isEmpty(); left--) {
             Destination stream = streams.element();
             Lane lane = stream.laneIfPresent(Streams.LANE);
             sequence = lane == null ? -1 : lane.visitLengths(sequence, compactedTo(stream), this::count);

@@ -2,6 +2,8 @@ package io.corduroy.broker.stream;
 
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.RecordHead;
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.frame.StoredMessages;
 import java.util.ArrayList;
@@ -15,20 +17,19 @@ final class RecordRuns implements StoredMessages {
     /** A response keeps its batches in memory, but its reader accounts only for the messages. */
     private static final int MAX_BATCH_BYTES_PER_BYTE = 2;
 
-    /** A smaller batch is cheap to load again, and many fit in the caches. */
-    private static final int LARGE_BATCH_BYTES = 128 << 10;
-
     private record Run(long firstOffset, RecordBatch batch, int firstIndex, int endIndex) {}
 
     private final long fromOffset;
     private final int maxBytes;
+    private final int largeBatchBytes;
     private final List<Run> runs = new ArrayList<>();
     private long nextOffset;
     private int sizeBytes;
     private long batchBytes;
     private boolean cutsLargeBatch;
 
-    RecordRuns(long fromOffset, int maxBytes) {
+    RecordRuns(long fromOffset, int maxBytes, Tuning tuning) {
+        this.largeBatchBytes = tuning.get(Threshold.LARGE_BATCH_BYTES);
         this.fromOffset = fromOffset;
         this.nextOffset = fromOffset;
         this.maxBytes = maxBytes;
@@ -43,7 +44,7 @@ final class RecordRuns implements StoredMessages {
                 fitting++;
             }
             cutsLargeBatch = fitting < recordCount
-                    && batch.array().length > LARGE_BATCH_BYTES
+                    && batch.array().length > largeBatchBytes
                     && (runs.isEmpty() || runs.get(0).batch.position() == batch.position());
         }
         if (fitting > 0) {

@@ -50,7 +50,7 @@ final class RecordScanner {
 
     /** Locates the records from an offset up to an end offset, as far as they are in memory and fit. */
     RecordRuns locate(long fromOffset, long endOffset, int maxBytes, boolean kafkaBatches) {
-        RecordRuns runs = new RecordRuns(fromOffset, maxBytes);
+        RecordRuns runs = new RecordRuns(fromOffset, maxBytes, lane.tuning());
         long offset = lane.nextRetained(fromOffset);
         while (offset >= 0 && offset < endOffset) {
             long baseOffset = offset - (lane.recordIndexOf(offset) - KafkaBatchRecord.INDEX);

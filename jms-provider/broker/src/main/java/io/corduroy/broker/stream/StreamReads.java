@@ -49,8 +49,6 @@ public final class StreamReads {
 
     private static final int MAX_WAIT_MS = 60_000;
     private static final int UNWRITABLE_RETRY_MS = 50;
-    private static final int STEPS_PER_RUN = 8;
-    private static final int MAX_TRANSFERS = 64;
 
     /** A response counts its offsets in an int, and gaps can be longer. */
     private static final int MAX_RESPONSE_OFFSETS = 1 << 30;
@@ -201,7 +199,12 @@ public final class StreamReads {
     public boolean run(boolean leased) {
         parked.resumeDue(journal.nowMs());
         budget.renew();
-        for (int i = 0; leased && i < STEPS_PER_RUN && !budget.isSpent() && !ready.isEmpty(); i++) {
+        for (int i = 0;
+                leased
+                        && i < state.tuning().get(Threshold.STREAM_STEPS_PER_TURN)
+                        && !budget.isSpent()
+                        && !ready.isEmpty();
+                i++) {
             Objects.requireNonNull(ready.remove(ready.keySet().iterator().next()))
                     .run();
         }
@@ -311,7 +314,7 @@ public final class StreamReads {
                 || read.transfer != null
                 || read.selector != null
                 || !takesKafkaBatches(read)
-                || transfers.size() >= MAX_TRANSFERS) {
+                || transfers.size() >= state.tuning().get(Threshold.MAX_TRANSFERS)) {
             return false;
         }
         long endPosition = log.writtenPosition() - log.config().tailCacheBytes();

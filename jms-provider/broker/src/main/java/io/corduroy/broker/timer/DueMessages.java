@@ -18,7 +18,6 @@ import java.util.Set;
  * first, and copied into the batch of its record.
  */
 public final class DueMessages {
-    private static final int READS_PER_ROUND = 32;
 
     private final PartitionState state;
     private final Journal journal;
@@ -77,7 +76,9 @@ public final class DueMessages {
 
     /** Reads no more batches than the cache can hold. Returns whether anything has to be read. */
     private boolean beginReads(List<DelayedMessage> due) {
-        int most = Math.min(READS_PER_ROUND, port.maxBatchesAhead(due.get(0).lane()));
+        int most = Math.min(
+                state.tuning().get(Threshold.DUE_READS),
+                port.maxBatchesAhead(due.get(0).lane()));
         for (DelayedMessage each : due) {
             if (read.size() < most
                     && wantsCopy(each)

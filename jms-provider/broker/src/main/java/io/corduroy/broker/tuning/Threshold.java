@@ -41,8 +41,12 @@ public enum Threshold {
     MAX_COPIES(1, 32_768),
     /** Beyond this, the cache of matching wildcard topics is emptied. */
     CACHED_ROUTES(0, 20_000),
+    /** After more deletions, any pattern is assumed to have matched a deleted topic. */
+    DELETED_TOPIC_NAMES(0, 256),
     /** The selector work of one step, a few milliseconds. An evaluation above an eighth of it runs in slices. */
     SELECTOR_WORK_PER_STEP(16, 1 << 21),
+    /** If selectors name more identifiers, their values are found in one pass over a message. */
+    FEW_IDENTIFIERS(0, 8),
     /** Unfiltered messages looked at for one lane of a subscription before the next has its turn; they fit one record. */
     SWEPT_PER_STEP(1, 256),
     /** The same for all subscriptions in one turn. */
@@ -62,8 +66,16 @@ public enum Threshold {
     GUARANTEED_LIST_ENTRIES(1, 16),
     /** Waiting lists that are kept for a consumer that may return. */
     MAX_UNUSED_LISTS(0, 256),
+    /** A new selector that requires one of more values reads the whole backlog instead of using the index. */
+    MAX_INDEXED_VALUES(0, 16),
     /** Considering recalls passes over all consumers, so with more it is not done after every round. */
     FEW_CONSUMERS(0, 16),
+    /** For each MiB of heap, the message groups in one of the two generations that stick to their consumers. */
+    GROUP_OWNERS_PER_MIB(0, 512),
+    /** The least number of messages by which a subscription's dispatch mark runs ahead. */
+    MIN_MARK_LEAD(1, 256),
+    /** The sequences that one search for reserved messages examines. */
+    RESERVED_PER_STEP(1, 8_192),
     /** Readers of backlogs and of streams wait for their turn at this many pending reads. */
     MAX_PENDING_READS(1, 64),
     /** The most reads that one step of read-ahead starts. */
@@ -87,6 +99,8 @@ public enum Threshold {
     DELAYED_PER_RECORD(1, 1_024),
     /** The messages that become due or expire in one record or turn. */
     TIMED_PER_TURN(1, 512),
+    /** The batches that one round of due messages reads in order to copy them. */
+    DUE_READS(1, 32),
     /** The destinations that one step of expiry examines. */
     EXPIRY_DESTINATIONS_PER_STEP(1, 128),
     /** The entries that one step of expiry, of dropping the oldest messages or of a reverse search examines. */
@@ -113,6 +127,10 @@ public enum Threshold {
     BULK_BYTES(1, 256 << 10),
     /** The blocked sends of one destination that are admitted in a turn. */
     BLOCKED_CALLS_PER_TURN(1, 64),
+    /** After a batch of more slices, the client waits until it is applied; otherwise one turn would apply several. */
+    PIPELINED_SLICES(0, 8),
+    /** The destinations whose blocked sends are considered in a turn. */
+    BLOCKED_LINES_PER_TURN(1, 32),
     /** The outcomes of transactions that a partition tells, or asks for, at once. */
     OUTCOMES_AT_ONCE(1, 256),
     /** Confirmed commits are forgotten in one record at this count, or after a delay. */
@@ -121,6 +139,8 @@ public enum Threshold {
     BRANCHES_PER_PAGE(1, 1_000),
     /** The encoded bytes of the consumer groups that one step of their sweep unpacks. */
     GROUP_SWEEP_BYTES(1, 256 << 10),
+    /** The deleted topics in one notice to another partition. */
+    TOPICS_PER_NOTICE(1, 256),
 
     // Logs
 
@@ -130,20 +150,36 @@ public enum Threshold {
     LOG_BYTES_PER_STEP(1, 1 << 20),
     /** The chunks that a search of a lane skips before it pauses. */
     PASSED_CHUNKS(1, 512),
+    /** More bytes than this, neither written nor applied, end the linger. */
+    MAX_LINGER_BYTES(0, 256 << 10),
+    /** The chunks that one step of the survey of compacted segments reads. */
+    SURVEYED_CHUNKS(1, 4),
+    /** The chunks that are considered for eviction at once. */
+    EVICTIONS_AT_ONCE(1, 1_024),
     /** The lanes that one portion of relocation searches. */
     RELOCATION_LANES(1, 1_000),
     /** The chunks that it searches. */
     RELOCATION_CHUNKS(1, 8),
     /** The holders of records that one round of relocation collects. */
     RELOCATION_HOLDERS(1, 4_096),
+    /** What relocation appends before it waits for the log. */
+    RELOCATION_BYTES(1, 1 << 20),
     /** The chunks that one portion of a rewind or fork covers. */
     REPLAY_CHUNKS(1, 4),
     /** The messages that one step of its selection reads. */
     REPLAY_READS(1, 512),
+    /** The lanes that one step of the search for a message examines. */
+    SEARCHED_LANES(1, 64),
     /** The messages that one step of the search for its start reads. */
     START_SEARCH_READS(1, 2_048),
     /** The records that one selective read, or one step of a search by time, examines. */
     STREAM_RECORDS_PER_STEP(1, 8_192),
+    /** Further reads of Kafka batches go through the cache while so many are read from the files. */
+    MAX_TRANSFERS(0, 64),
+    /** The steps of all stream reads in one turn. */
+    STREAM_STEPS_PER_TURN(1, 8),
+    /** A response takes the whole rest of a larger log batch. A smaller one is cheap to load again. */
+    LARGE_BATCH_BYTES(1, 128 << 10),
     /** Smaller Kafka batches are read through the cache, which costs less than a system call for each. */
     MIN_TRANSFER_BYTES(1, 4 << 10);
 

@@ -2,11 +2,14 @@ package io.corduroy.broker.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.tuning.Threshold;
 import org.junit.jupiter.api.Test;
 
 class DispatchMarkLeadTest {
 
-    private final DispatchMarkLead ahead = new DispatchMarkLead();
+    private static final int MIN_MESSAGES = Threshold.MIN_MARK_LEAD.standard();
+
+    private final DispatchMarkLead ahead = new DispatchMarkLead(MIN_MESSAGES);
     private long nowMs = 1_000_000;
 
     private void renewAfter(long ms) {
@@ -18,7 +21,7 @@ class DispatchMarkLeadTest {
     void beginsNear() {
         ahead.onRenewed(nowMs);
 
-        assertThat(ahead.messages(1)).isEqualTo(DispatchMarkLead.MIN_MESSAGES);
+        assertThat(ahead.messages(1)).isEqualTo(MIN_MESSAGES);
     }
 
     @Test
@@ -30,7 +33,7 @@ class DispatchMarkLeadTest {
     void runsFurtherAheadOfAFasterConsumer() {
         renewAfter(0);
         renewAfter(DispatchMarkLead.RENEWAL_MS - 1);
-        assertThat(ahead.messages(1)).isEqualTo(2 * DispatchMarkLead.MIN_MESSAGES);
+        assertThat(ahead.messages(1)).isEqualTo(2 * MIN_MESSAGES);
 
         for (int i = 0; i < 20; i++) {
             renewAfter(1);
@@ -50,6 +53,6 @@ class DispatchMarkLeadTest {
         assertThat(ahead.messages(1)).isEqualTo(DispatchMarkLead.MAX_MESSAGES / 2);
 
         renewAfter(60_000);
-        assertThat(ahead.messages(1)).isEqualTo(DispatchMarkLead.MIN_MESSAGES);
+        assertThat(ahead.messages(1)).isEqualTo(MIN_MESSAGES);
     }
 }
