@@ -24,6 +24,7 @@ public final class CheckpointTask {
     private final List<SegmentFile> fsyncFirst;
     private final List<String> obsolete;
     private final CheckpointReserve reserve;
+    private final int bufferBytes;
 
     /** The outcome of the task. */
     public static final class Result {
@@ -74,13 +75,15 @@ public final class CheckpointTask {
             CheckpointState state,
             List<SegmentFile> fsyncFirst,
             List<String> obsolete,
-            CheckpointReserve reserve) {
+            CheckpointReserve reserve,
+            int bufferBytes) {
         this.storage = storage;
         this.header = header;
         this.state = state;
         this.fsyncFirst = fsyncFirst;
         this.obsolete = obsolete;
         this.reserve = reserve;
+        this.bufferBytes = bufferBytes;
     }
 
     /** Writes, fsyncs and renames the file. Blocks on the disk. */
@@ -131,7 +134,7 @@ public final class CheckpointTask {
         long ownBytes;
         try (LogFile file = storage.create(temporary);
                 KeptEntries older = new KeptEntries(storage)) {
-            CheckpointWriter writer = new CheckpointWriter(file, header.generation(), older);
+            CheckpointWriter writer = new CheckpointWriter(file, header.generation(), older, bufferBytes);
             writer.write(header, state);
             file.force();
             ownBytes = file.size() - writer.copiedBytes();

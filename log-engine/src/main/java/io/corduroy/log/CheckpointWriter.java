@@ -12,19 +12,18 @@ final class CheckpointWriter implements CheckpointState.Sink {
     /** Flag in the length field of an entry that restore skips. */
     static final int KEPT = 1 << 31;
 
-    private static final int BUFFER_BYTES = 256 << 10;
-
     private final LogFile file;
     private final IncrementalFsync steps;
     private final long generation;
     private final KeptEntries older;
-    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+    private final ByteBuffer buffer;
     private final CRC32C crc = new CRC32C();
     private long offset;
     private long copiedBytes;
 
     /** @param older reader for the kept entries of older checkpoints */
-    CheckpointWriter(LogFile file, long generation, KeptEntries older) {
+    CheckpointWriter(LogFile file, long generation, KeptEntries older, int bufferBytes) {
+        this.buffer = ByteBuffer.allocate(bufferBytes);
         this.file = file;
         this.steps = new IncrementalFsync(file);
         this.generation = generation;

@@ -82,7 +82,8 @@ final class Checkpointer {
                 next.state,
                 flushes.dirtyBelow(next.header.appliedPosition()),
                 checkpoints.obsolete(copies),
-                CheckpointReserve.of(storage, config));
+                CheckpointReserve.of(storage, config),
+                config.tuning().checkpointBufferBytes());
     }
 
     void end(CheckpointTask.Result result) {

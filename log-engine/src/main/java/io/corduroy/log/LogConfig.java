@@ -22,6 +22,7 @@ package io.corduroy.log;
  * @param relocateBelowShare sealed segments with a smaller share of live records are candidates for relocation
  * @param diskFullRetryMs pause between attempts to prepare a segment on a full disk
  * @param isTransient nothing is fsynced or checkpointed, and opening empties the directory
+ * @param tuning the thresholds, which only tests change
  */
 public record LogConfig(
         long segmentBytes,
@@ -39,7 +40,8 @@ public record LogConfig(
         long reserveBytes,
         double relocateBelowShare,
         long diskFullRetryMs,
-        boolean isTransient) {
+        boolean isTransient,
+        LogTuning tuning) {
 
     private static final long MIB = 1 << 20;
     private static final int MAX_RESERVE_SEGMENTS = 4;
@@ -80,6 +82,44 @@ public record LogConfig(
                 relocateBelowShare >= 0 && relocateBelowShare <= 1,
                 "relocateBelowShare must be from 0 to 1: " + relocateBelowShare);
         require(diskFullRetryMs >= 0, "diskFullRetryMs must not be negative: " + diskFullRetryMs);
+    }
+
+    /** With the default thresholds. */
+    public LogConfig(
+            long segmentBytes,
+            long firstSegmentBytes,
+            int maxBatchBytes,
+            int maxRecordBytes,
+            int alignmentBytes,
+            long tailCacheBytes,
+            long readCacheBytes,
+            long maxUnwrittenBytes,
+            int maxFlushBytes,
+            long writeBehindBytes,
+            int spareSegments,
+            int maxSpareSegments,
+            long reserveBytes,
+            double relocateBelowShare,
+            long diskFullRetryMs,
+            boolean isTransient) {
+        this(
+                segmentBytes,
+                firstSegmentBytes,
+                maxBatchBytes,
+                maxRecordBytes,
+                alignmentBytes,
+                tailCacheBytes,
+                readCacheBytes,
+                maxUnwrittenBytes,
+                maxFlushBytes,
+                writeBehindBytes,
+                spareSegments,
+                maxSpareSegments,
+                reserveBytes,
+                relocateBelowShare,
+                diskFullRetryMs,
+                isTransient,
+                LogTuning.DEFAULTS);
     }
 
     /** Defaults for a durable log. */
@@ -174,6 +214,12 @@ public record LogConfig(
         return builder.build();
     }
 
+    public LogConfig withTuning(LogTuning thresholds) {
+        Builder builder = new Builder();
+        builder.tuning = thresholds;
+        return builder.build();
+    }
+
     /** A mutable copy of the settings that the {@code with…} methods can change. */
     private final class Builder {
         long segmentBytes = segmentBytes();
@@ -190,6 +236,7 @@ public record LogConfig(
         int maxSpareSegments = maxSpareSegments();
         long reserveBytes = reserveBytes();
         double relocateBelowShare = relocateBelowShare();
+        LogTuning tuning = tuning();
 
         LogConfig build() {
             return new LogConfig(
@@ -208,7 +255,8 @@ public record LogConfig(
                     reserveBytes,
                     relocateBelowShare,
                     diskFullRetryMs,
-                    isTransient);
+                    isTransient,
+                    tuning);
         }
     }
 

@@ -12,7 +12,6 @@ import java.util.Optional;
  * before it appends.
  */
 public final class OpenedLog {
-    private static final int WINDOW_BYTES = 1 << 20;
 
     private final Storage storage;
     private final PartitionLog log;
@@ -118,7 +117,11 @@ public final class OpenedLog {
         long position = log.appliedPosition();
         for (Segment segment : toReplay) {
             LogFile file = segment.file.open();
-            SegmentScanner scanner = new SegmentScanner(file, segment.base, segment.end - segment.base, WINDOW_BYTES);
+            SegmentScanner scanner = new SegmentScanner(
+                    file,
+                    segment.base,
+                    segment.end - segment.base,
+                    log.config().tuning().scanBytes());
             while (position < segment.end) {
                 RecordBatch batch = next(scanner, segment, position);
                 consumer.accept(batch);

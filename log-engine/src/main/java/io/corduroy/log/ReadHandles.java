@@ -13,9 +13,13 @@ import org.slf4j.LoggerFactory;
  */
 final class ReadHandles {
     private static final Logger LOG = LoggerFactory.getLogger(ReadHandles.class);
-    private static final int MAX_OPEN = 64;
 
     private final Set<Segment> open = new LinkedHashSet<>();
+    private final int maxOpen;
+
+    ReadHandles(int maxOpen) {
+        this.maxOpen = maxOpen;
+    }
 
     /** Records a finished read of the segment, or its first write. */
     void onUsed(Segment segment) {
@@ -29,7 +33,7 @@ final class ReadHandles {
 
     /** Closes the least recently used files above the limit, except those that a task may be using. */
     void closeSurplus(FlushQueue flushes) {
-        for (Iterator<Segment> i = open.iterator(); i.hasNext() && open.size() > MAX_OPEN; ) {
+        for (Iterator<Segment> i = open.iterator(); i.hasNext() && open.size() > maxOpen; ) {
             Segment segment = i.next();
             if (segment.sealed
                     && segment.end <= flushes.writtenPosition()

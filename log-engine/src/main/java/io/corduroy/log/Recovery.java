@@ -28,7 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
-    private static final int WINDOW_BYTES = 1 << 20;
     private static final String RESTORE =
             "restore the file from a replica or a backup; \"log verify\" lists all damage";
 
@@ -256,8 +255,12 @@ final class Recovery {
         }
     }
 
-    private static SegmentScanner scanner(Segment segment) throws IOException {
-        return new SegmentScanner(segment.file.open(), segment.base, segment.sizeBytes, WINDOW_BYTES);
+    private SegmentScanner scanner(Segment segment) throws IOException {
+        return new SegmentScanner(
+                segment.file.open(),
+                segment.base,
+                segment.sizeBytes,
+                config.tuning().scanBytes());
     }
 
     private Optional<OpenedLog.Cut> classifyAndTruncate(@Nullable BadBatch end) throws IOException {

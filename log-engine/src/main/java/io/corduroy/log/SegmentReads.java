@@ -7,10 +7,11 @@ import java.util.List;
 final class SegmentReads {
     private final SegmentTable segments;
     private final FlushQueue flushes;
-    private final ReadHandles handles = new ReadHandles();
+    private final ReadHandles handles;
     private int truncations;
 
-    SegmentReads(SegmentTable segments, FlushQueue flushes) {
+    SegmentReads(SegmentTable segments, FlushQueue flushes, int maxOpenFiles) {
+        this.handles = new ReadHandles(maxOpenFiles);
         this.segments = segments;
         this.flushes = flushes;
     }
