@@ -18,9 +18,7 @@ import org.slf4j.LoggerFactory;
  * few chunks at a time under a rate limit. The local log is unchanged until the copy is complete.
  */
 final class CopyReceiver {
-    static final int CHUNK_BYTES = 256 << 10;
     private static final Logger LOG = LoggerFactory.getLogger(CopyReceiver.class);
-    private static final int MOST_UNDER_WAY = 8;
     private static final long BEING_WRITTEN = Long.MAX_VALUE;
     private static final long REPORT_NS = 5_000_000_000L;
     private static final long SECOND_NS = 1_000_000_000L;
@@ -137,19 +135,21 @@ final class CopyReceiver {
     }
 
     private void askForMore(long nowNs) {
+        ReplicaTuning tuning = config.tuning();
         long earned = (long) ((double) config.copyBytesPerSecond() / copying * (nowNs - allowedNs) / SECOND_NS);
         if (earned > 0) {
-            allowedBytes = Math.min(allowedBytes + earned, (long) MOST_UNDER_WAY * CHUNK_BYTES);
+            allowedBytes =
+                    Math.min(allowedBytes + earned, (long) tuning.copyChunksInFlight() * tuning.copyChunkBytes());
             allowedNs = nowNs;
         }
-        while (allowedBytes > 0 && inFlight.size() < MOST_UNDER_WAY && nextFile < missing.length) {
+        while (allowedBytes > 0 && inFlight.size() < tuning.copyChunksInFlight() && nextFile < missing.length) {
             long left = offer.files().get(nextFile).lengthBytes() - nextOffset;
             if (left == 0) {
                 nextFile++;
                 nextOffset = 0;
                 continue;
             }
-            Chunk chunk = new Chunk(nextFile, nextOffset, (int) Math.min(left, CHUNK_BYTES));
+            Chunk chunk = new Chunk(nextFile, nextOffset, (int) Math.min(left, tuning.copyChunkBytes()));
             nextOffset += chunk.lengthBytes;
             allowedBytes -= chunk.lengthBytes;
             inFlight.put(chunk, nowNs);

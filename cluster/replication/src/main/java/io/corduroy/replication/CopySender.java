@@ -124,7 +124,7 @@ final class CopySender {
 
     private Runnable read(int node, Offer offer, CopyRequest request) {
         try {
-            int length = Math.min(request.lengthBytes(), CopyReceiver.CHUNK_BYTES);
+            int length = Math.min(request.lengthBytes(), ReplicaTuning.DEFAULTS.copyChunkBytes());
             ByteBuffer bytes = offer.copy.read(request.file(), request.offset(), length);
             return () -> {
                 offer.reads--;

@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The leader's state for one follower. */
 final class FollowerTracker {
-    private static final int MIN_WINDOW_BYTES = 64 << 10;
 
     final int node;
     /** The disk ID from its responses; initially the recorded one, or 0. A new ID means that it has lost its data. */
@@ -38,6 +37,7 @@ final class FollowerTracker {
     long windowBytes;
 
     private final int maxWindowBytes;
+    private final int minWindowBytes;
     /** The end of the leader's log at the last heartbeat. */
     private long roundEndPosition = Long.MAX_VALUE;
     /** Whether by the last heartbeat it had acknowledged the log as it was at the one before. */
@@ -50,6 +50,7 @@ final class FollowerTracker {
         respondedSentNs = nowNs - config.leaseNs(); // initially unreachable
         probedNs = nowNs;
         maxWindowBytes = config.windowBytes();
+        this.minWindowBytes = Math.min(config.tuning().minWindowBytes(), config.windowBytes());
         windowBytes = maxWindowBytes;
     }
 
@@ -62,7 +63,7 @@ final class FollowerTracker {
     }
 
     void halveWindow() {
-        windowBytes = Math.max(windowBytes / 2, Math.min(MIN_WINDOW_BYTES, maxWindowBytes));
+        windowBytes = Math.max(windowBytes / 2, minWindowBytes);
     }
 
     /** Ends a round of replication and begins the next (dissertation, section 4.2.1). */

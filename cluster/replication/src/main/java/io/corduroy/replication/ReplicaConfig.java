@@ -12,6 +12,7 @@ package io.corduroy.replication;
  * @param copyBytesPerSecond rate limit for full copies, shared by the replicas of one node
  * @param vouchesForWritten whether the replica acknowledges batches before fsync; this may differ between nodes. Such a
  *     replica must take a new disk ID after a power loss
+ * @param tuning the thresholds, which only tests change
  */
 public record ReplicaConfig(
         long leaseNs,
@@ -20,7 +21,8 @@ public record ReplicaConfig(
         int maxAppendBytes,
         long keepBytes,
         long copyBytesPerSecond,
-        boolean vouchesForWritten) {
+        boolean vouchesForWritten,
+        ReplicaTuning tuning) {
 
     /** @throws IllegalArgumentException if two settings conflict */
     public ReplicaConfig {
@@ -32,6 +34,26 @@ public record ReplicaConfig(
             throw new IllegalArgumentException(
                     "windowBytes (" + windowBytes + ") must be at least maxAppendBytes (" + maxAppendBytes + ")");
         }
+    }
+
+    /** With the default thresholds. */
+    public ReplicaConfig(
+            long leaseNs,
+            long heartbeatNs,
+            int windowBytes,
+            int maxAppendBytes,
+            long keepBytes,
+            long copyBytesPerSecond,
+            boolean vouchesForWritten) {
+        this(
+                leaseNs,
+                heartbeatNs,
+                windowBytes,
+                maxAppendBytes,
+                keepBytes,
+                copyBytesPerSecond,
+                vouchesForWritten,
+                ReplicaTuning.DEFAULTS);
     }
 
     /** Settings for a replica that acknowledges after fsync. */
@@ -56,13 +78,13 @@ public record ReplicaConfig(
     /** These settings with another retention and copy rate for lagging replicas. */
     public ReplicaConfig withCopying(long keep, long bytesPerSecond) {
         return new ReplicaConfig(
-                leaseNs, heartbeatNs, windowBytes, maxAppendBytes, keep, bytesPerSecond, vouchesForWritten);
+                leaseNs, heartbeatNs, windowBytes, maxAppendBytes, keep, bytesPerSecond, vouchesForWritten, tuning);
     }
 
     /** These settings for a replica that acknowledges before fsync. */
     public ReplicaConfig vouchingForWritten() {
         return new ReplicaConfig(
-                leaseNs, heartbeatNs, windowBytes, maxAppendBytes, keepBytes, copyBytesPerSecond, true);
+                leaseNs, heartbeatNs, windowBytes, maxAppendBytes, keepBytes, copyBytesPerSecond, true, tuning);
     }
 
     /** Resend interval for copy offers and chunk requests. */

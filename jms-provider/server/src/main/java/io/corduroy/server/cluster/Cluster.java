@@ -167,7 +167,7 @@ public final class Cluster implements AutoCloseable {
         Map<Integer, ListenAddress> nodes = config.get(Settings.CLUSTER_NODES);
         List<Integer> numbers = List.copyOf(new TreeMap<>(nodes).keySet());
         NavigableMap<Integer, List<Integer>> placement = Placement.spread(hashModulus, numbers);
-        ReplicaConfig replication = ReplicaConfig.standard()
+        ReplicaConfig replication = around.replication()
                 .withCopying(config.get(Settings.CLUSTER_KEEP_FOR_ABSENT), config.get(Settings.CLUSTER_COPY_RATE));
         ReplicaConfig ofMessages = config.get(Settings.LOG_DURABILITY) == Durability.REPLICATED
                 ? replication.vouchingForWritten()

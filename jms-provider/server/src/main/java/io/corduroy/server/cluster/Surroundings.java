@@ -2,6 +2,7 @@ package io.corduroy.server.cluster;
 
 import io.corduroy.log.LogConfig;
 import io.corduroy.replication.Release;
+import io.corduroy.replication.ReplicaConfig;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
@@ -40,6 +41,11 @@ public interface Surroundings {
     /** The configuration of the metadata log. */
     default LogConfig logOfFacts() {
         return MetadataPartition.METADATA_LOG;
+    }
+
+    /** The configuration of the replicas, before the settings of the node are applied. */
+    default ReplicaConfig replication() {
+        return ReplicaConfig.standard();
     }
 
     /**
