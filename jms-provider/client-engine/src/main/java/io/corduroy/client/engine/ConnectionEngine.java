@@ -54,6 +54,11 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
         links.share(histories);
     }
 
+    /** Replaces the thresholds, for a test. Call it before {@link #open}. */
+    public void tune(EngineTuning tuning) {
+        registry.tuning = tuning;
+    }
+
     /** Connects. Completes on a broker's Welcome, and fails if no address yields one. */
     public void open(long nowMs, Completion<Nothing> completion) {
         life.open(nowMs, completion);

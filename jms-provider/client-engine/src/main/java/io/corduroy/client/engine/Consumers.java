@@ -243,7 +243,7 @@ final class Consumers {
     // Flow control
 
     private ReceiveWindow windowOf(ConsumerSpec spec, int shares) {
-        ReceiveWindow window = new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), shares);
+        ReceiveWindow window = new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), shares, registry.tuning);
         window.limit = onDemand ? 0 : Integer.MAX_VALUE;
         window.exact = onDemand
                 && spec.mode() == Mode.SHARED

@@ -45,7 +45,7 @@ final class OffsetReader {
         this.registry = registry;
         this.opener = opener;
         this.outbox = outbox;
-        window = new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), 1);
+        window = new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), 1, registry.tuning);
         positions.addAll(first);
         knownShares = spec.options().streamPartition().isPresent() ? Integer.MAX_VALUE : first.size();
     }
@@ -152,7 +152,9 @@ final class OffsetReader {
     private void read(ReadPosition position) {
         long number = ++reads;
         long offset = position.nextOffset;
-        int bytes = position.nextReadBytes(Math.min(MAX_READ_BYTES, spec.prefetchBytes() / 2 / positions.size()));
+        int bytes = position.nextReadBytes(
+                registry.tuning.firstReadBytes(),
+                Math.min(MAX_READ_BYTES, spec.prefetchBytes() / 2 / positions.size()));
         int waitMs = position.probing ? 0 : WAIT_MS;
         position.pendingRead = number;
         opener.submit(new Request(

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * rollback they are read again.
  */
 final class ReadPosition {
-    private static final int FIRST_READ_BYTES = 16 << 10;
 
     /** One response is consumed while the next is in flight. */
     private static final int MAX_RESPONSES = 2;
@@ -46,7 +45,8 @@ final class ReadPosition {
     private final TreeMap<Long, Integer> returns = new TreeMap<>();
 
     private long deliveredEnd;
-    private int readBytes = FIRST_READ_BYTES;
+    /** The size of the next read; 0 for the first. */
+    private int readBytes;
 
     ReadPosition(int share, int partition, int destinationId, long offset) {
         this.share = share;
@@ -60,9 +60,9 @@ final class ReadPosition {
     }
 
     /** Reads begin small, so that a seek or a rollback does not fetch much that is then discarded. */
-    int nextReadBytes(int maxBytes) {
-        int bytes = readBytes;
-        readBytes = Math.max(FIRST_READ_BYTES, Math.min(maxBytes, 2 * readBytes));
+    int nextReadBytes(int firstBytes, int maxBytes) {
+        int bytes = Math.max(firstBytes, readBytes);
+        readBytes = Math.min(maxBytes, 2 * bytes);
         return bytes;
     }
 
@@ -119,7 +119,7 @@ final class ReadPosition {
         returns.headMap(nextOffset).clear();
         responses.clear();
         pendingRead = 0;
-        readBytes = FIRST_READ_BYTES;
+        readBytes = 0;
     }
 
     private Delivery delivery(StreamCursor cursor, int consumerId, long logId, int count) {

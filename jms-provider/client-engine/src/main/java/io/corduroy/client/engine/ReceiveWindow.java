@@ -37,11 +37,11 @@ final class ReceiveWindow {
     /** The time of the latest delivery or report from the application. */
     long nowMs;
 
-    private static final int FIRST_WINDOW = 32;
     private static final int HOARDED_WINDOWS = 16;
     private static final int UNCONFIRMED_WINDOWS = 8;
 
     private final List<Runnable> whenUnthrottled = new ArrayList<>(0);
+    private final int firstWindow;
     private final int prefetch;
     private final int prefetchBytes;
     private int shares;
@@ -57,11 +57,12 @@ final class ReceiveWindow {
     private boolean ended;
     private boolean paused;
 
-    ReceiveWindow(int prefetch, int prefetchBytes, int shares) {
+    ReceiveWindow(int prefetch, int prefetchBytes, int shares, EngineTuning tuning) {
+        this.firstWindow = tuning.firstWindow();
         this.prefetch = prefetch;
         this.prefetchBytes = prefetchBytes;
         this.shares = shares;
-        this.size = Math.min(prefetch, FIRST_WINDOW);
+        this.size = Math.min(prefetch, firstWindow);
     }
 
     /** Whether this is the total number of shares; some may be missing while the consumer opens. */
@@ -134,7 +135,7 @@ final class ReceiveWindow {
     }
 
     void restore() {
-        fit(Math.max(size, FIRST_WINDOW));
+        fit(Math.max(size, firstWindow));
     }
 
     void onTaken(long count) {
@@ -161,7 +162,7 @@ final class ReceiveWindow {
 
     /** Whether the buffer holds seconds of work, by the period that has just ended. */
     boolean hoards() {
-        return pace.isSteady() && !paused && buffered > Math.max(2L * FIRST_WINDOW, (long) HOARDED_WINDOWS * size);
+        return pace.isSteady() && !paused && buffered > Math.max(2L * firstWindow, (long) HOARDED_WINDOWS * size);
     }
 
     /** How much of a share's credit is far beyond the window. */

@@ -21,14 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class Registry {
     private static final Log LOG = Log.of(Registry.class);
 
-    /** Destinations remembered beyond those in use. */
-    private static final int MAX_REMEMBERED_DESTINATIONS = 10_000;
-
-    /** Of these, temporary destinations of other connections: a service may reply to millions of them. */
-    private static final int MAX_FOREIGN_TEMPORARIES = 256;
-
     /** Consumer numbers from here on are for shares that may have a partition in common. */
     private static final int FIRST_WIRE_ID = 2_000_000_000;
+
+    EngineTuning tuning = EngineTuning.DEFAULTS;
 
     private final NavigableMap<Integer, SessionState> sessions = new TreeMap<>();
     /** By number and share; see {@link #key}. */
@@ -338,11 +334,11 @@ final class Registry {
     }
 
     void add(DestinationState destination) {
-        if (destinations.size() >= MAX_REMEMBERED_DESTINATIONS) {
+        if (destinations.size() >= tuning.rememberedDestinations()) {
             forgetOldest(destinations.values());
         }
         if (destination.name.kind().isTemporary() && !destination.create) {
-            if (foreignTemporaries.size() >= MAX_FOREIGN_TEMPORARIES) {
+            if (foreignTemporaries.size() >= tuning.foreignTemporaries()) {
                 forgetOldest(foreignTemporaries);
             }
             foreignTemporaries.add(destination);

@@ -10,8 +10,6 @@ import java.util.Set;
 /** Opens and closes sessions. */
 final class Sessions {
 
-    private static final int MAX_UNAWAITED = 256;
-
     /** Two, because the application may open the next session before the broker has responded. */
     private static final int MAX_AHEAD = 2;
 
@@ -71,7 +69,7 @@ final class Sessions {
         acknowledgments.sendOf(sessionId);
         SessionState session = registry.session(sessionId);
         List<ConsumerState> consumers = registry.consumersOf(sessionId);
-        if (unawaited >= MAX_UNAWAITED
+        if (unawaited >= registry.tuning.maxUnawaitedCloses()
                 || !session.isIdle()
                 || !consumers.stream().allMatch(each -> each.closedEmpty)
                 || !requests.attachments().stream().allMatch(each -> opener.respondsEarly(each.partition))) {

@@ -246,6 +246,7 @@ class ConsumerStateTest {
     }
 
     private static ConsumerState ofOneShare(ConsumerSpec spec, DestinationState destination) {
-        return new ConsumerState(spec, destination, new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), 1));
+        return new ConsumerState(
+                spec, destination, new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), 1, EngineTuning.DEFAULTS));
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class RecalledWindowTest {
     @Test
     void exactCreditRestartsWithOneMessagePerShareWithinTheDemand() {
-        ReceiveWindow window = new ReceiveWindow(1_024, 1 << 20, 4);
+        ReceiveWindow window = new ReceiveWindow(1_024, 1 << 20, 4, EngineTuning.DEFAULTS);
         window.exact = true;
 
         window.onRecalled();

@@ -10,7 +10,7 @@ class ReceiveWindowTest {
 
     @Test
     void isGrantedToAllSharesInEqualParts() {
-        ReceiveWindow window = new ReceiveWindow(32, LARGE, 4);
+        ReceiveWindow window = new ReceiveWindow(32, LARGE, 4, EngineTuning.DEFAULTS);
 
         assertThat(window.dueTo(0, true)).isEqualTo(8);
         assertThat(window.dueTo(5, true)).isEqualTo(3);
@@ -19,7 +19,7 @@ class ReceiveWindowTest {
 
     @Test
     void whatHasComeFromOneShareLeavesLessRoomForAll() {
-        ReceiveWindow window = new ReceiveWindow(32, LARGE, 4);
+        ReceiveWindow window = new ReceiveWindow(32, LARGE, 4, EngineTuning.DEFAULTS);
         deliver(window, 24);
 
         assertThat(window.dueTo(0, true)).isEqualTo(2);
@@ -32,7 +32,7 @@ class ReceiveWindowTest {
 
     @Test
     void asksEachShareForOneHoweverSmallItIs() {
-        ReceiveWindow window = new ReceiveWindow(1, LARGE, 3);
+        ReceiveWindow window = new ReceiveWindow(1, LARGE, 3, EngineTuning.DEFAULTS);
 
         assertThat(window.dueTo(0, false)).isEqualTo(1);
         assertThat(window.dueTo(1, false)).isZero();
@@ -40,7 +40,7 @@ class ReceiveWindowTest {
 
     @Test
     void growsToThePrefetchWhenOneShareHasUsedUpItsPart() {
-        ReceiveWindow window = new ReceiveWindow(256, LARGE, 4);
+        ReceiveWindow window = new ReceiveWindow(256, LARGE, 4, EngineTuning.DEFAULTS);
         for (int i = 0; i < 10; i++) {
             deliver(window, 8);
             window.onDelivered(100, true);
@@ -52,7 +52,7 @@ class ReceiveWindowTest {
 
     @Test
     void whatOneShareTakesBackLeavesWhatWaitsOfTheOthers() {
-        ReceiveWindow window = new ReceiveWindow(9, LARGE, 3);
+        ReceiveWindow window = new ReceiveWindow(9, LARGE, 3, EngineTuning.DEFAULTS);
         deliver(window, 9);
 
         window.onReturned(3);
@@ -62,7 +62,7 @@ class ReceiveWindowTest {
 
     @Test
     void withoutPrefetchNothingIsDueUnlessAConsumerPulls() {
-        ReceiveWindow window = new ReceiveWindow(0, LARGE, 3);
+        ReceiveWindow window = new ReceiveWindow(0, LARGE, 3, EngineTuning.DEFAULTS);
         assertThat(window.dueTo(0, true)).isZero();
 
         window.onPull();

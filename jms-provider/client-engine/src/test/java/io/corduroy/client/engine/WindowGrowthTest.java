@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 /** A consumer that takes each message as it arrives renews its credit before that is used up, as the gateway's do. */
 class WindowGrowthTest {
-    private final ReceiveWindow window = new ReceiveWindow(1_024, 4 << 20, 1);
+    private final ReceiveWindow window = new ReceiveWindow(1_024, 4 << 20, 1, EngineTuning.DEFAULTS);
     private long granted = window.dueTo(0, true);
 
     @Test
