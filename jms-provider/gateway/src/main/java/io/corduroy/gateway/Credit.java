@@ -25,11 +25,9 @@ import org.slf4j.LoggerFactory;
 /** Asks the broker for a receiver's messages and passes them on, while the client has credit and the socket and the node have room. */
 final class Credit {
     private static final Logger LOG = LoggerFactory.getLogger(Credit.class);
-    static final int MAX_IN_TRANSIT = 1_024;
-    static final int MAX_IN_TRANSIT_BYTES = 1 << 20;
 
     /** How much of other queue partitions' messages may arrive before those of a rolled-back branch. */
-    private static final int MAX_BYTES_BEFORE_LOST = 4 * MAX_IN_TRANSIT_BYTES;
+    private static final int MAX_BYTES_BEFORE_LOST = 4 << 20;
 
     private static final int MAX_PRIMING_MS = 100;
 
@@ -217,7 +215,8 @@ final class Credit {
             wanted = Math.max(wanted, prefetch.size() + lost);
         }
         host.engine.keepRoom(receiver.id(), prefetch.bytes() < MAX_BYTES_BEFORE_LOST ? Math.min(lost, 1) : 0);
-        host.engine.demand(receiver.id(), taken, (int) Math.min(wanted, MAX_IN_TRANSIT));
+        host.engine.demand(receiver.id(), taken, (int)
+                Math.min(wanted, host.gateway.context.tuning().maxInTransit()));
         taken = 0;
         return wanted > 0;
     }

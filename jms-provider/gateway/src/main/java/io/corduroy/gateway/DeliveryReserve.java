@@ -23,7 +23,7 @@ final class DeliveryReserve {
 
     /** Returns for how many messages room is lent, or 0. Half of the reserve is kept for sources that have no loan. */
     synchronized long borrow(Object source) {
-        long count = Math.min(Credit.MAX_IN_TRANSIT, capacity / 4);
+        long count = Math.min(GatewayTuning.DEFAULTS.maxInTransit(), capacity / 4);
         if (lent + count > (lentBySource.containsKey(source) ? capacity / 2 : capacity)) {
             if (!warned && !lentBySource.containsKey(source)) {
                 warned = true;

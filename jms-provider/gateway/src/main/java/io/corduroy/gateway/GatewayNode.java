@@ -38,6 +38,10 @@ public interface GatewayNode extends ListenerContext.Queries {
 
     long heapBytes();
 
+    default GatewayTuning tuning() {
+        return GatewayTuning.DEFAULTS;
+    }
+
     BufferBudget buffers();
 
     /** The wall clock. */

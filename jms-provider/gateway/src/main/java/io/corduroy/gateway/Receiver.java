@@ -147,6 +147,7 @@ public final class Receiver {
         competes = !browses && target.subscription().kind().isShared();
         sourceKey = competes ? List.of(target.name(), target.subscription()) : this;
         ConsumerOptions options = new ConsumerOptions(target.streamOptions());
+        GatewayTuning tuning = host.gateway.context.tuning();
         host.engine.openConsumer(
                 new ConsumerSpec(
                         id,
@@ -155,8 +156,8 @@ public final class Receiver {
                         target.subscription(),
                         target.selector(),
                         mode,
-                        Credit.MAX_IN_TRANSIT,
-                        browses && !closed && !host.ended ? credit.memory.beginBrowsing() : Credit.MAX_IN_TRANSIT_BYTES,
+                        tuning.maxInTransit(),
+                        browses && !closed && !host.ended ? credit.memory.beginBrowsing() : tuning.maxInTransitBytes(),
                         (browses ? options.withBrowsesHeld().withStrictByteLimit() : options.withKeepsCopies()).map()),
                 completion.after(open -> {
                     source = target.name();
