@@ -93,6 +93,7 @@ public final class ClusterSimulation implements Run {
         ledger.useSettings(newDestinations);
         long travelUs = chance.pick(List.of(50L, 500L, 5_000L));
         cluster = new SimulatedCluster(world, network, settings, ledger, nodes, travelUs, mutant);
+        cluster.shrinkReplication();
         Scenario scenario = new Scenario(
                         chance,
                         partitions,

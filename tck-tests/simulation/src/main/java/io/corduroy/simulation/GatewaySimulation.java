@@ -50,6 +50,7 @@ public final class GatewaySimulation implements Run {
                                 .withSegmentBytes(16L * wholeBytes, 16L * wholeBytes),
                         50,
                         chance.pick(List.of(50L, 500L)))
+                .with(world.thresholds())
                 .withDestinations(
                         name -> name.name().equals(GatewayWorkload.QUEUE.name()),
                         Map.of(

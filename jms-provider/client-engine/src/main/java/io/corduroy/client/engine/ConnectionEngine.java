@@ -54,7 +54,7 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
         links.share(histories);
     }
 
-    /** Replaces the thresholds, for a test. Call it before {@link #open}. */
+    /** Replaces the thresholds, for a test. Open consumers keep their windows. */
     public void tune(EngineTuning tuning) {
         registry.tuning = tuning;
     }

@@ -24,6 +24,7 @@ import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.Ingredient;
 import io.corduroy.simulation.world.ScheduledEvent;
 import io.corduroy.simulation.world.Sizes;
+import io.corduroy.simulation.world.Tunings;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,6 +95,7 @@ public final class SimulatedClient {
         interruptions = new InterruptionCheck(world, name);
         engine = new ClientEngine(
                 config, new Outbox(), world.chance(name + " jitter").generator());
+        engine.tune(Tunings.engine(world.thresholds()));
     }
 
     /** Connects, then lets the sessions work. */

@@ -10,6 +10,7 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.codec.ProtocolCodec;
+import io.corduroy.replication.ReplicaConfig;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.Cluster;
@@ -311,6 +312,11 @@ final class MachineProcess extends SimulatedProcess implements Surroundings {
     @Override
     public long newIdentity() {
         return machine.chance.between(1, Long.MAX_VALUE - 1);
+    }
+
+    @Override
+    public ReplicaConfig replication() {
+        return cluster.replication;
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.replication.ReplicaConfig;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
@@ -20,6 +21,7 @@ import io.corduroy.simulation.node.PartitionFinalCheck;
 import io.corduroy.simulation.script.OpenCalls;
 import io.corduroy.simulation.script.PolicyOrigin;
 import io.corduroy.simulation.world.Chance;
+import io.corduroy.simulation.world.Tunings;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -60,6 +62,7 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
     private int policyChanges;
 
     long mirrorKeepBytes;
+    ReplicaConfig replication = ReplicaConfig.standard();
 
     /** The zone with which a node starts. */
     IntFunction<String> zoneOf = node -> "";
@@ -143,6 +146,11 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         Map<Integer, ListenAddress> nodes = new TreeMap<>();
         named.forEach(each -> nodes.put(each, new ListenAddress("node-" + each, PEER_PORT)));
         return new Machine(number, config.with(Settings.CLUSTER_NODES, nodes), this, world, totals());
+    }
+
+    /** Gives the replicas the thresholds of the run. Call it before the start. */
+    public void shrinkReplication() {
+        replication = Tunings.replication(world.thresholds());
     }
 
     /** Sets {@code mirror.keep} of the nodes that start from now on. */

@@ -4,6 +4,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.GatewayNode;
+import io.corduroy.gateway.GatewayTuning;
 import io.corduroy.gateway.StreamService;
 import io.corduroy.openwire.OpenWireListener;
 import io.corduroy.openwire.wire.Command;
@@ -21,6 +22,7 @@ import io.corduroy.simulation.network.SimulatedLink;
 import io.corduroy.simulation.script.Stage;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.ScheduledEvent;
+import io.corduroy.simulation.world.Tunings;
 import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.Link;
@@ -58,6 +60,7 @@ final class GatewayProcess implements GatewayNode, Loop {
     private final Stage stage;
     private final Chance chance;
     private final long heapBytes;
+    private final GatewayTuning tuning;
     private final int number;
     private final Map<Integer, GatewayProcess> running;
     private final BufferBudget buffers;
@@ -85,6 +88,7 @@ final class GatewayProcess implements GatewayNode, Loop {
             Map<Integer, GatewayProcess> running,
             long heapBytes) {
         this.heapBytes = heapBytes;
+        tuning = Tunings.gateway(stage.world.thresholds());
         buffers = new BufferBudget(heapBytes / 8, mutant.limitsDispatch() ? heapBytes / 3 : Long.MAX_VALUE);
         this.stage = stage;
         this.chance = chance;
@@ -140,6 +144,11 @@ final class GatewayProcess implements GatewayNode, Loop {
     @Override
     public NodeConfig config() {
         return NodeConfig.defaults();
+    }
+
+    @Override
+    public GatewayTuning tuning() {
+        return tuning;
     }
 
     @Override

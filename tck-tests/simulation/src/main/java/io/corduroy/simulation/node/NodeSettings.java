@@ -1,12 +1,12 @@
 package io.corduroy.simulation.node;
 
 import io.corduroy.broker.BrokerConfig;
-import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.simulation.world.Thresholds;
+import io.corduroy.simulation.world.Tunings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -60,9 +60,13 @@ public record NodeSettings(
 
     /** The same settings with the thresholds of a run. */
     public NodeSettings with(Thresholds drawn) {
-        Tuning tuning = new Tuning(each -> drawn.draw(each.name(), each.minimum(), each.standard()));
         return new NodeSettings(
-                partitions, broker.toBuilder().tuning(tuning).build(), log, transientLog, usualTurnUs, usualFlushUs);
+                partitions,
+                Tunings.broker(broker, drawn),
+                Tunings.log(log, drawn),
+                Tunings.log(transientLog, drawn),
+                usualTurnUs,
+                usualFlushUs);
     }
 
     /** The chunk size; 0 if chunks do not fit into a record. */

@@ -17,6 +17,7 @@ import io.corduroy.simulation.network.SimulatedLink;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.ScheduledEvent;
+import io.corduroy.simulation.world.Tunings;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -91,6 +92,7 @@ public final class ScriptedConnection implements EngineOutbox {
         failed = failure -> world.violated("a connection that reconnects for ever failed: " + failure);
         engine = new ClientEngine(
                 config, this, world.chance("jitter of " + config.instance()).generator());
+        engine.tune(Tunings.engine(world.thresholds()));
     }
 
     public void listen(Listener newListener) {

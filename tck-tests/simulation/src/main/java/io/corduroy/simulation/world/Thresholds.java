@@ -23,7 +23,7 @@ public final class Thresholds {
         shrinks = !new Chance(seed, "thresholds").oneIn(4);
     }
 
-    /** In a run that shrinks, a third of the values are tiny, and a sixth have any order of magnitude. */
+    /** In a run that shrinks, a third of the values are tiny, most often the minimum, and a sixth have any order of magnitude. */
     public int draw(String name, int minimum, int standard) {
         Chance chance = new Chance(seed, "threshold " + name);
         if (!shrinks || !shrinkable.matcher(name).matches() || chance.oneIn(2)) {
@@ -32,7 +32,7 @@ public final class Thresholds {
         int range = standard - minimum;
         int above = chance.oneIn(3)
                 ? (int) StrictMath.pow(range, chance.generator().nextDouble())
-                : chance.between(0, TINY);
+                : chance.between(0, chance.between(0, TINY));
         int value = minimum + Math.min(range, above);
         shrunk.put(name, value);
         return value;

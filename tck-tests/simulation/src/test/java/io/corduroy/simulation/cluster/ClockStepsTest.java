@@ -1,5 +1,6 @@
 package io.corduroy.simulation.cluster;
 
+import io.corduroy.client.engine.EngineTuning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.BrokerConfig;
@@ -141,6 +142,7 @@ class ClockStepsTest {
             this.<Boolean>call(next -> Destinations.create(client, List.of(EXPIRED), () -> next.onDone(true)));
             this.<Boolean>call(next -> Destinations.create(
                     client, List.of(QUOTES), Map.of("expiry-queue", EXPIRED.name()), () -> next.onDone(true)));
+            client.engine.tune(EngineTuning.DEFAULTS); // the consumer takes nothing, so its first window must hold all
             client.consumerId = 1;
             ConsumerSpec spec = new ConsumerSpec(
                     1,
