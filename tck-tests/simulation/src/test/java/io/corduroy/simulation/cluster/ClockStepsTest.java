@@ -1,12 +1,12 @@
 package io.corduroy.simulation.cluster;
 
-import io.corduroy.client.engine.EngineTuning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.BrokerConfig;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;
+import io.corduroy.client.engine.EngineTuning;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.client.engine.SendCompletion;
