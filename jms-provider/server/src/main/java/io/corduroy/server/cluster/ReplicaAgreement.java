@@ -23,6 +23,8 @@ final class ReplicaAgreement {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaAgreement.class);
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(3);
+    /** A replica sends no digests while it is closed for its rebuild. */
+    private static final long RANKING_NS = TimeUnit.SECONDS.toNanos(15);
 
     private final int partition;
     private final ReplicaMonitor monitor;
@@ -37,6 +39,11 @@ final class ReplicaAgreement {
     private long knownFindings;
 
     private long dueNs;
+
+    /** The nodes that the latest comparison has found to need a rebuild, and its time. */
+    private List<Integer> worse = List.of();
+
+    private long rankedNs;
 
     private record Received(DigestNote note, long atNs) {}
 
@@ -102,8 +109,7 @@ final class ReplicaAgreement {
         dueNs = nowNs + INTERVAL_NS;
         if (state.audit().findingCount() > knownFindings) {
             knownFindings = state.audit().findingCount();
-            asks = true;
-            disk.inBackground(() -> mark(false), done -> {}, failure -> {});
+            ask();
         }
         received.values().removeIf(each -> nowNs - each.atNs > MAX_AGE_NS);
         if (!isActive()) {
@@ -130,14 +136,35 @@ final class ReplicaAgreement {
 
     private void compare(Replica replica, Map<Integer, DigestNote> notes, long nowNs) {
         List<Integer> best = StateRanking.best(notes).orElse(List.of());
+        if (best.isEmpty()) {
+            return;
+        }
+        boolean canRebuild = replica.membership().voters().size() > 2;
+        worse = notes.keySet().stream()
+                .filter(node -> canRebuild && !best.contains(node))
+                .toList();
+        rankedNs = nowNs;
         if (best.size() == notes.size()) {
             onAgreed();
-        } else if (!best.isEmpty() && !best.contains(monitor.node)) {
-            if (replica.isLeading()) {
-                replica.onNominated(replica.epoch() + 1, best.get(0), nowNs);
-            } else if (best.contains(replica.leader(nowNs))) {
-                repair.onDiverged("its subscriptions have other messages than those on nodes " + best);
-            }
+            return;
+        }
+        ask(); // the replica that asked first loses its mark when it is rebuilt
+        if (replica.isLeading() && worse.contains(monitor.node)) {
+            replica.onNominated(replica.epoch() + 1, best.get(0), nowNs);
+        } else if (!best.contains(monitor.node) && (!canRebuild || best.contains(replica.leader(nowNs)))) {
+            repair.onDiverged("its subscriptions have other messages than those on nodes " + best);
+        }
+    }
+
+    /** Whether a leader with the best state should keep its leadership from a node, whose replica is about to be rebuilt from it. */
+    boolean outranks(int node) {
+        return worse.contains(node) && !worse.contains(monitor.node) && disk.nowNs() - rankedNs < RANKING_NS;
+    }
+
+    private void ask() {
+        if (!asks) {
+            asks = true;
+            disk.inBackground(() -> mark(false), done -> {}, failure -> {});
         }
     }
 

@@ -63,6 +63,10 @@ final class ReplicaAssignment {
         return nominee >= 0;
     }
 
+    int nominee() {
+        return nominee;
+    }
+
     /** Whether another node is nominated to succeed this leader. */
     boolean hasSuccessorOf(Replica leader) {
         return nominee != node && nominatedEpoch > leader.epoch();

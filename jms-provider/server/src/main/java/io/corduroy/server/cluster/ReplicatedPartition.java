@@ -324,7 +324,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     private void applyNomination() {
         transferWaits = false;
-        if (assignment.hasNominee() && !leaving) {
+        if (assignment.hasNominee() && !leaving && !(leading && agreement.outranks(assignment.nominee()))) {
             if (leading && replica != null && assignment.hasSuccessorOf(replica)) {
                 if (firstAskedEpoch != replica.epoch()) { // the controller's next nomination does not wait
                     firstAskedEpoch = replica.epoch();

@@ -39,6 +39,9 @@ final class ReplicationChecker {
 
     private ClusterImage newestImage = ClusterImage.EMPTY;
 
+    /** False in a run that makes the replicas differ on purpose, and compares them only at its end. */
+    boolean comparesStates = true;
+
     private record PartitionEpoch(int partition, long epoch) {}
 
     private record Copy(int node, int partition) {}
@@ -147,7 +150,7 @@ final class ReplicationChecker {
         }
         compareCommitted(partition, opening);
         boolean isDue = Long.hashCode(applied * 0x9E3779B97F4A7C15L) % COMPARED == 0;
-        if (isDue && applied != opening.hashedPosition) {
+        if (isDue && comparesStates && applied != opening.hashedPosition) {
             opening.hashedPosition = applied;
             compareState(partition, opening);
         }
