@@ -27,7 +27,7 @@ final class NodeFaults {
     }
 
     void start(SimulatedNode node, SimulatedNetwork network, Population population) {
-        node.diskTrouble().aimAtSparseSegments(() -> calm, node::crashSoon);
+        node.diskTrouble().aimAtSparseSegments(() -> calm);
         world.onFaultInvited(() -> {
             if (!calm) {
                 node.crash(chance.oneIn(2));

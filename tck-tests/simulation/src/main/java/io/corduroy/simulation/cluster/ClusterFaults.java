@@ -71,7 +71,7 @@ public final class ClusterFaults {
             repeat(2_000, this::flipABit);
         }
         for (Machine machine : cluster.machines()) {
-            machine.diskTrouble.aimAtSparseSegments(() -> calm, machine::crashSoon);
+            machine.diskTrouble.aimAtSparseSegments(() -> calm);
         }
         if (stalls.oneIn(3)) {
             stallFlushes();

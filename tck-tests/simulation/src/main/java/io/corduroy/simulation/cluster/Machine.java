@@ -232,6 +232,7 @@ final class Machine {
         } else {
             disk.kill();
         }
+        dying.partitions().forEach(cluster.judge::auditDisk);
         long downUs = chance.oneIn(3) ? chance.between(1_000L, 100_000L) : chance.between(1_000L, LONGEST_DOWN_US);
         world.after(downUs, this::start);
     }

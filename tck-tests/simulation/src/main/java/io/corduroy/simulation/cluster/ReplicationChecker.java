@@ -153,6 +153,7 @@ final class ReplicationChecker {
         if (isDue && comparesStates && applied != opening.hashedPosition) {
             opening.hashedPosition = applied;
             compareState(partition, opening);
+            auditDisk(partition);
         }
         unlessDamaged(partition, () -> roundTrips.onStep(partition, opening.engine.state()));
     }
@@ -279,6 +280,16 @@ final class ReplicationChecker {
             return null; // disk fault; retried later
         } finally {
             log.onReadFailed(task); // leaves the log's cache unchanged
+        }
+    }
+
+    /** Checks that a replica's files still hold the committed batches that it has fsynced, also after a crash. */
+    void auditDisk(WatchedPartition partition) {
+        Opening opening = partition.opening();
+        if (opening != null && opening.isAtWork()) {
+            totals.count("disks audited");
+            DiskAudit.loss(partition, opening, committed(partition.number).batches::get)
+                    .ifPresent(batch -> world.violated(partition + " has fsynced " + batch + ", and lost it"));
         }
     }
 

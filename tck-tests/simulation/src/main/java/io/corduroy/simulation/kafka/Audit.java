@@ -85,12 +85,8 @@ final class Audit {
         completeSinceUs = unfinished.isPresent() ? Long.MAX_VALUE : Math.min(completeSinceUs, stage.nowUs());
         Optional<String> awaited = unfinished.or(clients::behind);
         if (awaited.isEmpty()) {
-            stage.model.judgeFinally(
-                    partitions.stream().map(Topic.Partition::model).toList());
-            stage.count("runs judged");
-            finished = true;
-            clients.stop();
-            client.kill();
+            status = "reading again";
+            readAgain(scans, 0);
         } else if (stage.nowUs() - completeSinceUs > WAKING_US) {
             stage.violated("waiting read not woken: " + awaited.get());
         } else {
@@ -98,6 +94,19 @@ final class Audit {
             roundUs = Math.min(2 * roundUs, 2 * ROUND_US);
             client.after(roundUs, () -> scanAll(new ArrayList<>()));
         }
+    }
+
+    /** The last scan has shown the model which records are gone. A way of reading that returns one would only delay the audit. */
+    private void readAgain(List<PartitionModel.Scan> scans, int index) {
+        if (index < partitions.size()) {
+            fetcher.readInEveryWay(partitions.get(index), scans.get(index), () -> readAgain(scans, index + 1));
+            return;
+        }
+        stage.model.judgeFinally(partitions.stream().map(Topic.Partition::model).toList());
+        stage.count("runs judged");
+        finished = true;
+        clients.stop();
+        client.kill();
     }
 
     boolean isFinished() {

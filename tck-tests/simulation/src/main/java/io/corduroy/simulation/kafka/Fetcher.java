@@ -16,6 +16,11 @@ final class Fetcher {
 
     private static final List<Integer> MAX_BYTES = List.of(300, 4 << 10, 64 << 10, 64 << 10);
 
+    /** A response comes from the files only if whole batches fill half of it, and compaction leaves few of those in a row. */
+    private static final List<Integer> BATCH_BYTES = List.of(64, 128, 256, 4 << 10, 8 << 10);
+
+    private static final int SEEKS = 32;
+
     private final KafkaStage stage;
     private final KafkaClient client;
 
@@ -26,9 +31,14 @@ final class Fetcher {
 
     /** Repeats the read until it has a response. Below the start offset, it skips to there. */
     void fetch(Topic.Partition partition, boolean committed, long offset, int waitMs, Consumer<Fetch> next) {
+        boolean isFarBehind = partition.model().known().end() - offset > Sizes.PREFETCH;
+        fetch(partition, committed, offset, waitMs, isFarBehind ? 64 << 10 : client.chance.pick(MAX_BYTES), next);
+    }
+
+    private void fetch(
+            Topic.Partition partition, boolean committed, long offset, int waitMs, int maxBytes, Consumer<Fetch> next) {
         PartitionModel.Known before = partition.model().known();
-        int maxBytes = before.end() - offset > Sizes.PREFETCH ? 64 << 10 : client.chance.pick(MAX_BYTES);
-        Runnable again = () -> fetch(partition, committed, offset, waitMs, next);
+        Runnable again = () -> fetch(partition, committed, offset, waitMs, maxBytes, next);
         client.request(
                 partition.log(),
                 id -> new ClientFrame.Read(
@@ -62,6 +72,31 @@ final class Fetcher {
         }
         long next = fetched.isOutOfRange() ? Math.max(offset, fetched.startOffset()) : offset + fetched.count();
         return new Fetch(epoch, committed, offset, next, fetched.startOffset(), fetched.endOffset(), entries);
+    }
+
+    /** Seeks to some records that a scan has returned, and reads from each in all of the listener's ways. */
+    void readInEveryWay(Topic.Partition partition, PartitionModel.Scan scan, Runnable next) {
+        List<Long> offsets = scan.fetches().stream()
+                .flatMap(fetch -> fetch.entries().stream())
+                .map(Fetch.Entry::offset)
+                .toList();
+        int seeks = partition.topic().cleanup.compacts() ? SEEKS : SEEKS / 16;
+        readInEveryWay(partition, offsets, 0, InPlaceReads.WAYS * Math.min(seeks, offsets.size()), next);
+    }
+
+    private void readInEveryWay(Topic.Partition partition, List<Long> offsets, long last, int left, Runnable next) {
+        if (left == 0) {
+            next.run();
+            return;
+        }
+        long offset = left % InPlaceReads.WAYS == 0 ? client.chance.pick(offsets) : last;
+        fetch(
+                partition,
+                true,
+                offset,
+                0,
+                client.chance.pick(BATCH_BYTES),
+                fetch -> readInEveryWay(partition, offsets, offset, left - 1, next));
     }
 
     /** Reads a partition from offset 0 until a response reaches the end. */

@@ -25,14 +25,20 @@ final class KafkaClient {
     private static final long LONGEST_BACKOFF_US = 400_000;
     private static final List<Long> LONGEST_DELAYS_US = List.of(20_000L, 100_000L, 1_000_000L);
     private static final long LINGER_US = 200_000;
+    private static final int MOST_OVERTAKERS = 6;
 
     final String name;
     final Chance chance;
     private final KafkaStage stage;
     private final Map<String, ListenerSession> sessions = new TreeMap<>();
+
+    /** Late requests that arrive with a later change, by its number. A delay would rarely end within the next transaction. */
+    private final Map<Integer, Runnable> overtaken = new TreeMap<>();
+
     private MetadataImage image;
     private String imageOrigin = "";
     private int failures;
+    private int changes;
     private boolean dead;
 
     KafkaClient(KafkaStage stage, String role) {
@@ -76,6 +82,7 @@ final class KafkaClient {
 
     /** The same for a request that changes something, at which faults are aimed. */
     void change(int partition, Command command, Consumer<Response> caller) {
+        Optional.ofNullable(overtaken.remove(++changes)).ifPresent(Runnable::run);
         if (stage.invitesFault(chance)) {
             stage.world.after(chance.delayUs(chance.pick(List.of(500L, 2_000L, 10_000L))), stage.world::inviteFault);
         }
@@ -97,12 +104,16 @@ final class KafkaClient {
     }
 
     private void deliverLate(ListenerSession session, int partition, Command command) {
-        long delayUs = chance.oneIn(3) ? 0 : chance.between(0L, chance.pick(LONGEST_DELAYS_US));
-        stage.world.after(delayUs, () -> {
+        Runnable arrival = () -> {
             stage.count("late requests");
             session.request(partition, id -> command.build(session, id), ignored -> {});
             stage.world.after(chance.between(0L, LINGER_US), session::close);
-        });
+        };
+        if (chance.oneIn(2)) {
+            overtaken.put(changes + chance.between(2, MOST_OVERTAKERS), arrival); // may replace one, which is then lost
+        } else {
+            stage.world.after(chance.oneIn(3) ? 0 : chance.between(0L, chance.pick(LONGEST_DELAYS_US)), arrival);
+        }
     }
 
     private Consumer<Response> whileAlive(Consumer<Response> caller) {

@@ -16,6 +16,9 @@ final class Traffic {
     /** Only batches of so few records are padded. */
     static final int MAX_PADDED_RECORDS = 6;
 
+    /** So that a burst still leaves compaction most of its records to remove. */
+    private static final int MOST_COLD_KEYS = 200;
+
     final List<Topic> topics;
     private final KafkaStage stage;
     private final int keys;
@@ -24,13 +27,18 @@ final class Traffic {
     private final boolean burstIsTransaction;
     private final Chance padding;
     private final boolean pads;
+    private final Chance coldness;
+    private final int coldOneIn;
+    private int coldKeys;
     private int burst;
 
     Traffic(KafkaStage stage, List<Topic> topics, Chance chance) {
         this.stage = stage;
         this.topics = topics;
         padding = stage.world.chance("padding");
-        pads = padding.oneIn(2);
+        pads = !padding.oneIn(3);
+        coldness = stage.world.chance("cold keys");
+        coldOneIn = coldness.pick(List.of(2, 4, Integer.MAX_VALUE));
         int threshold = Sizes.thresholdOf(stage.world.seed());
         threshold = threshold == 0 && chance.oneIn(50) ? chance.pick(LARGE) : threshold;
         burst = threshold == 0 ? 0 : Sizes.around(threshold, chance);
@@ -68,9 +76,12 @@ final class Traffic {
         return pads && !stage.isCalm() && padding.oneIn(2) ? padding.between(5, 40) : 1;
     }
 
+    /** A cold key is written once, so compaction leaves its batch with holes instead of removing all of it. */
     Write write(Unit unit, Topic.Partition partition, Chance chance) {
+        String key = "key " + chance.between(1, keys);
+        boolean cold = coldKeys < MOST_COLD_KEYS && coldness.oneIn(coldOneIn);
         return stage.model.write(
-                unit, partition.model(), "key " + chance.between(1, keys), chance.oneIn(tombstoneOneIn));
+                unit, partition.model(), cold ? "cold " + ++coldKeys : key, chance.oneIn(tombstoneOneIn));
     }
 
     List<Write> batch(Unit unit, Topic.Partition partition, int size, Chance chance) {

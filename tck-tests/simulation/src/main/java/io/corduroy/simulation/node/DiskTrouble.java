@@ -8,7 +8,9 @@ import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -23,6 +25,11 @@ public final class DiskTrouble {
     /** Ends the name of the spare that reserves the space of a sparse segment. */
     private static final String STANDBY = ".standby.tmp";
 
+    /** The move to the standby and the flush after it take about so many disk operations. */
+    private static final int OPERATIONS_OF_A_MOVE = 6;
+
+    private static final String TEMPORARY = ".tmp";
+
     private final World world;
     private final SimulatedDisk disk;
     private final Totals totals;
@@ -33,7 +40,10 @@ public final class DiskTrouble {
     private boolean hasFailed;
     private boolean readOnly;
     private Consumer<String> whenChanged = path -> {};
-    private Runnable whenSparse = () -> {};
+    private BooleanSupplier mayAim = () -> false;
+
+    /** The files that were created as sparse segments. */
+    private final Set<String> sparse = new HashSet<>();
 
     /**
      * @param name a unique name for the disk
@@ -44,20 +54,22 @@ public final class DiskTrouble {
         this.totals = totals;
         chance = world.chance(name + " trouble");
         disk.setFault(this::before);
-        disk.setSparseFiles(world.chance(name + " file system").oneIn(2));
+        disk.setSparseFiles(!world.chance(name + " file system").oneIn(4));
     }
 
     /** Leaves little or no free space for a while. */
     public void fill() {
-        if (full) {
-            return;
+        if (!full) {
+            fill(chance.oneIn(2) ? 0 : chance.between(0L, 128L << 10), chance.pick(FULL_US));
         }
+    }
+
+    private void fill(long room, long longestUs) {
         full = true;
-        long room = chance.oneIn(2) ? 0 : chance.between(0L, 128L << 10);
         disk.setCapacityBytes(disk.usedBytes() + room);
         totals.count("full disks");
         world.note("disk full", room, room);
-        world.after(chance.between(10_000L, chance.pick(FULL_US)), this::free);
+        world.after(chance.between(10_000L, longestUs), this::free);
     }
 
     /** Leaves no space until {@link #free}, whatever is deleted. */
@@ -88,13 +100,7 @@ public final class DiskTrouble {
                 throw new IOException("simulated read-only file system: " + path);
             }
         }
-        if (path.endsWith(STANDBY) && operation == DiskFault.Operation.OPEN) {
-            totals.count("sparse segments moved on a full disk");
-        }
-        if (path.endsWith(".log.tmp") && operation == DiskFault.Operation.CREATE) {
-            totals.count("sparse segments");
-            whenSparse.run();
-        }
+        watchSparseSegments(operation, path);
         boolean fsyncs = operation == DiskFault.Operation.FORCE || operation == DiskFault.Operation.FORCE_DIRECTORY;
         if (fsyncs && fsyncsToFail > 0) {
             fsyncsToFail--;
@@ -106,21 +112,32 @@ public final class DiskTrouble {
     }
 
     /** A sparse segment lasts for a few flushes, so faults would rarely meet one by chance. */
-    public void aimAtSparseSegments(BooleanSupplier calm, Runnable crashSoon) {
-        Consumer<Runnable> unlessCalm = fault -> {
-            if (!calm.getAsBoolean()) {
-                fault.run();
+    public void aimAtSparseSegments(BooleanSupplier calm) {
+        mayAim = () -> !calm.getAsBoolean();
+    }
+
+    /** The disk fills up just before a write to a sparse segment, and crashes meet its creation and its move to the standby. */
+    private void watchSparseSegments(DiskFault.Operation operation, String path) {
+        if (operation == DiskFault.Operation.CREATE && path.endsWith(".log" + TEMPORARY)) {
+            totals.count("sparse segments");
+            sparse.add(path.substring(0, path.length() - TEMPORARY.length()));
+            crashOneIn(6, 4 * OPERATIONS_OF_A_MOVE);
+        } else if (operation == DiskFault.Operation.OPEN && path.endsWith(STANDBY)) {
+            totals.count("sparse segments moved on a full disk");
+            sparse.remove(path.substring(0, path.length() - STANDBY.length()));
+            crashOneIn(2, OPERATIONS_OF_A_MOVE);
+        } else if (operation == DiskFault.Operation.WRITE && sparse.contains(path)) {
+            if (!full && mayAim.getAsBoolean() && chance.oneIn(3)) {
+                fill(0, chance.oneIn(4) ? chance.pick(FULL_US) : FULL_US.get(0));
             }
-        };
-        whenSparse = () -> {
-            if (chance.oneIn(4)) {
-                unlessCalm.accept(crashSoon);
-            } else if (chance.oneIn(2)) {
-                world.after(0, () -> unlessCalm.accept(this::fill));
-                // Only a restart is sure to read what has moved to the standby.
-                world.after(chance.between(1_000L, 500_000L), () -> unlessCalm.accept(crashSoon));
-            }
-        };
+            crashOneIn(12, OPERATIONS_OF_A_MOVE);
+        }
+    }
+
+    private void crashOneIn(int times, int mostOperations) {
+        if (mayAim.getAsBoolean() && chance.oneIn(times)) {
+            disk.crashAfter(chance.between(0, mostOperations));
+        }
     }
 
     /** Call it before a process starts. */

@@ -22,6 +22,9 @@ public final class InPlaceReads {
     /** The reader ID that marks a Kafka client's reads. */
     public static final int READER = 7_777;
 
+    /** So many consecutive reads of a client take every way. */
+    public static final int WAYS = Way.values().length;
+
     private enum Way {
         PACKED,
         RECORDS,
@@ -43,7 +46,7 @@ public final class InPlaceReads {
         if (!(command instanceof ClientFrame.Read read) || read.readerId() != READER) {
             return command;
         }
-        Way way = Way.values()[(int) (read.requestId() % Way.values().length)];
+        Way way = Way.values()[(int) (read.requestId() % WAYS)];
         if (way == Way.PACKED) {
             return command;
         }

@@ -63,6 +63,7 @@ class CheckpointPropertyTest {
     /** A chunk holds 4,096 entries, and an item as many entries, counts, sends, duplicate IDs or parts of a body. */
     @Tag("slow")
     @ParameterizedTest
+    @Tag("large")
     @MethodSource("fewSeeds")
     void withFullItems(long seed) {
         Chance chance = new World(seed, false).chance("full items");
