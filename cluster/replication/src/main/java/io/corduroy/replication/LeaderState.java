@@ -288,8 +288,8 @@ final class LeaderState {
                 && peer.nextPosition < copy.endPosition()
                 && peer.nextPosition - peer.matchPosition < peer.windowBytes) {
             int maxBytes = peer.backingOff ? 1 : (int) Math.min(config.maxAppendBytes(), peer.windowBytes);
-            // The state in a checkpoint may have been repaired, and a replay of the whole log would not give it.
-            boolean needsCheckpoint = peer.nextPosition == 0 && copy.hasCheckpoint() && !copy.isFull();
+            boolean needsCheckpoint =
+                    peer.nextPosition == 0 && outbox.repairsState() && copy.hasCheckpoint() && !copy.isFull();
             List<RecordBatch> batches = needsCheckpoint ? null : copy.inMemory(peer.nextPosition, maxBytes);
             if (batches == null) {
                 Optional<ReadTask> task = needsCheckpoint || isBetterCopied(peer)

@@ -54,6 +54,11 @@ public interface ReplicaOutbox {
         return Optional.of(List.of());
     }
 
+    /** Whether a checkpoint may hold a repair that a replay of the whole log would undo. An empty follower then gets a full copy. */
+    default boolean repairsState() {
+        return false;
+    }
+
     /** The replica's partition, for log lines; -1 if it is unknown. */
     default int partitionNumber() {
         return -1;

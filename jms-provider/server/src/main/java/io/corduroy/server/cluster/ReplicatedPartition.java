@@ -513,6 +513,11 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     }
 
     @Override
+    public boolean repairsState() {
+        return true;
+    }
+
+    @Override
     public int partitionNumber() {
         return number;
     }
