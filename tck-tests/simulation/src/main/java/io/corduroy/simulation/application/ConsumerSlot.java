@@ -77,7 +77,11 @@ final class ConsumerSlot {
                         new SubscriptionSpec(plan.kind(), client.config.clientId(), plan.name(), false),
                         plan.colour() == SubscriptionRecord.ALL_COLOURS
                                 ? ""
-                                : TestMessage.COLOUR + " = " + plan.colour(),
+                                : TestMessage.selector(
+                                        plan.colour(),
+                                        client.world.seed()
+                                                + plan.colour()
+                                                + plan.name().hashCode()),
                         plan.mode(),
                         plan.prefetch(),
                         PREFETCH_BYTES),

@@ -5,6 +5,7 @@ import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /** The messages of simulated applications. The body is derived from the message number, so it can be verified. */
@@ -20,6 +21,15 @@ public final class TestMessage {
     public record Content(long number, boolean intact) {}
 
     private TestMessage() {}
+
+    /** A selector for one colour. Its forms mean the same, but an index lists them by a property, by a header, by either or not at all. */
+    public static String selector(int colour, long form) {
+        String equal = COLOUR + " = " + colour;
+        String between = COLOUR + " BETWEEN " + colour + " AND " + colour;
+        String anyMode = " AND JMSDeliveryMode IN ('PERSISTENT', 'NON_PERSISTENT')";
+        List<String> forms = List.of(equal, between + anyMode, equal, equal + anyMode, between);
+        return forms.get(Math.floorMod(form, forms.size()));
+    }
 
     public static ByteBuffer write(SentMessage message, int fillerBytes) {
         MessageFields fields = new MessageFields()
