@@ -255,4 +255,19 @@ class StateAuditTest {
         assertThat(OfflineSubscribers.texts(partition, 0)).containsExactly("m0", "m1", "m2", "m3", "m4");
         assertSoundAfterARestart();
     }
+
+    @Test
+    void aRepairAndALevelRaisedAfterItAreSavedWithoutWaitingForTheLogToGrow() throws IOException {
+        hideLargeMessage();
+
+        crash();
+
+        assertThat(checkOffline()).isEmpty();
+        long repairedAt = partition.log.checkpointPosition();
+        partition.level = ClusterLevel.NEWEST;
+        partition.advance(2_000);
+        partition.advance(2_000);
+        assertThat(partition.engine.state().level()).isEqualTo(ClusterLevel.NEWEST);
+        assertThat(partition.log.checkpointPosition()).isGreaterThan(repairedAt);
+    }
 }

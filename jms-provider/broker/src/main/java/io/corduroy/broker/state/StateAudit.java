@@ -240,7 +240,7 @@ public final class StateAudit {
 
     private void log(StateMismatch mismatch) {
         if (mismatch.kind() == Kind.LOSS) {
-            LOG.error("message lost: directory={} found {}", location, mismatch.found());
+            LOG.error("message lost, unless another replica has it: directory={} found {}", location, mismatch.found());
         } else if (findings <= MAX_LOGGED) {
             LOG.warn(
                     "repairing the state: directory={} found {}; expected {}",

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts a checkpoint when the log has grown enough to slow a restart, when lanes must be paged out, or when it frees
+ * Starts a checkpoint when the log has grown enough to slow a restart, when lanes must be paged out, after a repair, or when it frees
  * disk space: a dead segment is deleted only after two checkpoints.
  */
 final class CheckpointScheduler {
@@ -48,6 +48,10 @@ final class CheckpointScheduler {
     private boolean failedBefore;
     private long lastEndedMs;
     private long notBeforeMs = Long.MIN_VALUE;
+
+    // The audit's findings and the cluster level when the last checkpoint began
+    private long savedFindings;
+    private int savedLevel;
 
     CheckpointScheduler(
             PartitionSettings config, PartitionLog log, PartitionState state, Effects shell, ReplicaView replication) {
@@ -97,10 +101,18 @@ final class CheckpointScheduler {
                         0, state.laneMemory().usedBytes() - state.laneMemory().allowedBytes());
     }
 
+    /** Each start repeats a repair until a checkpoint has it, and some until that checkpoint has a higher level. */
+    private boolean hasUnsavedRepair() {
+        long findings = state.audit().findingCount();
+        return findings > 0 && (failedBefore || findings != savedFindings || state.level() != savedLevel);
+    }
+
     private boolean isWorthwhile(long nowMs, boolean needsSpace) {
         long grown = log.appliedPosition() - log.checkpointPosition();
         long distance = Math.max(config.checkpointBytes(), GROWTH_PER_STATE * lastStateBytes);
-        if (grown >= distance || (grown > 0 && state.laneMemory().wantsCheckpoint())) {
+        if (grown >= distance
+                || hasUnsavedRepair()
+                || (grown > 0 && state.laneMemory().wantsCheckpoint())) {
             return true;
         }
         long dead = log.deadBytesAwaitingCheckpoints();
@@ -128,6 +140,8 @@ final class CheckpointScheduler {
                 state.checkpoint(!failedBefore && log.admission() == Admission.OPEN && !log.isShortOfSpace());
         if (log.beginCheckpoint(withHistory(snapshot))) {
             running = snapshot;
+            savedFindings = state.audit().findingCount();
+            savedLevel = state.level();
             excessBytesAtBegin = excessBytes();
             submitIfWritten();
         }
