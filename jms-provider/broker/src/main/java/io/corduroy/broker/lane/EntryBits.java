@@ -34,10 +34,6 @@ final class EntryBits {
         return count;
     }
 
-    boolean contains(int i) {
-        return (word(i >>> 6) & 1L << i) != 0;
-    }
-
     /** Adds or removes an index. One that is listed twice is not in the set. */
     void flip(int i) {
         if (words.length == 0 && listed.length < MAX_LISTED) {

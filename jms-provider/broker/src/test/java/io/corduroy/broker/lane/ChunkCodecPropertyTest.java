@@ -54,6 +54,37 @@ class ChunkCodecPropertyTest {
         assertThat(model).allMatch(entry -> restored.needersOf(entry.sequence) == entry.pending.cardinality());
     }
 
+    /** Chunks that were read back know different numbers of slots, and a merge must not extend the exclusions of either. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void mergedMarksKeepEverySlot(long seed) {
+        random.setSeed(seed * 0x9E3779B97F4A7C15L);
+        int slots = around(4, 64, 128);
+        ChunkMarks merged = new ChunkMarks();
+        List<BitSet> acknowledged = new ArrayList<>();
+        while (acknowledged.size() < 4) {
+            ChunkMarks from = new ChunkMarks();
+            BitSet expected = new BitSet();
+            if (random.nextBoolean()) {
+                expected.set(0, random.nextInt(1, slots + 1));
+                from.exclude(0, expected.length());
+            }
+            for (int slot : random.ints(random.nextInt(3), 0, slots).toArray()) {
+                expected.flip(slot);
+                from.setAcknowledged(slot, 0, expected.get(slot));
+            }
+            merged.copy(acknowledged.size(), from, 0);
+            acknowledged.add(expected);
+        }
+
+        for (int i = 0; i < acknowledged.size(); i++) {
+            for (int slot = 0; slot <= slots; slot++) {
+                assertThat(merged.isAcknowledged(slot, i))
+                        .isEqualTo(acknowledged.get(i).get(slot));
+            }
+        }
+    }
+
     private int around(int... thresholds) {
         return Math.max(1, thresholds[random.nextInt(thresholds.length)] + random.nextInt(-1, 4));
     }

@@ -64,6 +64,28 @@ class ScheduleModelTest implements Sink {
         assertThat(reads).isPositive();
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aCursorAndASearchFollowTheChanges(long seed) {
+        random.setSeed(seed);
+        schedule = new Schedule(1 + random.nextInt(5), this::read);
+        ScheduleCursor cursor = ScheduleCursor.ofAny(schedule, -1L);
+        DelayedMessage passed = null;
+        for (int step = 0; step < 600; step++) {
+            change();
+            DelayedMessage next = passed != null ? model.higher(passed) : model.isEmpty() ? null : model.first();
+            assertThat(cursor.peek()).isEqualTo(next);
+            if (next != null && random.nextInt(8) == 0) {
+                cursor.pass();
+                passed = next;
+            }
+            int destination = anyDestination();
+            long dueMs = anyTime();
+            assertThat(schedule.anyMatch(destination, m -> m.dueMs() == dueMs))
+                    .isEqualTo(model.stream().anyMatch(m -> m.destination() == destination && m.dueMs() == dueMs));
+        }
+    }
+
     @Test
     void aKeptMessageTakesLessThanHalfAByteOfHeap() throws IOException {
         int count = 1 << 16;
