@@ -1,6 +1,7 @@
 package io.corduroy.simulation.meaning;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.Schedule;
 import io.corduroy.broker.schedule.ScheduleCursor;
@@ -11,6 +12,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.Transaction;
+import io.corduroy.broker.state.TransactionName;
 import io.corduroy.protocol.LaneRange;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -71,9 +73,11 @@ public final class StateMeaning {
         Arrays.stream(state.dispatchHistory().subscriptionsOf(client))
                 .filter(subscription -> subscription > 0)
                 .forEach(durable -> rows.add(name, "may hold messages of", durable));
+        rows.add(name, state.promises().wasLost(client.number() - 1));
         for (int session = 1; session <= SESSIONS; session++) {
             long decided = client.lastDecided(session);
             rows.add(name, session, decided, String.valueOf(client.outcome(session, decided)));
+            rows.add(name, state.preparations().isDenied(new TransactionName(client.instance(), session, decided)));
             Producer producer = client.producer(session);
             if (producer != null && producer.lastSequence() > 0) { // a new one may be only promised
                 long last = producer.lastSequence();
@@ -93,11 +97,14 @@ public final class StateMeaning {
                 destination.compactionMark(),
                 state.movableTopics().contains(destination),
                 state.replays().isFork(destination),
+                state.replays().awaitsDelayed(destination),
                 state.horizons().of(destination),
                 state.hasDuplicateIds(destination, false));
         if (destination.settings().stream()) {
             long end = destination.endOffset();
             rows.add(name, destination.startOffset(), destination.stableOffset(), end);
+            long newestMs = destination.streamIndex().highestMs(0, end);
+            rows.add(name, newestMs, destination.streamIndex().candidates(newestMs, 0, end));
             rows.add(name, state.batches().describeProducers(destination));
         }
         delayedTotals.add(name, destination.scheduledCount());
@@ -139,7 +146,15 @@ public final class StateMeaning {
     private void transaction(Transaction transaction) {
         String name = "transaction " + transaction.id();
         rows.add(name, transaction.name(), String.valueOf(transaction.prepared()), transaction.sendCount());
-        transaction.forEachAcknowledged((subscription, range) -> rows.add(name, subscription, range));
+        transaction.forEachAcknowledged((id, range) -> {
+            Subscription subscription = state.subscription(id);
+            LaneProgress progress = subscription == null ? null : subscription.lane(range.lane());
+            long first = progress == null ? -1 : progress.nextPending(range.firstSequence());
+            rows.add(name, id, range);
+            if (progress != null && first >= 0 && first <= range.lastSequence()) {
+                rows.add("the first message that a transaction keeps from consumers", first, progress.isTaken(first));
+            }
+        });
     }
 
     private void coordination() {
@@ -154,6 +169,11 @@ public final class StateMeaning {
                 "the mirrors",
                 Map.copyOf(state.mirrors().positions()),
                 state.mirrors().fence());
+        rows.add(
+                "the access policy",
+                state.access().policy().version(),
+                state.access().policy().text());
+        rows.add("the split", state.split().partition(), state.split().position());
         rows.add("the end of the epoch", state.dispatchHistory().isEpochEnding());
     }
 
@@ -167,6 +187,15 @@ public final class StateMeaning {
         });
         state.transactionalIds().after("").forEach(each -> rows.add("the transactional IDs", each));
         rows.add("the idempotent producers", state.batches().producers().size());
+        state.joinedProducers().open().forEach(each -> {
+            rows.add(
+                    "the Kafka transactions",
+                    each.producerId(),
+                    each.epoch(),
+                    each.number(),
+                    Map.copyOf(each.offsetsByGroup()));
+        });
+        rows.add("the Kafka batches", state.batches().hasHadKafkaBatches());
     }
 
     /** Notes a record that must stay in the log, and its body if it is a large message. */

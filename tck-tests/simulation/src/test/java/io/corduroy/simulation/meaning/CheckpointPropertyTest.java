@@ -22,14 +22,14 @@ import org.junit.jupiter.params.provider.MethodSource;
  * gives a long run.
  */
 class CheckpointPropertyTest {
-    private static final long SEEDS = Long.getLong("checkpoint.seeds", 16L * Integer.getInteger("test.scale", 1));
+    private static final long SEEDS = Long.getLong("checkpoint.seeds", 24L * Integer.getInteger("test.scale", 1));
 
     static LongStream seeds() {
         return LongStream.rangeClosed(1, SEEDS);
     }
 
     static LongStream fewSeeds() {
-        return seeds().limit(SEEDS / 3);
+        return seeds().limit(SEEDS / 4);
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.corduroy.simulation.meaning;
 
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.ClientInstanceId;
@@ -50,9 +51,10 @@ final class RandomHistory {
                 any -> sends.advanceTransaction(),
                 any -> sends.releaseDue(),
                 settlements::discard,
-                settlements::rewind,
+                settlements::replay,
                 settlements::changeDelayed,
                 settlements::relocate,
+                new RandomAdministration(out)::change,
                 this::changeSubscriptions,
                 this::changeNonDurable,
                 this::changeRarely);
@@ -123,7 +125,10 @@ final class RandomHistory {
 
     private Destination create(DestinationName.Kind kind) {
         DestinationName name = new DestinationName(kind, "destination " + ++names);
-        out.add(out.writer.destinationCreated(name, 0, chance.oneIn(3) ? SETTINGS.get(1) : anySettings()));
+        boolean isStream = !kind.isQueue() && out.allows(Feature.STREAMS) && chance.oneIn(4);
+        Map<String, String> settings = chance.oneIn(3) ? SETTINGS.get(1) : anySettings();
+        out.add(out.writer.destinationCreated(
+                name, 0, isStream ? Map.of("stream", "true", "retention-time", "10h") : settings));
         out.flush();
         Destination created = Objects.requireNonNull(out.state.destination(name));
         for (int left = subscriptions < 8 ? subscriptions : Sizes.around(subscriptions, chance); left > 0; left--) {
@@ -182,16 +187,20 @@ final class RandomHistory {
     }
 
     private void changeRarely(Destination destination) {
-        switch (chance.between(0, 5)) {
+        switch (chance.between(0, 6)) {
             case 0 -> out.add(out.writer.epochStarted(out.state.epoch() + 1));
             case 1 -> raiseLevel(chance.between(out.state.level(), ClusterLevel.NEWEST));
             case 2 -> sends.detach();
+            case 4 -> {
+                out.add(out.writer.restored(twins.nowMs));
+                sends.attach();
+            }
             case 3 -> {
                 out.add(out.writer.destinationDeleted(destination.id()));
                 create(destination.name().kind());
             }
             default -> {
-                if (!out.state.replays().isPinned(destination)) {
+                if (!out.state.replays().isPinned(destination) && !destination.settings().stream()) {
                     out.add(out.writer.destinationAltered(destination.id(), anySettings()));
                 }
             }

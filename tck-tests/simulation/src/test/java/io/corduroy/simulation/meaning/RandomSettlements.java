@@ -1,6 +1,7 @@
 package io.corduroy.simulation.meaning;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.lane.ReplayCursor;
 import io.corduroy.broker.record.DelayedChange;
 import io.corduroy.broker.record.Feature;
@@ -18,8 +19,10 @@ import io.corduroy.simulation.world.Chance;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Generates the records that settle, delay, discard, replay and relocate the messages of a destination. */
 final class RandomSettlements {
@@ -82,6 +85,10 @@ final class RandomSettlements {
 
     private void settle(int kind, Subscription subscription, int lane, List<LaneRange> ranges) {
         int id = subscription.id();
+        LaneProgress progress = Objects.requireNonNull(subscription.lane(lane));
+        if (progress.takenCount() > 0 && kind >= 3) {
+            return; // a transaction holds some of the messages, which a broker lets no one else release
+        }
         long nowMs = out.twins.nowMs;
         switch (kind) {
             case 0, 1, 2 -> out.add(out.writer.acknowledged(id, 0, ranges));
@@ -99,8 +106,12 @@ final class RandomSettlements {
             case 7 -> {
                 long transaction = sends.transactionOf(
                         out.any(out.state.clients(), any -> true).orElseThrow());
-                out.add(out.writer.acknowledged(id, transaction, ranges));
-                out.add(out.writer.deliveryCounted(id, transaction, ranges));
+                List<LaneRange> pending = ranges.stream()
+                        .filter(range -> LongStream.rangeClosed(range.firstSequence(), range.lastSequence())
+                                .allMatch(progress::isPending))
+                        .toList();
+                out.add(out.writer.acknowledged(id, transaction, pending));
+                out.add(out.writer.deliveryCounted(id, transaction, pending));
             }
             default ->
                 out.any(out.state.destinations(), each -> each.isQueue() && each != subscription.destination())
@@ -124,8 +135,8 @@ final class RandomSettlements {
         });
     }
 
-    /** Begins a rewind, or advances one that is running. */
-    void rewind(Destination destination) {
+    /** Begins a rewind or a fork, and advances those that are running. */
+    void replay(Destination destination) {
         Optional<Subscription> chosen = out.any(destination.subscriptions()).filter(Subscription::isDurable);
         Optional<Integer> lane = anyLane(destination);
         if (chosen.isEmpty() || lane.isEmpty() || !destination.settings().retains()) {
@@ -134,7 +145,12 @@ final class RandomSettlements {
         long[] from = new long[LaneRange.FIRST_VOLATILE];
         Arrays.fill(from, -1);
         from[lane.get()] = chance.between(0, laneOf(destination, lane.get()).nextSequence() / 2);
-        out.add(ReplayRecords.started(chosen.get().id(), ReplayKind.REWIND, 0, "", from));
+        Optional<Destination> fork = out.any(
+                out.state.destinations(),
+                each -> destination.isQueue() && each.isQueue() && each.id() > destination.id());
+        ReplayKind kind = fork.isPresent() && chance.oneIn(2) ? ReplayKind.FORK_RETAINED : ReplayKind.REWIND;
+        out.add(ReplayRecords.started(
+                chosen.get().id(), kind, fork.map(Destination::id).orElse(0), "", from));
         out.flush();
         out.state.replays().running().forEach(replay -> {
             int number = replay.nextLane();

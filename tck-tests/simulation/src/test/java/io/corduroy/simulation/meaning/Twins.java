@@ -123,8 +123,8 @@ final class Twins {
 
     /** Takes a snapshot, which later batches must not change. */
     void beginCheckpoint() {
-        atSnapshot = compare();
         underWay = paged.checkpoint(chance.oneIn(2));
+        atSnapshot = compare();
         sinceSnapshot.clear();
     }
 
