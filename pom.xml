@@ -76,6 +76,9 @@
         <assertj.version>3.27.7</assertj.version>
         <jqwik.version>1.9.3</jqwik.version>
         <archunit.version>1.5.1</archunit.version>
+        <jacoco.version>0.8.16</jacoco.version>
+        <pitest.version>1.30.2</pitest.version>
+        <pitest-junit5.version>1.2.3</pitest-junit5.version>
         <japicmp.version>0.27.0</japicmp.version>
         <narayana.version>7.3.4.Final</narayana.version>
         <jboss-logging.version>3.6.3.Final</jboss-logging.version>
