@@ -47,6 +47,19 @@ class CrossedRecallTest {
         assertThat(client.takeTexts()).containsExactly("urgent", "a", "b");
     }
 
+    /** A client without prefetch would release the surplus, and a later message on its way would overtake it. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 7})
+    void creditThatCrossedTheRecallIsVoidAsItIsInTheClient(int version) {
+        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(version, 0);
+
+        client.credit(1, 1);
+        client.release(1, false, prefetched);
+        client.credit(1, 1);
+
+        assertThat(client.takeTexts()).containsExactly("urgent");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void dispatchContinuesIfTheExpiredMessageIsTheResponse(int version) {

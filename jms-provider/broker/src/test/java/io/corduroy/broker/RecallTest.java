@@ -182,6 +182,8 @@ class RecallTest {
         assertThat(slow.takeDeliveries()).isEmpty();
 
         release(pushedAhead.subList(2, 4));
+        assertThat(slow.takeDeliveries()).isEmpty();
+        slow.credit(1, 1);
 
         assertThat(slow.takeTexts()).containsExactly("c");
     }

@@ -51,10 +51,9 @@ public final class Consumer implements Holder {
     private @Nullable Browser browser;
     private int credit;
     private final ByteLimit bytes = new ByteLimit();
-    /** Whether it wants to hear of a message while it has no credit, and whether it ever did. */
+    /** Whether it wants to hear of a message while it has no credit. */
     private boolean watches;
 
-    private boolean hasWatched;
     private boolean announced;
 
     /** Whether its link had no memory for its next message. */
@@ -321,9 +320,9 @@ public final class Consumer implements Holder {
     public void addCredit(int add) {
         announced = false;
         onActive();
-        watches = add == 0 && browser == null && WireFeature.WATCHES.isIn(link.protocolVersion());
-        hasWatched |= watches;
-        if (!hasWatched || !recalls.recalled) { // its client counts exactly, and voids what has crossed a recall
+        boolean countsExactly = WireFeature.WATCHES.isIn(link.protocolVersion());
+        watches = add == 0 && browser == null && countsExactly;
+        if (!countsExactly || !recalls.recalled) { // the client voids what has crossed a recall
             credit = (int) Math.min(Integer.MAX_VALUE, (long) credit + Math.max(0, add));
         }
         signal();

@@ -624,7 +624,8 @@ public sealed interface ServerFrame extends Frame {
     /**
      * Recalls prefetched deliveries because other consumers are idle. The client responds with an unseen
      * {@link ClientFrame.Release}, which may be empty. The consumer gets no delivery before that and loses its credit;
-     * it grants new credit when its application receives again.
+     * it grants new credit when its application receives again. Since protocol version 5, credit that arrives before
+     * the response is lost too.
      */
     record Recall(int partition, int consumerId) implements ServerFrame {
         @Override
