@@ -53,6 +53,9 @@ final class Dispatches<H> {
         /** The client has taken it back from the application, and may redeliver it at any time. */
         boolean recovered;
 
+        /** It is known to be back in the client's buffer, and no acknowledgment has named it since. */
+        boolean returned;
+
         /** An ambiguous poison acknowledgment may have meant it, so later counts may not include it. */
         boolean mayBeDropped;
 
@@ -237,6 +240,7 @@ final class Dispatches<H> {
         List<Entry<H>> range = exact && !single ? List.copyOf(transacted) : range(first, last);
         if (exact || (range.size() == ack.messageCount() && !reorders)) {
             range.forEach(each -> buffered.remove(each.sequence));
+            range.forEach(each -> each.returned = true);
         } else {
             reorders |= first != null && isCurrent(ack, first, last);
         }
@@ -294,6 +298,7 @@ final class Dispatches<H> {
         boolean inTransaction = ack.transactionId() != null && !poison;
         boolean current = first != null && isCurrent(ack, first, last);
         reorders |= current && hasPassed(Objects.requireNonNull(first));
+        reorders |= current && inTransaction && hasPassedReturned(Objects.requireNonNull(first));
         List<Entry<H>> range = range(first, last);
         if (poison && isOfRollback(ack, first, last)) {
             return meaning(ack, List.copyOf(transacted), List.of());
@@ -369,6 +374,12 @@ final class Dispatches<H> {
         return buffered.headMap(received.sequence).values().stream().anyMatch(priority -> priority < received.priority);
     }
 
+    /** The same for a message that a rollback has put back. It needs no credit, so {@link #buffered} lacks it. */
+    private boolean hasPassedReturned(Entry<H> received) {
+        return unsettled.headMap(received.sequence).values().stream()
+                .anyMatch(each -> each.returned && !each.mayBeDropped && each.priority < received.priority);
+    }
+
     /** All messages that the application can have received up to the given one. */
     private List<Entry<H>> receivable(Entry<H> last) {
         List<Entry<H>> entries = new ArrayList<>(unsettled.values());
@@ -393,6 +404,7 @@ final class Dispatches<H> {
         boolean enlists = ack.transactionId() != null && (ack.kind() == Kind.STANDARD || ack.kind() == Kind.INDIVIDUAL);
         for (Entry<H> entry : named) {
             buffered.remove(entry.sequence);
+            entry.returned = false;
             if (enlists) {
                 transacted.add(entry);
             } else {

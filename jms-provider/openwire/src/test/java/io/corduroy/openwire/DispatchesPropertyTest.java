@@ -81,6 +81,36 @@ class DispatchesPropertyTest {
     }
 
     @Test
+    void passingARolledBackMessageShowsThatARangeFitsOnlyByChance() {
+        Dispatches<Integer> dispatches = new Dispatches<>(true);
+        for (int i = 1; i <= 6; i++) {
+            dispatches.add(id(i), i % 3 == 0 ? 9 : 4, 0, i);
+        }
+        dispatches.acknowledge(ack(Kind.STANDARD, 1, 2, 2, new Id.LocalTransactionId(1)), 0);
+        dispatches.acknowledge(ack(Kind.REDELIVERED, 1, 2, 2, null), 0);
+
+        // After the rollback, the application has received 3, 1, 2 and 6.
+        var meaning = dispatches.acknowledge(ack(Kind.STANDARD, 3, 6, 4, new Id.LocalTransactionId(2)), 0);
+
+        assertThat(meaning.map(Dispatches.Meaning::named).orElse(List.of())).doesNotContain(4, 5);
+    }
+
+    @Test
+    void aRolledBackMessageThatALaterBranchHoldsWasNotPassed() {
+        Dispatches<Integer> dispatches = new Dispatches<>(true);
+        for (int i = 1; i <= 4; i++) {
+            dispatches.add(id(i), i == 1 || i == 3 ? 4 : 9, 0, i);
+        }
+        dispatches.acknowledge(ack(Kind.STANDARD, 1, 1, 1, new Id.LocalTransactionId(1)), 0);
+        dispatches.acknowledge(ack(Kind.REDELIVERED, 1, 1, 1, null), 0);
+        dispatches.acknowledge(ack(Kind.STANDARD, 1, 1, 1, new Id.LocalTransactionId(2)), 0); // not decided yet
+
+        var meaning = dispatches.acknowledge(ack(Kind.STANDARD, 2, 4, 3, new Id.LocalTransactionId(3)), 0);
+
+        assertThat(meaning.orElseThrow().named()).containsExactly(2, 3, 4);
+    }
+
+    @Test
     void anUnreportedRecoveryIsNotTakenForAnAcknowledgment() {
         Dispatches<Integer> dispatches = new Dispatches<>(true);
         for (int i = 1; i <= 4; i++) {
