@@ -7,6 +7,7 @@ import io.corduroy.protocol.BranchId;
 import io.corduroy.server.link.QueryHandlers;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -71,12 +72,34 @@ class BranchClaimsTest {
         assertThat(claimAt(1)).contains("too few nodes");
     }
 
+    @Test
+    void aClaimIsForgottenAfterAHundredThousandLaterOnes() {
+        claimAt(1);
+        for (int later = 1; later < 100_000; later++) {
+            claimAt(1, branch(later));
+        }
+        assertThat(claimAt(2)).isEqualTo(OpenBranches.JOINED.text());
+
+        claimAt(1, branch(100_000));
+
+        assertThat(claimAt(2)).isEmpty();
+    }
+
+    private static OpenBranches.Key branch(int number) {
+        byte[] global = ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
+        return new OpenBranches.Key("", new BranchId(0x41544F4D, global, new byte[] {2}));
+    }
+
     /** Empty if the branch may commit. */
     private String claimAt(int node) {
+        return claimAt(node, BRANCH);
+    }
+
+    private String claimAt(int node, OpenBranches.Key branch) {
         List<String> outcomes = new ArrayList<>();
         Objects.requireNonNull(nodes.get(node))
                 .claim(
-                        BRANCH,
+                        branch,
                         problem -> outcomes.add(problem.map(Failure::text).orElse("")));
         assertThat(outcomes).hasSize(1);
         return outcomes.get(0);

@@ -28,4 +28,16 @@ class CommandNumbersTest {
             }
         }
     }
+
+    @Test
+    void theOldestOfMoreThanAThousandRunsNoLongerCountsAsArrived() {
+        CommandNumbers numbers = new CommandNumbers();
+        for (int run = 1; run <= 1_001; run++) {
+            numbers.add(2L * run);
+        }
+
+        assertThat(numbers.containsAll(2, 2)).isFalse();
+        assertThat(numbers.containsAll(4, 4)).isTrue();
+        assertThat(numbers.containsAll(2_002, 2_002)).isTrue();
+    }
 }

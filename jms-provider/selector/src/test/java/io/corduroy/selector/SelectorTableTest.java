@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Test;
 
 /** The table against plain evaluation. */
 class SelectorTableTest {
@@ -99,6 +100,18 @@ class SelectorTableTest {
         }
         List.copyOf(members.subList(1, members.size())).forEach(table::remove);
         assertThat(table.mostVisited()).isEqualTo(1);
+    }
+
+    @Test
+    void termsBeyondTheFourthAreLeftToTheEvaluation() throws SelectorException {
+        Member member = new Member(0, Selector.parse("a = 1 AND b = 2 AND c = 3 AND d = 4 AND e = 5"));
+        SelectorTable<Member> table = tableOf(List.of(member));
+
+        assertThat(table.identifiers()).containsExactlyInAnyOrder("a", "b", "c", "d");
+        assertThat(candidates(table, Map.of("a", 1, "b", 2, "c", 3, "d", 4, "e", 5)))
+                .containsExactly(member);
+        assertThat(member.selector.matches(Map.of("a", 1, "b", 2, "c", 3, "d", 4, "e", 6)::get))
+                .isFalse();
     }
 
     private static SelectorTable<Member> tableOf(List<Member> members) {
