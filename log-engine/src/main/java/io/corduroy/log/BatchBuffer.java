@@ -8,17 +8,22 @@ import org.jspecify.annotations.Nullable;
  * would suit an array per batch.
  */
 final class BatchBuffer {
-    /** A larger array is released after the batch that needed it. */
-    private static final int KEPT_BYTES = 256 << 10;
-
     /** A batch keeps its array if at most 1/n of it is spare. */
     private static final int SPARE_PART = 16;
+
+    /** A larger array is released after the batch that needed it. */
+    private final int keptBytes;
 
     /** The reusable array, while a large batch uses a separate one. */
     private byte @Nullable [] kept;
 
-    byte[] bytes = new byte[4 << 10];
+    byte[] bytes;
     int[] offsets = new int[64];
+
+    BatchBuffer(LogTuning tuning) {
+        keptBytes = tuning.keptBatchBytes();
+        bytes = new byte[Math.min(4 << 10, keptBytes)];
+    }
 
     /** Ensures capacity for {@code count} bytes of a batch that will not exceed the limit. */
     void ensureBytes(int count, int limitBytes) {
@@ -26,7 +31,7 @@ final class BatchBuffer {
             return;
         }
         int size = Math.max(count, 2 * bytes.length);
-        if (size > KEPT_BYTES) {
+        if (size > keptBytes) {
             size = Math.max(count, Math.min(size, limitBytes));
             kept = kept == null ? bytes : kept;
         }

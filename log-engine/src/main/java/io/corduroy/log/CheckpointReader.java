@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a checkpoint file. Verifies the checksum first, so that callers never see part of a corrupt file. */
 final class CheckpointReader {
-    private static final int BUFFER_BYTES = 256 << 10;
     private static final int CRC_BYTES = 4;
 
     private final LogFile file;
@@ -23,9 +22,13 @@ final class CheckpointReader {
 
     /** The header of a valid checkpoint, or null if the file is damaged. */
     static @Nullable CheckpointHeader readHeader(Storage storage, String name) throws IOException {
+        return readHeader(storage, name, LogTuning.DEFAULTS);
+    }
+
+    static @Nullable CheckpointHeader readHeader(Storage storage, String name, LogTuning tuning) throws IOException {
         try (LogFile file = storage.open(name)) {
             CheckpointReader reader = new CheckpointReader(file);
-            return reader.hasValidChecksum() ? reader.header() : null;
+            return reader.hasValidChecksum(tuning.checkpointBufferBytes()) ? reader.header() : null;
         }
     }
 
@@ -33,7 +36,7 @@ final class CheckpointReader {
     static void readEntries(Storage storage, String name, OpenedLog.EntryConsumer consumer) throws IOException {
         try (LogFile file = storage.open(name)) {
             CheckpointReader reader = new CheckpointReader(file);
-            if (!reader.hasValidChecksum() || reader.header() == null) {
+            if (!reader.hasValidChecksum(LogTuning.DEFAULTS.checkpointBufferBytes()) || reader.header() == null) {
                 throw new CorruptLogException(
                         name,
                         0,
@@ -53,15 +56,15 @@ final class CheckpointReader {
         }
     }
 
-    private boolean hasValidChecksum() throws IOException {
+    private boolean hasValidChecksum(int bufferBytes) throws IOException {
         if (lengthBytes < CheckpointHeader.PREFIX_BYTES + CRC_BYTES) {
             return false;
         }
         CRC32C crc = new CRC32C();
-        ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+        ByteBuffer buffer = ByteBuffer.allocate(bufferBytes);
         long end = lengthBytes - CRC_BYTES;
         for (long at = 0; at < end; at += buffer.limit()) {
-            buffer.clear().limit((int) Math.min(BUFFER_BYTES, end - at));
+            buffer.clear().limit((int) Math.min(bufferBytes, end - at));
             file.read(at, buffer);
             crc.update(buffer.flip());
             if (buffer.limit() == 0) {

@@ -24,7 +24,7 @@ public final class CheckpointTask {
     private final List<SegmentFile> fsyncFirst;
     private final List<String> obsolete;
     private final CheckpointReserve reserve;
-    private final int bufferBytes;
+    private final LogTuning tuning;
 
     /** The outcome of the task. */
     public static final class Result {
@@ -76,14 +76,14 @@ public final class CheckpointTask {
             List<SegmentFile> fsyncFirst,
             List<String> obsolete,
             CheckpointReserve reserve,
-            int bufferBytes) {
+            LogTuning tuning) {
         this.storage = storage;
         this.header = header;
         this.state = state;
         this.fsyncFirst = fsyncFirst;
         this.obsolete = obsolete;
         this.reserve = reserve;
-        this.bufferBytes = bufferBytes;
+        this.tuning = tuning;
     }
 
     /** Writes, fsyncs and renames the file. Blocks on the disk. */
@@ -134,7 +134,7 @@ public final class CheckpointTask {
         long ownBytes;
         try (LogFile file = storage.create(temporary);
                 KeptEntries older = new KeptEntries(storage)) {
-            CheckpointWriter writer = new CheckpointWriter(file, header.generation(), older, bufferBytes);
+            CheckpointWriter writer = new CheckpointWriter(file, header.generation(), older, tuning);
             writer.write(header, state);
             file.force();
             ownBytes = file.size() - writer.copiedBytes();

@@ -22,10 +22,10 @@ final class CheckpointWriter implements CheckpointState.Sink {
     private long copiedBytes;
 
     /** @param older reader for the kept entries of older checkpoints */
-    CheckpointWriter(LogFile file, long generation, KeptEntries older, int bufferBytes) {
-        this.buffer = ByteBuffer.allocate(bufferBytes);
+    CheckpointWriter(LogFile file, long generation, KeptEntries older, LogTuning tuning) {
+        this.buffer = ByteBuffer.allocate(tuning.checkpointBufferBytes());
         this.file = file;
-        this.steps = new IncrementalFsync(file);
+        this.steps = new IncrementalFsync(file, tuning.checkpointStepBytes());
         this.generation = generation;
         this.older = older;
     }

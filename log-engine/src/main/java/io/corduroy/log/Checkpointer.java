@@ -83,7 +83,7 @@ final class Checkpointer {
                 flushes.dirtyBelow(next.header.appliedPosition()),
                 checkpoints.obsolete(copies),
                 CheckpointReserve.of(storage, config),
-                config.tuning().checkpointBufferBytes());
+                config.tuning());
     }
 
     void end(CheckpointTask.Result result) {

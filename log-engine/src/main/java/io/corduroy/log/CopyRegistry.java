@@ -9,20 +9,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link LogCopy} instances in use, whose files must not be deleted. */
 final class CopyRegistry {
-    /** Each copy can retain as much disk space as the log used when it was taken. */
-    private static final int MOST = 4;
-
+    private final int maxCopies;
     private final Storage storage;
     private final List<LogCopy> held = new ArrayList<>();
 
-    CopyRegistry(Storage storage) {
+    CopyRegistry(Storage storage, int maxCopies) {
+        this.maxCopies = maxCopies;
         this.storage = storage;
     }
 
     /** Takes a copy up to a position. Returns null if too many are held. */
     @Nullable
     LogCopy take(SegmentTable segments, Checkpoints checkpoints, long appliedPosition, UnwrittenBatches unwritten) {
-        if (held.size() == MOST) {
+        if (held.size() == maxCopies) {
             return null;
         }
         CheckpointHeader newest = checkpoints.newest();

@@ -17,14 +17,20 @@ final class IncrementalFsync {
 
     private final LogFile file;
     private final BooleanSupplier isUrgent;
+    private final int stepBytes;
     private long unsyncedBytes;
 
-    IncrementalFsync(LogFile file) {
-        this(file, () -> true);
+    IncrementalFsync(LogFile file, int stepBytes) {
+        this(file, () -> true, stepBytes);
     }
 
     /** Takes small steps while the work is not urgent. */
     IncrementalFsync(LogFile file, BooleanSupplier isUrgent) {
+        this(file, isUrgent, STEP_BYTES);
+    }
+
+    private IncrementalFsync(LogFile file, BooleanSupplier isUrgent, int stepBytes) {
+        this.stepBytes = stepBytes;
         this.file = file;
         this.isUrgent = isUrgent;
     }
@@ -32,7 +38,7 @@ final class IncrementalFsync {
     /** Counts written bytes and fsyncs when they complete a step. */
     void onWritten(long bytes) throws IOException {
         unsyncedBytes += bytes;
-        if (unsyncedBytes >= (isUrgent.getAsBoolean() ? STEP_BYTES : SMALL_STEP_BYTES)) {
+        if (unsyncedBytes >= (isUrgent.getAsBoolean() ? stepBytes : SMALL_STEP_BYTES)) {
             unsyncedBytes = 0;
             file.force();
         }

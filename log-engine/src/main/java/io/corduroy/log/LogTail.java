@@ -14,7 +14,7 @@ final class LogTail {
     private final SegmentSpace space;
     private final FlushQueue flushes;
     private final BatchCache cache;
-    private final BatchBuffer draft = new BatchBuffer();
+    private final BatchBuffer draft;
 
     private @Nullable OpenBatch open;
     private @Nullable Segment active;
@@ -28,6 +28,7 @@ final class LogTail {
 
     LogTail(Recovery.Recovered recovered, Storage storage, LogConfig config, FlushQueue flushes, BatchCache cache) {
         this.storage = storage;
+        this.draft = new BatchBuffer(config.tuning());
         this.config = config;
         this.flushes = flushes;
         this.cache = cache;

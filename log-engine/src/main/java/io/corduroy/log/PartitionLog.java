@@ -52,7 +52,7 @@ public final class PartitionLog {
         this.storage = storage;
         this.config = config;
         kept = new KeptEntries(storage);
-        copies = new CopyRegistry(storage);
+        copies = new CopyRegistry(storage, config.tuning().maxCopies());
         segments = recovered.segments();
         space = recovered.space();
         flushes = new FlushQueue(storage, space, recovered.endPosition());

@@ -108,7 +108,7 @@ final class Recovery {
         for (String name : names) {
             long generation = FileNames.checkpointGeneration(name).orElseThrow();
             checkpoints.found(name, generation);
-            CheckpointHeader header = CheckpointReader.readHeader(storage, name);
+            CheckpointHeader header = CheckpointReader.readHeader(storage, name, config.tuning());
             if (header == null || header.generation() != generation) {
                 reportDamage(name, "itself");
                 continue;
@@ -323,7 +323,7 @@ final class Recovery {
     }
 
     private void repair(@Nullable Segment last, long remainsEnd, List<Segment> later) throws IOException {
-        TailRepair repair = new TailRepair(storage);
+        TailRepair repair = new TailRepair(storage, config.tuning().repairBytes());
         repair.delete(later);
         later.forEach(segment -> files.remove(segment.base));
         if (last != null) {

@@ -10,8 +10,10 @@ import java.util.List;
  * Makes the end of a recovered log clean and durable. Every step can be repeated after a crash, because none changes a
  * byte of a retained batch.
  */
-record TailRepair(Storage storage) {
-    private static final int WINDOW_BYTES = 1 << 20;
+record TailRepair(Storage storage, int windowBytes) {
+    TailRepair(Storage storage) {
+        this(storage, LogTuning.DEFAULTS.repairBytes());
+    }
 
     /** Deletes the segments durably. */
     void delete(List<Segment> segments) throws IOException {
@@ -39,7 +41,7 @@ record TailRepair(Storage storage) {
         long to = Math.min(toPosition - last.base, last.sizeBytes);
         ByteBuffer window = window(from, to);
         for (long at = from; at < to; at += window.limit()) {
-            window.clear().limit((int) Math.min(WINDOW_BYTES, to - at));
+            window.clear().limit((int) Math.min(windowBytes, to - at));
             while (window.hasRemaining()) {
                 window.put((byte) 0);
             }
@@ -64,7 +66,7 @@ record TailRepair(Storage storage) {
     private void rewrite(LogFile file, long fromOffset, long toOffset) throws IOException {
         ByteBuffer window = window(fromOffset, toOffset);
         for (long at = fromOffset; at < toOffset; at += window.limit()) {
-            window.clear().limit((int) Math.min(WINDOW_BYTES, toOffset - at));
+            window.clear().limit((int) Math.min(windowBytes, toOffset - at));
             if (file.read(at, window) < window.limit()) {
                 throw new IOException(file.name() + " became shorter while it was being recovered");
             }
@@ -73,7 +75,7 @@ record TailRepair(Storage storage) {
     }
 
     /** Sized to the range, which is usually small or empty. */
-    private static ByteBuffer window(long fromOffset, long toOffset) {
-        return ByteBuffer.allocate((int) Math.max(0, Math.min(WINDOW_BYTES, toOffset - fromOffset)));
+    private ByteBuffer window(long fromOffset, long toOffset) {
+        return ByteBuffer.allocate((int) Math.max(0, Math.min(windowBytes, toOffset - fromOffset)));
     }
 }

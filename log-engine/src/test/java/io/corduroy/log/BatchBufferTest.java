@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,7 +17,7 @@ class BatchBufferTest {
     private static final List<Integer> RECORD_BYTES =
             List.of(100, 1 << 20, 7, 200_000, 300_000, 300_001, 5_000, 1 << 20);
 
-    private final BatchBuffer draft = new BatchBuffer();
+    private final BatchBuffer draft = new BatchBuffer(LogTuning.DEFAULTS);
     private final Random random = new Random(1);
 
     private ByteBuffer record(int length) {
@@ -46,6 +47,19 @@ class BatchBufferTest {
             assertThat(RecordBatch.copyOf(batch.bytes()).record(0)).isEqualTo(records.get(i));
             assertThat(batch.array().length).isLessThanOrEqualTo(batch.lengthBytes() * 17 / 16);
         }
+    }
+
+    @Test
+    void aBatchEndsAt65535Records() throws BadBatch {
+        OpenBatch batch = open(1 << 20);
+        int count = 0;
+        for (; batch.accepts(1); count++) {
+            batch.add(ByteBuffer.wrap(new byte[] {(byte) count}), ByteBuffer.allocate(0), Durability.FORCED);
+        }
+
+        assertThat(count).isEqualTo(65_535);
+        assertThat(RecordBatch.copyOf(batch.seal(0, 1).bytes()).record(65_534))
+                .isEqualTo(ByteBuffer.wrap(new byte[] {(byte) 65_534}));
     }
 
     private OpenBatch open(int limitBytes) {

@@ -71,7 +71,7 @@ class BatchFormatPropertyTest {
                 1_700_000_000_123L,
                 new Segment(position, 1 << 20, nowhere, ""),
                 1 << 20,
-                new BatchBuffer());
+                new BatchBuffer(LogTuning.DEFAULTS));
         for (byte[] record : records) {
             int half = record.length / 2;
             ByteBuffer head = ByteBuffer.wrap(record, 0, half);

@@ -56,8 +56,7 @@ class IncrementalFsyncTest {
     @Test
     void writesALongCheckpointInSteps() throws IOException {
         CheckpointHeader header = new CheckpointHeader(1, 0, 0, 1, List.of(), List.of());
-        CheckpointWriter writer =
-                new CheckpointWriter(disk, 1, new KeptEntries(disk), LogTuning.DEFAULTS.checkpointBufferBytes());
+        CheckpointWriter writer = new CheckpointWriter(disk, 1, new KeptEntries(disk), LogTuning.DEFAULTS);
 
         writer.write(header, sink -> {
             for (int i = 0; i < 2_000; i++) {

@@ -34,7 +34,7 @@ class ReplicaLogPropertyTest {
 
     private final List<RecordBatch> held = new ArrayList<>();
     private final Set<String> everWritten = new HashSet<>();
-    private final BatchBuffer draft = new BatchBuffer();
+    private final BatchBuffer draft = new BatchBuffer(LogTuning.DEFAULTS);
     private Random random = new Random();
     private SimulatedDisk disk = new SimulatedDisk(0);
     private @Nullable PartitionLog opened;

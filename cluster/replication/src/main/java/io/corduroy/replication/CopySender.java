@@ -21,7 +21,6 @@ import org.slf4j.LoggerFactory;
  */
 final class CopySender {
     private static final Logger LOG = LoggerFactory.getLogger(CopySender.class);
-    private static final int MOST_READS = 16;
 
     private final long epoch;
     private final ReplicaLog local;
@@ -113,7 +112,9 @@ final class CopySender {
 
     void onRequest(int from, CopyRequest request, long nowNs) {
         Offer offer = offers.get(from);
-        if (offer == null || offer.number != request.copy() || offer.reads == MOST_READS) {
+        if (offer == null
+                || offer.number != request.copy()
+                || offer.reads == config.tuning().maxCopyReads()) {
             return; // the follower retries or receives a newer offer
         }
         offer.isAskedFor = true;

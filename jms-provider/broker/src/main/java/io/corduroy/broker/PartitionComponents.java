@@ -135,7 +135,8 @@ final class PartitionComponents {
         PartitionContext context = new PartitionContext(partition, config, state, journal, effects);
         heldBack = new DeferredCommands(log, logs.transientLog(), state, journal, config.maxPendingBytes());
         heldBack.resize(config.memoryBytes());
-        slices = new WorkScheduler(shell.messagesPerSlice(), config.memoryBytes(), journal::whenApplied);
+        slices = new WorkScheduler(
+                shell.messagesPerSlice(), config.memoryBytes(), journal::whenApplied, config.tuning());
         PartitionDeliveryPort port = new PartitionDeliveryPort(context, logs);
         dispatcher = new Dispatcher(port, config.memoryBytes());
         awaited = new AwaitedClients(state, journal, dispatcher);

@@ -6,14 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts a connection's unfinished calls, and stops reading its socket while there are too many. */
 final class Backlog {
-    /** Fewer than any broker deduplicates after a failover. */
-    private static final int MAX_CALLS = 1_000;
-
-    /** Calls that open or close something. Each may hold long texts. */
-    private static final int MAX_LOOKUPS = 16;
-
-    private static final int MAX_BYTES = 4 << 20;
-
+    private final GatewayTuning tuning;
     private final Link<?> socket;
     private final BufferBudget buffers;
     private final GatewayConnection.Listener listener;
@@ -29,11 +22,17 @@ final class Backlog {
     private @Nullable Runnable whenEmpty;
 
     /** @param freeMemory lets the sends that wait at a limit pass it */
-    Backlog(Link<?> socket, BufferBudget buffers, GatewayConnection.Listener listener, Runnable freeMemory) {
+    Backlog(
+            Link<?> socket,
+            BufferBudget buffers,
+            GatewayTuning tuning,
+            GatewayConnection.Listener listener,
+            Runnable freeMemory) {
         this.freeMemory = freeMemory;
         this.listener = listener;
         this.socket = socket;
         this.buffers = buffers;
+        this.tuning = tuning;
     }
 
     /** One send never stops the reading: it may wait for room that this client's acknowledgments make. */
@@ -100,13 +99,15 @@ final class Backlog {
     }
 
     private boolean hasTooManyUnconfirmed(int part) {
-        return calls - queuedSends > MAX_CALLS / part
-                || lookups > MAX_LOOKUPS / part
-                || (unpacedSends > 1 && unpacedBytes > MAX_BYTES / part);
+        return calls - queuedSends > tuning.maxCalls() / part
+                || lookups > tuning.maxLookups() / part
+                || (unpacedSends > 1 && unpacedBytes > tuning.maxSendBytes() / part);
     }
 
     private boolean hasTooMuchInMemory(int part) {
-        return sends > 1 && (bytes > MAX_BYTES / part || (bytes > BufferBudget.FREE_BYTES && buffers.isInputScarce()));
+        return sends > 1
+                && (bytes > tuning.maxSendBytes() / part
+                        || (bytes > BufferBudget.FREE_BYTES && buffers.isInputScarce()));
     }
 
     private void change(int sign, int sendBytes) {

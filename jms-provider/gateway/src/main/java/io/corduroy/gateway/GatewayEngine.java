@@ -81,7 +81,8 @@ final class GatewayEngine extends EngineHost {
         this.socket = socket;
         this.listener = listener;
         throttle = new Throttle(this, login.credentials().account);
-        backlog = new Backlog(socket, gateway.context.buffers(), listener, () -> run(this::freeMemory));
+        backlog = new Backlog(
+                socket, gateway.context.buffers(), gateway.context.tuning(), listener, () -> run(this::freeMemory));
         steps = new Steps(this, backlog);
         IntSupplier sessionIds = () -> ++lastSessionId;
         names = Names.interpreting(engine, gateway.nameSyntax(), sessionIds, this::nextConsumerId);

@@ -39,6 +39,7 @@ class GatewaySimulationTest {
                         "gateways killed",
                         "orderly restarts",
                         "sockets cut",
+                        "sockets paused",
                         "queries between gateways"))
                 .allMatch(what -> runs.totals().of(what) > 0);
     }

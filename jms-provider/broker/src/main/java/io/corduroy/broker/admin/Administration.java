@@ -15,6 +15,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.storage.MirrorContacts;
 import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.broker.transaction.XABranches;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
@@ -78,7 +79,7 @@ public final class Administration {
         this.partition = context.partition();
         this.maxFrameBytes = Math.max(MIN_FRAME_BYTES, context.config().maxMessageBytes());
         this.budget = new AdminBudget(context.config().memoryBytes());
-        this.listings = new Listings(chores);
+        this.listings = new Listings(chores, context.state().tuning().get(Threshold.LIST_WORK_PER_STEP));
         this.state = context.state();
         this.journal = context.journal();
         this.clients = clients;

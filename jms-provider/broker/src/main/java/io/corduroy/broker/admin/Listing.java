@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.frame.RowPages;
 import io.corduroy.protocol.routing.NamePattern;
 import java.util.ArrayList;
@@ -17,16 +18,14 @@ import java.util.function.Predicate;
  * @param <T> what a row is about
  */
 final class Listing<T> implements IncrementalTasks.SteppedTask {
-    /** The work of a step, in characters examined. */
-    private static final int STEP_WORK = 1 << 16;
-
     private static final int ITEM_WORK = 64;
     private static final int COMPARISON_WORK = 64;
     private static final int ROW_WORK = 1_024;
 
     /** A row with this many {@link Source#parts} ends its step. */
-    static final int PARTS_PER_STEP = STEP_WORK / ITEM_WORK;
+    static final int PARTS_PER_STEP = Threshold.LIST_WORK_PER_STEP.standard() / ITEM_WORK;
 
+    private final int stepWork;
     private final AdminCall call;
     private final Source<T> source;
     private final NamePattern pattern;
@@ -70,7 +69,8 @@ final class Listing<T> implements IncrementalTasks.SteppedTask {
         }
     }
 
-    Listing(AdminCall call, Source<T> source) {
+    Listing(AdminCall call, Source<T> source, int stepWork) {
+        this.stepWork = stepWork;
         this.call = call;
         this.source = source;
         this.pattern = call.pattern();
@@ -83,7 +83,7 @@ final class Listing<T> implements IncrementalTasks.SteppedTask {
     @Override
     public boolean step() {
         work = 0;
-        for (; next < items.size() && work < STEP_WORK; next++) {
+        for (; next < items.size() && work < stepWork; next++) {
             T item = items.get(next);
             String name = source.name(item);
             work += ITEM_WORK + 2L * name.length();
@@ -91,7 +91,7 @@ final class Listing<T> implements IncrementalTasks.SteppedTask {
                 matches.add(new Match(source.group(item), source.rank(item), name, next));
             }
         }
-        while (!matches.isEmpty() && work < STEP_WORK) {
+        while (!matches.isEmpty() && work < stepWork) {
             addRow(items.get(matches.remove().index));
         }
         if (next < items.size() || !matches.isEmpty()) {

@@ -8,14 +8,16 @@ final class Listings implements IncrementalTasks.SteppedTask {
     private final IncrementalTasks chores;
     private final FairQueue<Supplier<IncrementalTasks.SteppedTask>> waiting = new FairQueue<>();
     private IncrementalTasks.@Nullable SteppedTask current;
+    private final int stepWork;
     private boolean scheduled;
 
-    Listings(IncrementalTasks chores) {
+    Listings(IncrementalTasks chores, int stepWork) {
+        this.stepWork = stepWork;
         this.chores = chores;
     }
 
     <T> void add(String user, AdminCall call, Listing.Source<T> source) {
-        add(user, () -> new Listing<>(call, source));
+        add(user, () -> new Listing<>(call, source, stepWork));
     }
 
     /** The first step of a turn's first list runs at once, so short lists respond in request order. */

@@ -1,6 +1,7 @@
 package io.corduroy.broker.attachment;
 
 import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.tuning.Threshold;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -16,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * the order is always that of nested calls. See {@code decisions/0070-slices.md}.
  */
 public final class WorkQueue {
-    /** A queue that retains less than this continues in slices whatever the others retain. */
-    private static final long FREE_BYTES = 64 << 10;
-
     private final WorkScheduler scheduler;
     private final Consumer<Boolean> onPause;
     private final Set<SubscriptionDelivery> paused = new LinkedHashSet<>(0);
@@ -128,7 +126,8 @@ public final class WorkQueue {
         if (busy) {
             retainedBytes += bytes;
             scheduler.retainedBytes += bytes;
-            if (retainedBytes > FREE_BYTES && scheduler.retainedBytes - retainedBytes > scheduler.maxRetainedBytes) {
+            if (retainedBytes > scheduler.tuning.get(Threshold.FREE_WORK_BYTES)
+                    && scheduler.retainedBytes - retainedBytes > scheduler.maxRetainedBytes) {
                 finish();
             }
         }

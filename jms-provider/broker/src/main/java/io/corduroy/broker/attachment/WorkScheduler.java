@@ -1,6 +1,8 @@
 package io.corduroy.broker.attachment;
 
 import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.function.Consumer;
  */
 public final class WorkScheduler {
     final int sliceSize;
+    final Tuning tuning;
     long maxRetainedBytes;
 
     /** What remains of this turn's allowance. */
@@ -37,6 +40,12 @@ public final class WorkScheduler {
      * @param whenApplied runs a task when everything appended so far is applied
      */
     public WorkScheduler(int sliceSize, long memoryBytes, Consumer<Runnable> whenApplied) {
+        this(sliceSize, memoryBytes, whenApplied, Tuning.DEFAULTS);
+    }
+
+    /** The same with other thresholds. */
+    public WorkScheduler(int sliceSize, long memoryBytes, Consumer<Runnable> whenApplied, Tuning tuning) {
+        this.tuning = tuning;
         this.sliceSize = sliceSize;
         this.left = sliceSize;
         this.whenApplied = whenApplied;
@@ -45,7 +54,7 @@ public final class WorkScheduler {
 
     /** Fits the memory of queued steps to the partition's heap budget. */
     public void resize(long memoryBytes) {
-        maxRetainedBytes = memoryBytes / 16;
+        maxRetainedBytes = (long) ((double) memoryBytes * tuning.get(Threshold.WORK_BYTES_PER_MIB) / (1 << 20));
     }
 
     /** Creates a queue. Its listener is called when steps are left for later turns, and when they are done. */

@@ -1,5 +1,6 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ public final class Consumers {
     private static final long[] NOT_SCANNED = {};
 
     private final List<Consumer> all = new ArrayList<>(1);
-    final RoundRobin turns = new RoundRobin(all);
+    final RoundRobin turns;
 
     /** Per lane, no consumer's scan is beyond this sequence; empty before the first scan. */
     private long[] furthestScan = NOT_SCANNED;
@@ -29,7 +30,9 @@ public final class Consumers {
     private boolean anyKept;
     private boolean anySkipped;
 
-    Consumers() {}
+    Consumers(Tuning tuning) {
+        turns = new RoundRobin(all, tuning);
+    }
 
     List<Consumer> all() {
         return all;

@@ -16,9 +16,7 @@ import org.jspecify.annotations.Nullable;
  * the same worker. While a session has no consumer, the next one that opens therefore waits in its place.
  */
 final class DelayWaits {
-    /** Sessions beyond the open consumers. With more failures than that, every worker waits. */
-    private static final int MAX_CLOSED_SESSIONS = 256;
-
+    private final int maxClosedSessions;
     private final Consumers consumers;
     /** By {@link SessionName#fingerprint}. */
     private final Map<Long, Wait> waits = new LinkedHashMap<>();
@@ -41,7 +39,8 @@ final class DelayWaits {
         }
     }
 
-    DelayWaits(Consumers consumers) {
+    DelayWaits(Consumers consumers, int maxClosedSessions) {
+        this.maxClosedSessions = maxClosedSessions;
         this.consumers = consumers;
     }
 
@@ -51,7 +50,7 @@ final class DelayWaits {
      * @param consumer one of its consumers, open or closed; null if none is known
      */
     void add(long session, @Nullable Consumer consumer, List<LaneRange> messages) {
-        boolean full = waits.size() >= MAX_CLOSED_SESSIONS + consumers.all().size();
+        boolean full = waits.size() >= maxClosedSessions + consumers.all().size();
         if (messages.isEmpty() || (full && !waits.containsKey(session))) {
             return;
         }

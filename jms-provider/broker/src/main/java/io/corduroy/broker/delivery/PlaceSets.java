@@ -8,11 +8,19 @@ final class PlaceSets {
 
     private final int sets;
 
-    /** The words of all sets for 64 places, then those for the next 64. */
+    /** A word holds two to this power places, which is 64 in production. */
+    private final int wordBits;
+
+    /** The words of all sets for the first places, then those for the next. */
     private long[] words = NONE;
 
-    PlaceSets(int sets) {
+    PlaceSets(int sets, int wordBits) {
         this.sets = sets;
+        this.wordBits = wordBits;
+    }
+
+    private long bitOf(int place) {
+        return 1L << (place & ((1 << wordBits) - 1));
     }
 
     /** Empties all sets, and makes room for so many places. */
@@ -26,7 +34,7 @@ final class PlaceSets {
     }
 
     private int lengthFor(int places) {
-        return (places + Long.SIZE - 1) / Long.SIZE * sets;
+        return (((places - 1) >> wordBits) + 1) * sets;
     }
 
     /** Makes room for so many places. */
@@ -38,32 +46,32 @@ final class PlaceSets {
     void removePlace(int place) {
         int first = indexOf(0, place);
         for (int at = first; at < words.length; at++) {
-            long staying = at < first + sets ? (1L << place) - 1 : 0;
-            long carried = at + sets < words.length ? words[at + sets] << (Long.SIZE - 1) : 0;
+            long staying = at < first + sets ? bitOf(place) - 1 : 0;
+            long carried = at + sets < words.length ? (words[at + sets] & 1) << ((1 << wordBits) - 1) : 0;
             words[at] = (words[at] & staying) | (words[at] >>> 1 & ~staying) | carried;
         }
     }
 
     private int indexOf(int set, int place) {
-        return place / Long.SIZE * sets + set;
+        return (place >> wordBits) * sets + set;
     }
 
     boolean contains(int set, int place) {
-        return indexOf(set, place) < words.length && (words[indexOf(set, place)] & 1L << place) != 0;
+        return indexOf(set, place) < words.length && (words[indexOf(set, place)] & bitOf(place)) != 0;
     }
 
     void put(int set, int place, boolean member) {
         int index = indexOf(set, place);
-        words[index] = member ? words[index] | 1L << place : words[index] & ~(1L << place);
+        words[index] = member ? words[index] | bitOf(place) : words[index] & ~bitOf(place);
     }
 
     /** The lowest member of either set from a place on; -1 if there is none. */
     int next(int set, int other, int from) {
-        long mask = -1L << from;
-        for (int word = from / Long.SIZE; word * sets < words.length; word++, mask = -1L) {
+        long mask = -bitOf(from);
+        for (int word = from >> wordBits; word * sets < words.length; word++, mask = -1L) {
             long members = (words[word * sets + set] | words[word * sets + other]) & mask;
             if (members != 0) {
-                return word * Long.SIZE + Long.numberOfTrailingZeros(members);
+                return (word << wordBits) + Long.numberOfTrailingZeros(members);
             }
         }
         return -1;

@@ -2,6 +2,8 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.LaneRange;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -29,12 +31,12 @@ final class Redeliveries {
     /** By lane, the last message that came back while its session was away. It may have no record of its count. */
     private Map<Integer, Long> lastReturned = Map.of();
 
-    Redeliveries(SubscriptionDelivery delivery, Holdings holdings) {
+    Redeliveries(SubscriptionDelivery delivery, Holdings holdings, Tuning tuning) {
         this.delivery = delivery;
         this.subscription = delivery.subscription();
         this.consumers = delivery.consumers();
         this.holdings = holdings;
-        this.waits = new DelayWaits(consumers);
+        this.waits = new DelayWaits(consumers, tuning.get(Threshold.MAX_CLOSED_WAITS));
     }
 
     /** Each of the messages is now available, delayed, dispatched again or a dead letter. */

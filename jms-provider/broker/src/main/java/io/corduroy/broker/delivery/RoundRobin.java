@@ -1,5 +1,7 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,7 @@ final class RoundRobin {
 
     private final List<Consumer> all;
 
-    private final PlaceSets sets = new PlaceSets(DRAINING + 1);
+    private final PlaceSets sets;
 
     /** Whether the places are outdated, or an event may concern any consumer. */
     private boolean needsReview = true;
@@ -41,7 +43,8 @@ final class RoundRobin {
     /** The turn after the last message that was not bound to its consumer by a group. */
     private int freeTurn;
 
-    RoundRobin(List<Consumer> all) {
+    RoundRobin(List<Consumer> all, Tuning tuning) {
+        this.sets = new PlaceSets(DRAINING + 1, tuning.get(Threshold.PLACE_WORD_BITS));
         this.all = all;
     }
 

@@ -21,7 +21,7 @@ public final class SubscriptionDelivery
 
     private final Dispatcher dispatcher;
     private final Subscription subscription;
-    private final Consumers consumers = new Consumers();
+    private final Consumers consumers;
     private final Holdings holdings;
     private final Suspects suspects;
     private final DispatchTimers timers;
@@ -38,10 +38,11 @@ public final class SubscriptionDelivery
     SubscriptionDelivery(Dispatcher dispatcher, Subscription subscription) {
         this.dispatcher = dispatcher;
         this.subscription = subscription;
+        this.consumers = new Consumers(dispatcher.tuning());
         this.suspects = new Suspects(subscription);
         this.holdings = new Holdings(dispatcher, subscription, this);
         this.timers = new DispatchTimers(dispatcher, this, holdings, suspects);
-        this.redeliveries = new Redeliveries(this, holdings);
+        this.redeliveries = new Redeliveries(this, holdings, dispatcher.tuning());
         this.steps = new DispatchStep(dispatcher, this, holdings, suspects, timers);
         this.turn = new DispatchTurn(dispatcher, this, holdings, timers, steps);
     }

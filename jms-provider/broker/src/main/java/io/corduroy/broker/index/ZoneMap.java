@@ -1,6 +1,8 @@
 package io.corduroy.broker.index;
 
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.SegmentInfo;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -22,11 +24,11 @@ public final class ZoneMap {
     /** Upper bound of the bytes that {@link #write} uses per zone. */
     public static final int ZONE_BYTES = 5 * Varints.MAX_BYTES;
 
-    private static final int FINEST_WINDOW_BITS = 22;
-    private static final int COARSEST_WINDOW_BITS = 26;
+    private static final int MERGED_BITS = 4;
     private static final int RECENT_KEYS = 256;
 
     private final int capacity;
+    private final int finestWindowBits;
     /** By first position. */
     private final List<Zone> zones = new ArrayList<>();
     /** The zones of the current window; never iterated. */
@@ -59,7 +61,13 @@ public final class ZoneMap {
 
     /** The capacity is in zones, of about 64 bytes each. */
     public ZoneMap(int capacity) {
+        this(capacity, Tuning.DEFAULTS);
+    }
+
+    /** The same with other thresholds. */
+    public ZoneMap(int capacity, Tuning tuning) {
         this.capacity = capacity;
+        finestWindowBits = tuning.get(Threshold.ZONE_WINDOW_BITS);
     }
 
     /** Sets the source of the current segment list, in order of position. */
@@ -83,8 +91,8 @@ public final class ZoneMap {
 
     /** Notes that a batch mentions numbers of a key. Positions must not decrease. */
     public void add(int key, long low, long high, long position) {
-        if (position >>> FINEST_WINDOW_BITS != window) {
-            window = position >>> FINEST_WINDOW_BITS;
+        if (position >>> finestWindowBits != window) {
+            window = position >>> finestWindowBits;
             closeWindow();
         }
         int slot = key & (RECENT_KEYS - 1);
@@ -117,7 +125,9 @@ public final class ZoneMap {
     private void shrinkTo(int size) {
         closeWindow();
         dropDeleted();
-        for (int bits = FINEST_WINDOW_BITS + 2; bits <= COARSEST_WINDOW_BITS && zones.size() > size; bits += 2) {
+        for (int bits = finestWindowBits + 2;
+                bits <= finestWindowBits + MERGED_BITS && zones.size() > size;
+                bits += 2) {
             merge(bits);
         }
         List<Zone> oldest = zones.subList(0, Math.max(0, zones.size() - size));

@@ -96,7 +96,7 @@ public final class PartitionState {
         consumption = new SettlementApplier(lanes, destinations, transactions);
         volatileChanges = new VolatileChanges(lanes, destinations, consumption);
         holders = new Holders(lanes, schedules, destinations, transactions);
-        traceIndex = new TraceIndex(laneMemory.allowedBytes());
+        traceIndex = new TraceIndex(laneMemory.allowedBytes(), laneMemory.tuning());
         lanes.records(0).removed = traceIndex.removed();
         transactions.whenEnded = traceIndex::onTransaction;
         schedules.whenDue = replays.forks::onDue;

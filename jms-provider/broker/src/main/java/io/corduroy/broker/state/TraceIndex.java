@@ -11,6 +11,7 @@ import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.state.checkpoint.ItemType;
 import io.corduroy.broker.state.checkpoint.ItemWriter;
 import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MessageIdentity;
 import java.nio.ByteBuffer;
@@ -34,9 +35,9 @@ public final class TraceIndex {
     private final MessageRecord relocated = new MessageRecord();
     private long position;
 
-    TraceIndex(long laneMemoryBytes) {
+    TraceIndex(long laneMemoryBytes, Tuning tuning) {
         int capacity = (int) Math.max(MIN_ZONES, Math.min(MAX_ZONES, laneMemoryBytes / LANE_BYTES_PER_ZONE));
-        zones = new ZoneMap(capacity);
+        zones = new ZoneMap(capacity, tuning);
         removed = new RemovedEntries(capacity / 2);
     }
 

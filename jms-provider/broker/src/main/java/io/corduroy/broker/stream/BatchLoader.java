@@ -25,8 +25,6 @@ final class BatchLoader {
     /** One reader reads ahead by no more than this part of the cache. */
     private static final int CACHE_PART = 8;
 
-    private static final int REMEMBERED_STARTS = 256;
-
     private final PartitionLog log;
     private final Dispatcher dispatcher;
     private final Effects shell;
@@ -113,7 +111,7 @@ final class BatchLoader {
         if (starts.add(position)) {
             startsByAge.add(position);
         }
-        if (starts.size() > REMEMBERED_STARTS) {
+        if (starts.size() > dispatcher.tuning().get(Threshold.REMEMBERED_STARTS)) {
             starts.remove(startsByAge.remove());
         }
         read(position, bytes, bytes);

@@ -181,7 +181,24 @@ public enum Threshold {
     /** A response takes the whole rest of a larger log batch. A smaller one is cheap to load again. */
     LARGE_BATCH_BYTES(1, 128 << 10),
     /** Smaller Kafka batches are read through the cache, which costs less than a system call for each. */
-    MIN_TRANSFER_BYTES(1, 4 << 10);
+    MIN_TRANSFER_BYTES(1, 4 << 10),
+    /** The log positions at which stream reads are known to continue. */
+    REMEMBERED_STARTS(0, 256),
+
+    // Sliced requests, consumers and lists
+
+    /** A request that retains less than this continues in slices whatever the others retain. */
+    FREE_WORK_BYTES(0, 64 << 10),
+    /** A larger one runs whole while the others retain more than this for each MiB of the partition's memory. */
+    WORK_BYTES_PER_MIB(0, 64 << 10),
+    /** The sessions beyond the open consumers that wait for a blocking delay. With more failures than that, every worker waits. */
+    MAX_CLOSED_WAITS(0, 256),
+    /** A word of a subscription's sets of consumers holds two to this power of them. */
+    PLACE_WORD_BITS(0, 6),
+    /** The work of one step of an administrative list, in characters examined. */
+    LIST_WORK_PER_STEP(1, 1 << 16),
+    /** A zone of the trace index begins as a window of the log whose size is this power of two. */
+    ZONE_WINDOW_BITS(10, 22);
 
     private final int minimum;
     private final int standard;

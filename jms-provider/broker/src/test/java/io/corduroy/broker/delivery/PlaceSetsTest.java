@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlaceSetsTest {
     private static final int SETS = 3;
 
-    @Test
-    void growingAndRemovingAgreeWithAList() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 6})
+    void growingAndRemovingAgreeWithAList(int wordBits) {
         Random random = new Random(1);
-        PlaceSets sets = new PlaceSets(SETS);
+        PlaceSets sets = new PlaceSets(SETS, wordBits);
         List<Integer> memberships = new ArrayList<>();
         for (int step = 0; step < 1_000; step++) {
             if (memberships.isEmpty() || random.nextInt(10) < (step < 600 ? 7 : 2)) {

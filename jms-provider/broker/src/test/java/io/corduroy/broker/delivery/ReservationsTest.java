@@ -2,6 +2,7 @@ package io.corduroy.broker.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
@@ -25,7 +26,7 @@ class ReservationsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aThousandWorkersLeaveAtAFixedCostPerMessage(boolean afterFailover) {
-        Consumers consumers = new Consumers();
+        Consumers consumers = new Consumers(Tuning.DEFAULTS);
         List<Consumer> workers =
                 IntStream.range(0, WORKERS).mapToObj(ReservationsTest::worker).toList();
         for (Consumer each : workers) {
@@ -76,11 +77,11 @@ class ReservationsTest {
     @Test
     void aConsumerThatReopensOnAnotherSubscriptionInheritsNothingThere() {
         Consumer before = worker(1);
-        new Consumers().add(before, null);
+        new Consumers(Tuning.DEFAULTS).add(before, null);
         before.order.inherit(new LaneRange(4, 0, 9));
         Consumer after = worker(1);
 
-        new Consumers().add(after, before);
+        new Consumers(Tuning.DEFAULTS).add(after, before);
 
         assertThat(after.order.reserves(4, 0)).isFalse();
     }

@@ -37,11 +37,11 @@ final class ReceiveWindow {
     /** The time of the latest delivery or report from the application. */
     long nowMs;
 
-    private static final int HOARDED_WINDOWS = 16;
     private static final int UNCONFIRMED_WINDOWS = 8;
 
     private final List<Runnable> whenUnthrottled = new ArrayList<>(0);
     private final int firstWindow;
+    private final int hoardedWindows;
     private final int prefetch;
     private final int prefetchBytes;
     private int shares;
@@ -59,6 +59,7 @@ final class ReceiveWindow {
 
     ReceiveWindow(int prefetch, int prefetchBytes, int shares, EngineTuning tuning) {
         this.firstWindow = tuning.firstWindow();
+        this.hoardedWindows = tuning.hoardedWindows();
         this.prefetch = prefetch;
         this.prefetchBytes = prefetchBytes;
         this.shares = shares;
@@ -162,7 +163,7 @@ final class ReceiveWindow {
 
     /** Whether the buffer holds seconds of work, by the period that has just ended. */
     boolean hoards() {
-        return pace.isSteady() && !paused && buffered > Math.max(2L * firstWindow, (long) HOARDED_WINDOWS * size);
+        return pace.isSteady() && !paused && buffered > Math.max(2L * firstWindow, (long) hoardedWindows * size);
     }
 
     /** How much of a share's credit is far beyond the window. */

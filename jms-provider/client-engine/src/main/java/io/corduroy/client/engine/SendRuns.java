@@ -9,11 +9,7 @@ import java.util.function.ObjIntConsumer;
 
 /** Joins the consecutive small sends of a turn into {@link SendRun}s. Frames keep their order. */
 public final class SendRuns {
-    /** The frame of a larger message costs little beside its bytes. */
-    private static final int MAX_MESSAGE_BYTES = 4 << 10;
-
-    private static final int MAX_RUN_BYTES = 32 << 10;
-
+    private final EngineTuning tuning;
     private final ObjIntConsumer<ClientFrame> out;
     private List<Send> open = new ArrayList<>();
     private int openLink;
@@ -21,7 +17,13 @@ public final class SendRuns {
 
     /** @param out takes a frame and the number of its link */
     public SendRuns(ObjIntConsumer<ClientFrame> out) {
+        this(out, EngineTuning.DEFAULTS);
+    }
+
+    /** The same with other thresholds. */
+    public SendRuns(ObjIntConsumer<ClientFrame> out, EngineTuning tuning) {
         this.out = out;
+        this.tuning = tuning;
     }
 
     /**
@@ -30,7 +32,7 @@ public final class SendRuns {
      * @param acceptsRuns whether the link's peer knows the frame
      */
     public void send(int link, ClientFrame frame, boolean acceptsRuns) {
-        if (!acceptsRuns || !(frame instanceof Send send) || send.message().remaining() > MAX_MESSAGE_BYTES) {
+        if (!acceptsRuns || !(frame instanceof Send send) || send.message().remaining() > tuning.maxJoinedBytes()) {
             flush();
             out.accept(frame, link);
             return;
@@ -41,7 +43,7 @@ public final class SendRuns {
         open.add(send);
         openLink = link;
         openBytes += send.message().remaining();
-        if (open.size() == SendRun.MAX_SENDS || openBytes >= MAX_RUN_BYTES) {
+        if (open.size() == SendRun.MAX_SENDS || openBytes >= tuning.runBytes()) {
             flush();
         }
     }

@@ -5,6 +5,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.EngineConfig;
 import io.corduroy.client.engine.EngineOutbox;
+import io.corduroy.client.engine.EngineTuning;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Gap;
 import io.corduroy.client.engine.ProducerIdentity;
@@ -72,7 +73,7 @@ public final class SimulatedClient {
 
     private int resumptions;
 
-    private final SendRuns runs = new SendRuns(this::write);
+    private final SendRuns runs;
 
     SimulatedClient(
             World world,
@@ -95,7 +96,9 @@ public final class SimulatedClient {
         interruptions = new InterruptionCheck(world, name);
         engine = new ClientEngine(
                 config, new Outbox(), world.chance(name + " jitter").generator());
-        engine.tune(Tunings.engine(world.thresholds()));
+        EngineTuning tuning = Tunings.engine(world.thresholds());
+        engine.tune(tuning);
+        runs = new SendRuns(this::write, tuning);
     }
 
     /** Connects, then lets the sessions work. */

@@ -57,7 +57,7 @@ final class GatewayProcess implements GatewayNode, Loop {
     final Gateway gateway;
     final GatewayMutant mutant;
 
-    private final Stage stage;
+    final Stage stage;
     private final Chance chance;
     private final long heapBytes;
     private final GatewayTuning tuning;

@@ -7,8 +7,10 @@ import io.corduroy.openwire.wire.Id;
 /** Subscribes by wildcard to the topics of its own open transaction. The subscription waits for the commit, which must not wait for it. */
 final class Publisher extends ClassicClient {
     private static final int TOPICS = 5;
+    private static final int MOST_AT_ONCE = 20;
 
     private int round;
+    private int unanswered;
 
     Publisher(GatewayWorkload run) {
         super(run, "publisher");
@@ -41,7 +43,21 @@ final class Publisher extends ClassicClient {
                     world.violated("invariant 16: a commit has waited for another session's subscription");
                 }
             }
-            close(-1, true);
+            subscribeAtOnce(chance.between(1, MOST_AT_ONCE));
         });
+    }
+
+    /** Does not wait for responses, so that the gateway may stop reading. It must answer each request all the same. */
+    private void subscribeAtOnce(int count) {
+        unanswered = count;
+        for (int topic = 0; topic < count; topic++) {
+            Id.ConsumerId consumer = new Id.ConsumerId(name, 3, topic + 1);
+            Destination quotes = new Destination(Destination.Kind.TOPIC, "quotes." + topic % TOPICS);
+            ask(id -> consumerInfo(id, consumer, quotes, 10), subscribed -> {
+                if (--unanswered == 0) {
+                    close(-1, true);
+                }
+            });
+        }
     }
 }

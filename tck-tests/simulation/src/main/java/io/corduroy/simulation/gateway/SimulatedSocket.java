@@ -219,6 +219,7 @@ final class SimulatedSocket<F> implements Link<F> {
     @Override
     public void pauseReading() {
         paused = true;
+        process.stage.totals.count("sockets paused");
     }
 
     @Override

@@ -34,7 +34,11 @@ public final class Tunings {
                 .withTuning(new LogTuning(
                         run.draw("scanBytes", 1, standard.scanBytes()),
                         run.draw("checkpointBufferBytes", Integer.BYTES, standard.checkpointBufferBytes()),
-                        run.draw("maxOpenFiles", 0, standard.maxOpenFiles())));
+                        run.draw("maxOpenFiles", 0, standard.maxOpenFiles()),
+                        run.draw("repairBytes", 500, standard.repairBytes()),
+                        run.draw("checkpointStepBytes", 1 << 10, standard.checkpointStepBytes()),
+                        run.draw("keptBatchBytes", 64, standard.keptBatchBytes()),
+                        run.draw("maxCopies", 1, standard.maxCopies())));
     }
 
     public static ReplicaConfig replication(Thresholds run) {
@@ -53,7 +57,8 @@ public final class Tunings {
                         // A copy with a round trip for every few bytes would outlast the run.
                         run.draw("copyChunkBytes", 1 << 10, standard.copyChunkBytes()),
                         run.draw("copyChunksInFlight", 1, standard.copyChunksInFlight()),
-                        run.draw("minWindowBytes", 1, standard.minWindowBytes())));
+                        run.draw("minWindowBytes", 1, standard.minWindowBytes()),
+                        run.draw("maxCopyReads", 1, standard.maxCopyReads())));
     }
 
     public static EngineTuning engine(Thresholds run) {
@@ -63,13 +68,20 @@ public final class Tunings {
                 run.draw("firstReadBytes", 1, standard.firstReadBytes()),
                 run.draw("maxUnawaitedCloses", 0, standard.maxUnawaitedCloses()),
                 run.draw("rememberedDestinations", 1, standard.rememberedDestinations()),
-                run.draw("foreignTemporaries", 1, standard.foreignTemporaries()));
+                run.draw("foreignTemporaries", 1, standard.foreignTemporaries()),
+                run.draw("maxJoinedBytes", 200, standard.maxJoinedBytes()),
+                run.draw("runBytes", 200, standard.runBytes()),
+                run.draw("hoardedWindows", 1, standard.hoardedWindows()));
     }
 
     public static GatewayTuning gateway(Thresholds run) {
         GatewayTuning standard = GatewayTuning.DEFAULTS;
         return new GatewayTuning(
                 run.draw("maxInTransit", 1, standard.maxInTransit()),
-                run.draw("maxInTransitBytes", 1, standard.maxInTransitBytes()));
+                run.draw("maxInTransitBytes", 1, standard.maxInTransitBytes()),
+                // Reading resumes at half of these, and a subscription may wait for a commit that is still unread.
+                run.draw("maxCalls", 2, standard.maxCalls()),
+                run.draw("maxLookups", 2, standard.maxLookups()),
+                run.draw("maxSendBytes", 1, standard.maxSendBytes()));
     }
 }
