@@ -37,14 +37,14 @@ class ClusterMutantsTest {
         return Stream.of(
                 breaking("confirms what nobody else has", ClusterMutants::confirmsWhatNoOtherConsumerHas),
                 breaking("applies what may be taken back", ClusterMutants::appliesWhatMayBeTakenBack),
-                breaking("hands out without a lease", ClusterMutants::dispatchesWithoutALease),
+                breaking("hands out without a lease", ClusterMutants::dispatchesWithoutALease, 4),
                 breaking("keeps no history in checkpoints", ClusterMutants::keepsNoHistoryInCheckpoints),
                 breaking("vouches for what it has not forced", ClusterMutants::acknowledgesWhatItHasNotFsynced),
                 breaking("announces what is not committed", ClusterMutants::announcesWhatIsNotCommitted),
-                breaking("votes for everybody", ClusterMutants::votesForEveryCandidate, 6),
+                breaking("votes for everybody", ClusterMutants::votesForEveryCandidate, 7),
                 breaking("keeps its clients when it resigns", ClusterMutants::keepsItsClientsWhenItResigns, 4),
-                breaking("forces nothing", ClusterMutants::fsyncsNothing, 6),
-                breaking("forces no promises", ClusterMutants::fsyncsNoVotes, 21));
+                breaking("forces nothing", ClusterMutants::fsyncsNothing, 8),
+                breaking("forces no promises", ClusterMutants::fsyncsNoVotes, 22));
     }
 
     private static Arguments breaking(String rule, Supplier<ClusterMutant> mutant) {

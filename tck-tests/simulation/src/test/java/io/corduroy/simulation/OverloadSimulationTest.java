@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.simulation.gateway.GatewayMutant;
 import io.corduroy.simulation.script.Mix;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,13 +59,13 @@ class OverloadSimulationTest {
             }
         };
 
-        assertNoticed("was charged a delivery", mutant);
-        assertNoticed("is lost", mutant);
+        assertNoticed("was charged a delivery", 25, mutant);
+        assertNoticed("is lost", 41, mutant);
     }
 
     @Test
     void noticesThatDispatchIgnoresTheBudget() {
-        assertNoticed("more than its budgets", new GatewayMutant() {
+        assertNoticed("more than its budgets", 31, new GatewayMutant() {
             @Override
             public boolean limitsDispatch() {
                 return false;
@@ -75,10 +77,13 @@ class OverloadSimulationTest {
         return new GatewaySimulation(seed, 4, false, mutant, Mix.OVERLOAD);
     }
 
-    private static void assertNoticed(String violation, GatewayMutant mutant) {
-        assertThat(LongStream.rangeClosed(1, 300)
-                        .anyMatch(seed ->
-                                MutantsTest.violation(simulation(seed, mutant)).contains(violation)))
-                .isTrue();
+    private static void assertNoticed(String violation, int firstSeed, GatewayMutant mutant) {
+        OptionalInt found = IntStream.of(MutantsTest.seedsFrom(firstSeed, 300))
+                .filter(seed -> MutantsTest.violation(simulation(seed, mutant)).contains(violation))
+                .findFirst();
+        assertThat(found).isPresent();
+        if (Boolean.getBoolean("mutants")) {
+            System.out.printf("%s: seed %d%n", violation, found.getAsInt());
+        }
     }
 }
