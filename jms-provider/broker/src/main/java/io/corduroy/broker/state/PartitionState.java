@@ -8,6 +8,7 @@ import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ClientInstanceId;
@@ -29,6 +30,13 @@ import org.jspecify.annotations.Nullable;
  * <p>This class only routes each record to the part that applies it.
  */
 public final class PartitionState {
+    /**
+     * The default of {@link Threshold#VISITS_PER_TURN}.
+     *
+     * @deprecated use {@link #tuning}
+     */
+    @Deprecated
+    public static final int VISITS_PER_TURN = 32_768;
 
     final LaneMemory laneMemory;
     final Lanes lanes;

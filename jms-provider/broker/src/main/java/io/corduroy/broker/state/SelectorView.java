@@ -87,6 +87,11 @@ public final class SelectorView implements MessageView {
     }
 
     /** This view, or a quicker one if many identifiers are going to be read. */
+    public MessageView reading(Set<String> identifiers) {
+        return reading(identifiers, Tuning.DEFAULTS);
+    }
+
+    /** The same with other thresholds. */
     public MessageView reading(Set<String> identifiers, Tuning tuning) {
         if (identifiers.size() <= tuning.get(Threshold.FEW_IDENTIFIERS)) {
             return this;
