@@ -18,9 +18,9 @@ public final class Thresholds {
     private final boolean shrinks;
     private final Map<String, Integer> shrunk = new TreeMap<>();
 
-    Thresholds(long seed) {
+    Thresholds(long seed, boolean mayShrink) {
         this.seed = seed;
-        shrinks = !new Chance(seed, "thresholds").oneIn(4);
+        shrinks = mayShrink && !new Chance(seed, "thresholds").oneIn(4);
     }
 
     /** In a run that shrinks, a third of the values are tiny, most often the minimum, and a sixth have any order of magnitude. */

@@ -31,9 +31,18 @@ public final class World {
     private final int firstLevel;
     private final Set<Ingredient> ingredients;
 
+    /** A world in which no threshold shrinks, for a test that counts what the product's defaults cost. */
+    public static World withDefaultThresholds(long seed) {
+        return new World(seed, false, false);
+    }
+
     public World(long seed, boolean keepsTrace) {
+        this(seed, keepsTrace, true);
+    }
+
+    private World(long seed, boolean keepsTrace, boolean mayShrink) {
         this.seed = seed;
-        thresholds = new Thresholds(seed);
+        thresholds = new Thresholds(seed, mayShrink);
         Chance upgrade = new Chance(seed, "upgrade");
         if (upgrade.oneIn(4)) {
             upgradeAtUs = upgrade.between(1L, 5_000_000L);

@@ -57,7 +57,7 @@ class PrefetchSimulationTest {
     @ParameterizedTest
     @EnumSource
     void partitionsTakeTurnsWithMessagesThatExceedTheBytes(Acknowledging mode) {
-        JobQueue queue = new JobQueue(new World(1, false), 3, 5 * MS);
+        JobQueue queue = new JobQueue(World.withDefaultThresholds(1), 3, 5 * MS);
         queue.send(30, 20_000, 2 * MS);
 
         queue.add(new Plan(mode, 10, 1, 1_024, 1_000));
@@ -68,7 +68,7 @@ class PrefetchSimulationTest {
 
     @Test
     void competitorsShareMessagesThatExceedAPartitionsPartOfTheBytes() {
-        JobQueue queue = new JobQueue(new World(1, false), 3, DISTANT_US);
+        JobQueue queue = new JobQueue(World.withDefaultThresholds(1), 3, DISTANT_US);
         List<Worker> workers = Stream.of(1_000, 30_000, 50_000)
                 .map(bytes -> queue.add(new Plan(Acknowledging.AUTOMATIC, 1, 1, 1_024, bytes)))
                 .toList();
@@ -103,7 +103,7 @@ class PrefetchSimulationTest {
     @ParameterizedTest
     @EnumSource
     void theWindowShrinksWhenTheApplicationSlowsDown(Acknowledging mode) {
-        JobQueue queue = new JobQueue(new World(1, false), 1, NEAR_US);
+        JobQueue queue = new JobQueue(World.withDefaultThresholds(1), 1, NEAR_US);
         queue.send(2_200, 10, 10);
         Worker worker = queue.add(usual(mode, 10));
         queue.finish();
@@ -121,7 +121,7 @@ class PrefetchSimulationTest {
     @ParameterizedTest
     @EnumSource
     void addedWorkersGetWhatASlowOneHasNotBegun(Acknowledging mode) {
-        JobQueue queue = new JobQueue(new World(1, false), 1, NEAR_US);
+        JobQueue queue = new JobQueue(World.withDefaultThresholds(1), 1, NEAR_US);
         queue.send(2_200, 10, 10);
         Worker first = queue.add(usual(mode, 1));
         queue.finish();
@@ -138,7 +138,7 @@ class PrefetchSimulationTest {
     @ParameterizedTest
     @EnumSource
     void aWorkerThatSlowsDownReturnsItsSurplusWithoutACompetitor(Acknowledging mode) {
-        JobQueue queue = new JobQueue(new World(1, false), 1, NEAR_US);
+        JobQueue queue = new JobQueue(World.withDefaultThresholds(1), 1, NEAR_US);
         queue.send(2_200, 10, 10);
         Worker first = queue.add(usual(mode, 1));
         queue.finish();
@@ -153,7 +153,7 @@ class PrefetchSimulationTest {
     @ParameterizedTest
     @EnumSource
     void aFastConsumerOnADistantLinkReachesALargeWindowAndKeepsItAcrossAPause(Acknowledging mode) {
-        JobQueue queue = new JobQueue(new World(1, false), 1, DISTANT_US);
+        JobQueue queue = new JobQueue(World.withDefaultThresholds(1), 1, DISTANT_US);
         queue.send(3_000, 10, 10);
         queue.send(1, 10, 2_000 * MS);
         queue.send(5_000, 10, 10);
@@ -167,7 +167,7 @@ class PrefetchSimulationTest {
     @ParameterizedTest
     @EnumSource
     void aSteadyConsumerOnADistantLinkDoesNotRunDry(Acknowledging mode) {
-        JobQueue queue = new JobQueue(new World(1, false), 1, DISTANT_US);
+        JobQueue queue = new JobQueue(World.withDefaultThresholds(1), 1, DISTANT_US);
         queue.send(2_000, 10, 5 * MS);
         Worker worker = queue.add(usual(mode, 100));
         queue.runFor(2_000 * MS);
