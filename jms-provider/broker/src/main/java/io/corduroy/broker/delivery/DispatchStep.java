@@ -153,6 +153,11 @@ final class DispatchStep {
 
     /** Whether a lane has a message that a consumer may be able to take. */
     boolean hasCandidate(Consumer consumer, int lane, LaneProgress progress) {
+        return hasCandidate(consumer, lane, progress, dispatcher.port.tuning().get(Threshold.DISPATCH_RETRIES));
+    }
+
+    /** The same; also true if the waiting lists have not decided after so many tries. */
+    boolean hasCandidate(Consumer consumer, int lane, LaneProgress progress, int maxTries) {
         if (consumer.isClosed()) {
             return false;
         }
@@ -161,10 +166,7 @@ final class DispatchStep {
             return progress.nextAvailable(consumer.scannedTo(lane)) >= 0;
         }
         WaitingLists.Next next = WaitingLists.Next.RETRY;
-        for (int tries = 0;
-                next == WaitingLists.Next.RETRY
-                        && tries < dispatcher.port.tuning().get(Threshold.DISPATCH_RETRIES);
-                tries++) {
+        for (int tries = 0; next == WaitingLists.Next.RETRY && tries < maxTries; tries++) {
             next = waiting.find(consumer, lane, progress, false);
         }
         return next != WaitingLists.Next.NOTHING;

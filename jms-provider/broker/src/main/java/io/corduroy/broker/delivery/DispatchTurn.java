@@ -3,6 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.delivery.DispatchStep.Step;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import org.jspecify.annotations.Nullable;
@@ -241,7 +242,9 @@ final class DispatchTurn {
         }
         for (int lane = 0; lane < LaneRange.LANES; lane++) {
             LaneProgress progress = subscription.lane(lane);
-            if (progress != null && progress.nextAvailable(0) >= 0 && steps.hasCandidate(consumer, lane, progress)) {
+            if (progress != null
+                    && progress.nextAvailable(0) >= 0
+                    && steps.hasCandidate(consumer, lane, progress, Threshold.DISPATCH_RETRIES.standard())) {
                 throw new IllegalStateException(
                         "consumer " + consumer.id() + " sleeps beside a message in lane " + lane);
             }
