@@ -3,6 +3,7 @@ package io.corduroy.simulation.cluster;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -138,14 +139,21 @@ final class OperationCase {
     }
 
     private void operateInTurn(AdminVerb verb, Map<String, String> arguments, IntFunction<String> stateAfter) {
-        workload.operate(verb, arguments, outcome -> {
+        workload.operateForRows(verb, arguments, (outcome, rows) -> {
+            int reported = outcome == Outcome.CONFIRMED ? reportedIn(rows.get(0)) : 0;
             for (int done = 0; done <= MESSAGES; done++) {
-                allow(
-                        outcome == Outcome.UNKNOWN || done == (outcome == Outcome.CONFIRMED ? MESSAGES : 0),
-                        stateAfter.apply(done));
+                allow(outcome == Outcome.UNKNOWN || done == reported, stateAfter.apply(done));
             }
             ended.run();
         });
+    }
+
+    /** All messages, unless a move says that it has stopped because its target did not respond. */
+    private static int reportedIn(Map<String, String> row) {
+        String detail = row.getOrDefault(AdminColumn.DETAIL.key(), "");
+        return detail.startsWith(AdminColumn.STOPPED) && detail.contains("did not respond")
+                ? Integer.parseInt(row.getOrDefault(AdminColumn.AFFECTED.key(), ""))
+                : MESSAGES;
     }
 
     private Publisher publisher() {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -69,14 +70,17 @@ public final class OperationWorkload implements Workload {
                 }));
     }
 
-    /** Calls back in a later event with the failure, if any. */
+    /** Calls back in a later event with the failure, if any, and the rows. */
     private void request(
-            Machine machine, AdminVerb verb, Map<String, String> arguments, Consumer<Optional<Failure>> then) {
+            Machine machine,
+            AdminVerb verb,
+            Map<String, String> arguments,
+            BiConsumer<Optional<Failure>, List<Map<String, String>>> then) {
         AdminRequest request = new AdminRequest(verb, new TreeMap<>(arguments));
         MachineProcess process = machine.process();
         Completion<List<Map<String, String>>> completion = Completion.of(
-                rows -> stage.world.after(0, () -> then.accept(Optional.empty())),
-                failure -> stage.world.after(RETRY_US, () -> then.accept(Optional.of(failure))));
+                rows -> stage.world.after(0, () -> then.accept(Optional.empty(), rows)),
+                failure -> stage.world.after(RETRY_US, () -> then.accept(Optional.of(failure), List.of())));
         if (process == null || !machine.isAwake()) {
             completion.onFailed(OpenCalls.NODE_DOWN);
         } else {
@@ -87,7 +91,7 @@ public final class OperationWorkload implements Workload {
 
     /** Repeats a creation until it has happened. */
     void create(AdminVerb verb, Map<String, String> arguments, Runnable then) {
-        request(chance.pick(cluster.machines()), verb, arguments, failure -> {
+        request(chance.pick(cluster.machines()), verb, arguments, (failure, rows) -> {
             ErrorCode code = failure.map(Failure::code).orElse(ErrorCode.DESTINATION_CONFLICT);
             if (code == ErrorCode.DESTINATION_CONFLICT || code == ErrorCode.SUBSCRIPTION_CONFLICT) {
                 then.run();
@@ -99,6 +103,12 @@ public final class OperationWorkload implements Workload {
 
     /** Runs the operation under test, often with a crash of its node or of a leader shortly after its start. */
     void operate(AdminVerb verb, Map<String, String> arguments, Consumer<Outcome> then) {
+        operateForRows(verb, arguments, (outcome, rows) -> then.accept(outcome));
+    }
+
+    /** The same, with the rows of the response. */
+    void operateForRows(
+            AdminVerb verb, Map<String, String> arguments, BiConsumer<Outcome, List<Map<String, String>>> then) {
         Machine machine = chance.pick(cluster.machines());
         if (chance.oneIn(3)) {
             boolean ofRequester = chance.oneIn(2);
@@ -110,10 +120,10 @@ public final class OperationWorkload implements Workload {
                 }
             });
         }
-        request(machine, verb, arguments, failure -> {
+        request(machine, verb, arguments, (failure, rows) -> {
             Outcome outcome = Publisher.outcomeOf(failure);
             stage.totals.count("operations " + outcome);
-            then.accept(outcome);
+            then.accept(outcome, rows);
         });
     }
 
