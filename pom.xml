@@ -142,6 +142,9 @@
         <test.common-pool>1</test.common-pool>
         <!-- Multiplies the repetitions of tests that have no size option of their own. -->
         <test.scale>1</test.scale>
+        <!-- Ends a test that hangs, and a wait with Await after half the time. It is no speed target. -->
+        <test.timeout-s>600</test.timeout-s>
+        <junit.jupiter.execution.timeout.testable.method.default>${test.timeout-s}</junit.jupiter.execution.timeout.testable.method.default>
         <!-- What tests print goes to target/surefire-reports/CLASS-output.txt. -->
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
         <!-- Tests tagged "slow" run with -Pslow, -Pci and -Pfull, and those tagged "full" with -Pfull. -->
@@ -611,6 +614,9 @@
                         <systemPropertyVariables>
                             <java.io.tmpdir>${project.build.directory}</java.io.tmpdir>
                             <test.scale>${test.scale}</test.scale>
+                            <test.timeout-s>${test.timeout-s}</test.timeout-s>
+                            <junit.jupiter.execution.timeout.testable.method.default>${junit.jupiter.execution.timeout.testable.method.default}</junit.jupiter.execution.timeout.testable.method.default>
+                            <junit.jupiter.execution.timeout.mode>disabled_on_debug</junit.jupiter.execution.timeout.mode>
                             <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
                             <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
                             <!-- Fails a test when its child process dies. -->
@@ -774,6 +780,7 @@
                 <excludedGroups/>
                 <slow.test.phase>test</slow.test.phase>
                 <test.scale>2</test.scale>
+                <junit.jupiter.execution.timeout.testable.method.default>${test.timeout-s}0</junit.jupiter.execution.timeout.testable.method.default>
                 <test.jvm.args/>
                 <seeded.jvm.args>-XX:+UseParallelGC</seeded.jvm.args>
             </properties>

@@ -11,6 +11,8 @@
     <name>Corduroy: endurance of a cluster</name>
 
     <properties>
+        <!-- Options make single tests run for hours. -->
+        <junit.jupiter.execution.timeout.testable.method.default>${test.timeout-s}00</junit.jupiter.execution.timeout.testable.method.default>
         <test.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx512m</test.jvm.args>
     </properties>
 

@@ -9,6 +9,12 @@
     </parent>
     <artifactId>corduroy-fuzz-tests</artifactId>
     <name>Corduroy: fuzz targets</name>
+
+    <properties>
+        <!-- Options make single tests run for hours. -->
+        <junit.jupiter.execution.timeout.testable.method.default>${test.timeout-s}00</junit.jupiter.execution.timeout.testable.method.default>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>

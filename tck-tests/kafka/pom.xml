@@ -19,6 +19,8 @@
         <module>spark</module>
     </modules>
     <properties>
+        <!-- Options make single tests run for hours. -->
+        <junit.jupiter.execution.timeout.testable.method.default>${test.timeout-s}00</junit.jupiter.execution.timeout.testable.method.default>
         <!-- The dependencies of Kafka, Flink and Spark do not converge. -->
         <enforcer.skip>true</enforcer.skip>
     </properties>

@@ -11,6 +11,8 @@
     <name>Corduroy: reference model of JMS delivery</name>
 
     <properties>
+        <!-- Options make single tests run for hours. -->
+        <junit.jupiter.execution.timeout.testable.method.default>${test.timeout-s}00</junit.jupiter.execution.timeout.testable.method.default>
         <!-- The peers' dependencies do not converge. -->
         <enforcer.skip>true</enforcer.skip>
     </properties>

@@ -12,6 +12,8 @@
     <name>Corduroy: simulation</name>
 
     <properties>
+        <!-- Options make single tests run for hours. -->
+        <junit.jupiter.execution.timeout.testable.method.default>${test.timeout-s}00</junit.jupiter.execution.timeout.testable.method.default>
         <cluster.seeds>12</cluster.seeds>
         <test.jvm.args>${seeded.jvm.args}</test.jvm.args>
         <!-- As given by -D; empty means the default of the test that reads it. -->

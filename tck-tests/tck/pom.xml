@@ -124,6 +124,8 @@
     </build>
 
     <properties>
+        <!-- Options make single tests run for hours. -->
+        <junit.jupiter.execution.timeout.testable.method.default>${test.timeout-s}00</junit.jupiter.execution.timeout.testable.method.default>
         <!-- The two brokers' dependencies do not converge. -->
         <enforcer.skip>true</enforcer.skip>
         <!-- Without the optimizing compiler, rejecting an unknown user can outlast the handshake. -->

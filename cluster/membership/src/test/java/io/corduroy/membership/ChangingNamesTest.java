@@ -23,14 +23,12 @@ import org.jgroups.util.Responses;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Nodes whose name server is late or slow. */
-@Timeout(120)
 @Execution(ExecutionMode.CONCURRENT) // they mostly wait, each on its own ports
 @Tag("slow")
 class ChangingNamesTest {

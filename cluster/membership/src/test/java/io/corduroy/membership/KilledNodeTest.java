@@ -9,10 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Nodes that say no farewell. */
-@Timeout(120)
 @Tag("slow")
 class KilledNodeTest {
     private final LoopbackNodes nodes = new LoopbackNodes();

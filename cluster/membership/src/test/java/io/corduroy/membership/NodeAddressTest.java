@@ -13,10 +13,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(120)
 class NodeAddressTest {
     private static WatchConfig first(LoopbackNodes nodes, String host, Optional<InetSocketAddress> advertised) {
         return new WatchConfig(

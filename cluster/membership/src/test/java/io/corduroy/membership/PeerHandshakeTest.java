@@ -32,12 +32,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Who sees whom where nodes have to show who they are. */
-@Timeout(120)
 @Tag("slow")
 class PeerHandshakeTest {
     private static final LinkOptions OPEN = LinkOptions.defaults();

@@ -24,10 +24,8 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
-@Timeout(120)
 class BufferBudgetTest {
     private static final int MIB = 1 << 20;
     private static final int NEVER_MS = 3_600_000;

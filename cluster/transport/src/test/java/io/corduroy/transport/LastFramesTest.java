@@ -14,12 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a process has written to its socket arrives, also if it dies right afterwards. */
-@Timeout(60)
 class LastFramesTest {
     private final Loops loops = Loops.start("last-frames", 1);
     private final TcpTransport<Note> transport = new TcpTransport<>(new Note.Codec(64 << 20), LinkOptions.defaults());

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LogTest {
     private final Logger logger = (Logger) LoggerFactory.getLogger(Log.class);
     private final BlockingQueue<ILoggingEvent> events = new LinkedBlockingQueue<>();

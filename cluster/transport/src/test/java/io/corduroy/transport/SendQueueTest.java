@@ -6,10 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Order and accounting of what waits to be sent. */
-@Timeout(30)
 final class SendQueueTest {
 
     private final SendQueue<Integer> queue = new SendQueue<>(100, 1_000);

@@ -16,10 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Who gets a link where a secret is demanded, and what the others are told. */
-@Timeout(60)
 @Tag("slow")
 final class SharedSecretTest {
     private static final LinkOptions OPEN = Recorder.PATIENT;

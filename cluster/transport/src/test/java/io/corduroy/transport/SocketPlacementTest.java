@@ -11,9 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class SocketPlacementTest {
     private final Loops loops = Loops.start("placed", 4);
     private final Loop home = loops.all().get(2);

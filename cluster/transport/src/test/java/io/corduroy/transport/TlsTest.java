@@ -17,10 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Who gets a link over TLS, and what the others are told. */
-@Timeout(60)
 @Tag("slow")
 final class TlsTest {
 

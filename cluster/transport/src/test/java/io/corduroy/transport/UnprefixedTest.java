@@ -15,12 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A codec without a length prefix gets and sends the socket's bytes as they are. */
-@Timeout(60)
 class UnprefixedTest {
     private final Loops loops = Loops.start("unprefixed", 1);
     private BufferBudget budget = new BufferBudget(1, 16 << 20);

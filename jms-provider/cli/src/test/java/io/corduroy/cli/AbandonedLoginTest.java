@@ -25,10 +25,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
-@Timeout(30)
 class AbandonedLoginTest {
     private final ProtocolCodec codec = ProtocolCodec.ofServer(1 << 20);
     private final CountDownLatch checking = new CountDownLatch(1);

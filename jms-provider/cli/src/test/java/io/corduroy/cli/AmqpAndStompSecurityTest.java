@@ -44,14 +44,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Logins and ownership over AMQP and STOMP. {@link AuthorizationMatrixTest} has the rights and the tokens. */
-@Timeout(120)
 @Tag("slow")
 class AmqpAndStompSecurityTest {
     private static final String AMQP = "amqp.address=127.0.0.1:0";

@@ -57,12 +57,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every operation, with every right, through every entry point. Each user is named after the rights that they have. */
-@Timeout(90)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class AuthorizationMatrixTest {

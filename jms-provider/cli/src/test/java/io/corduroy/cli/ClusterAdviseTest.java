@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The limit that is found depends on the machine, so {@link ScalingAdvisorTest} checks it. */
-@Timeout(90)
 @Tag("slow")
 class ClusterAdviseTest {
     @Test

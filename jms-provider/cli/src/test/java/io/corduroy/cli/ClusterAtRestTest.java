@@ -27,13 +27,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does to the data directories of servers that are stopped, and what becomes of their cluster. The servers are nodes of this process. */
-@Timeout(value = 3, unit = TimeUnit.MINUTES)
 @Tag("slow")
 class ClusterAtRestTest {
     private static final int COUNT = 3;

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three server processes, scraped by the {@code prometheus} on the PATH with the shipped rules. */
@@ -88,7 +87,6 @@ class ClusterOperationsTest extends OperationsContract {
     }
 
     @Test
-    @Timeout(360)
     void theShippedAlertsFireWhenANodeIsKilled() throws Exception {
         run("queue", "create", "watched", "--partitions", "3");
         run("queue", "pause", "watched");

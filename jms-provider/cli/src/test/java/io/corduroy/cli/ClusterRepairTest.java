@@ -29,11 +29,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes in this process, with real files and sockets, report and repair damage without an operator. */
-@Timeout(value = 4, unit = TimeUnit.MINUTES)
 @Tag("slow")
 class ClusterRepairTest {
     private static final List<Integer> NODES = List.of(1, 2, 3);

@@ -8,12 +8,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command against a node that is cut off from its cluster. */
 @Tag("full")
-@Timeout(300)
 class CommandsWithoutQuorumTest {
     @Test
     void readOnlyCommandsRespondOrSayWhyNotBeforeAndAfterARestart(@TempDir Path directory) throws IOException {

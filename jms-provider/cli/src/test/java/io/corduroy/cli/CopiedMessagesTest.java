@@ -28,12 +28,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The copies that forks, virtual topics and wildcards make, with dead letters, limits and added partitions. */
-@Timeout(40)
 @Tag("slow")
 class CopiedMessagesTest {
     private static final String TOPIC = "VirtualTopic.t";

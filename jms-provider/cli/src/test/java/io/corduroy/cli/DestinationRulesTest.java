@@ -37,11 +37,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Templates, bindings and automatic deletion, with destinations on all of four log partitions. */
-@Timeout(120)
 @Tag("slow")
 class DestinationRulesTest {
 
@@ -270,7 +268,6 @@ class DestinationRulesTest {
 
     @Test
     @Tag("full")
-    @Timeout(600)
     void thousandsOfFailingQueuesLoseNoDeadLetter() throws Exception {
         List<String> names = IntStream.range(0, 5_000).mapToObj(n -> "q" + n).toList();
         names.forEach(name -> jms.createProducer().send(queue(name), name));

@@ -17,10 +17,8 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Names of destinations and of properties, as OpenWire, AMQP and STOMP clients write them. */
-@Timeout(90)
 @Tag("slow")
 class GatewayNamesTest {
     private static final long WAIT_MS = 30_000;

@@ -6,9 +6,7 @@ import jakarta.jms.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 @Tag("slow")
 class GroupCommandTest {
     private final SecuredNode server = new SecuredNode();

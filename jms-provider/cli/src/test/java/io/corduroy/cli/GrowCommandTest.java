@@ -21,11 +21,9 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Adds partitions to a standalone server. */
-@Timeout(90)
 @Tag("slow")
 class GrowCommandTest {
     @TempDir

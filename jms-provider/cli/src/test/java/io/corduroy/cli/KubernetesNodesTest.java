@@ -31,13 +31,11 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** Starts nodes from the manifest's environment. Only hosts, ports and the root of paths are replaced. */
-@Timeout(180)
 @Tag("slow")
 class KubernetesNodesTest {
     private static final Path MANIFEST = Path.of("../distribution/src/main/dist/kubernetes/corduroy.yaml");

@@ -34,10 +34,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A mirror and its source in this process: falling behind, growth, other histories and operators' mistakes. */
-@Timeout(300)
 @Tag("slow")
 class MirrorCommandTest extends MirrorFixture {
 

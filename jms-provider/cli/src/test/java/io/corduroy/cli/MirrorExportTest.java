@@ -27,10 +27,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a lost site has confirmed after the cut reaches the promoted one exactly once. */
-@Timeout(300)
 @Tag("slow")
 class MirrorExportTest extends MirrorFixture {
     private static final byte[] BINARY_KEY = {-1, 0};

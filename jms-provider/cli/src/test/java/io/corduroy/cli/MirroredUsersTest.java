@@ -9,11 +9,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A mirror without login settings does not serve the data of a source that stores users. */
 @Tag("slow")
-@Timeout(120)
 class MirroredUsersTest extends MirrorFixture {
     @Test
     void neitherASwitchNorAPromotionOpensTheData() throws IOException {

@@ -27,12 +27,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** After a promotion, the old site returns. */
-@Timeout(300)
 @Tag("slow")
 class OneSiteTest extends MirrorFixture {
     private final String west = "127.0.0.1:" + LocalPorts.reserve();

@@ -21,9 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
 class OpenWireAndKafkaTest {
     @Test
     void keysHeadersAndBodiesPassBothWaysOnAStream() throws Exception {

@@ -31,13 +31,11 @@ import org.apache.activemq.command.RemoveInfo;
 import org.apache.activemq.command.RemoveSubscriptionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logins and ownership over OpenWire. {@link AuthorizationMatrixTest} has the rights and the tokens. */
-@Timeout(120)
 @Tag("slow")
 class OpenWireSecurityTest {
     private static final String LISTENER = "openwire.address=127.0.0.1:0";

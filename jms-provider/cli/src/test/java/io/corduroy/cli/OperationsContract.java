@@ -25,10 +25,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The operator's commands as applications experience them, on a server or cluster with three partitions. */
-@Timeout(120)
 abstract class OperationsContract {
     private final List<Connection> connections = new ArrayList<>();
 

@@ -14,11 +14,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node restarts at once on its client, HTTP, metrics, Kafka, peer and membership ports, while old connections linger. */
-@Timeout(300)
 @Tag("slow")
 final class RebindTest {
     private static final int PORTS = 6;

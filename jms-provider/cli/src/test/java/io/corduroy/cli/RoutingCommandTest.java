@@ -13,11 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Routing under access rules, across a restart, and on added partitions. */
-@Timeout(90)
 @Tag("slow")
 class RoutingCommandTest {
     private static final String CONSUMER_QUEUE = "Consumer.A.VirtualTopic.x";

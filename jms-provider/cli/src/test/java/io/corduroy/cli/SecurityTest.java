@@ -18,13 +18,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Client certificates, renewal and secrets as an application and an operator see them. */
-@Timeout(120)
 @Tag("slow")
 class SecurityTest {
     private static final Path KEYS = Path.of("../../cluster/transport/src/test/resources/tls/formats");

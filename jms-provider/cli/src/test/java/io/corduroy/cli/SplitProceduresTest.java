@@ -15,18 +15,15 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the manual's page on splitting. Its servers are nodes of this process, on free ports. */
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("full")
 class SplitProceduresTest {
     private static final int QUEUES = 12;

@@ -12,10 +12,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 @Tag("full")
-@Timeout(120)
 class WaitingLoginTest {
     /** Longer than the handshake timeout and the wait for an election together. */
     private static final int ATTEMPTS = 6;

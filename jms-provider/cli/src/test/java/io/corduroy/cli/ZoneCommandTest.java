@@ -18,11 +18,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the manual's steps for adding zones to a running cluster. The zones are numbered, as on Azure. */
-@Timeout(300)
 class ZoneCommandTest {
     private static final List<String> ZONES = List.of("1", "1", "2", "3");
 

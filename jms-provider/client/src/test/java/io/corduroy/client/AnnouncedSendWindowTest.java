@@ -8,12 +8,10 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A session's unconfirmed sends stay within both its {@code sendWindow} and the limit in the server's Welcome. */
-@Timeout(60)
 class AnnouncedSendWindowTest {
     private static final int MORE_THAN_ANY_WINDOW = 8_193;
 

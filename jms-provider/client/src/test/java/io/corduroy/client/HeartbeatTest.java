@@ -28,10 +28,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A client whose own heartbeat interval is an hour, and a server that only welcomes it. */
-@Timeout(60)
 class HeartbeatTest {
     private static final int HOUR_MS = 3_600_000;
 

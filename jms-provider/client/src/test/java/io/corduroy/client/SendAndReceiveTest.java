@@ -33,9 +33,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
 @SuppressWarnings("NullAway") // connection is made before each test; what is null fails it
 class SendAndReceiveTest {
 

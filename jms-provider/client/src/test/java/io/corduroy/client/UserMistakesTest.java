@@ -15,12 +15,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Common setup mistakes name their cause and lose no message. */
-@Timeout(60)
 class UserMistakesTest {
     private static final String EMBEDDED = "corduroy:embedded:?node.name=mistakes";
     private final Queue queue = new CorduroyQueue("orders");

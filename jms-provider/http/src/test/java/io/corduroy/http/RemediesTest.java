@@ -32,11 +32,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Following a problem's remedy ends it. The kinds that need a mirror, a stalled loop or a file limit are in those tests. */
-@Timeout(300)
 @Tag("slow")
 class RemediesTest {
     private static final Path KEY_STORES = Path.of("../../cluster/transport/src/test/resources/tls");

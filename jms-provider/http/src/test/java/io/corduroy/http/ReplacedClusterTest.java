@@ -17,12 +17,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may take part in a cluster, and who may use a node that has just joined. */
 @Tag("slow")
-@Timeout(300)
 class ReplacedClusterTest {
     private final Path directory;
     private final int port = LocalPorts.reserve(4);

@@ -15,12 +15,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data with stored users is not served without authentication. */
 @Tag("slow")
-@Timeout(300)
 class RestoredUsersTest {
     private static final String SMALL = "log.segment-size=8MiB";
 

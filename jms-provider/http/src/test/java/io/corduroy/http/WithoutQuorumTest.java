@@ -13,12 +13,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the API, the metrics and the console say on a node that is cut off from its cluster. */
 @Tag("full")
-@Timeout(400)
 class WithoutQuorumTest {
     private static final String NO_QUORUM = "this node has no quorum";
     private static final Set<AdminVerb> OF_THE_NODE =

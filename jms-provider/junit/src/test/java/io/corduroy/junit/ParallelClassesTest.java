@@ -8,7 +8,6 @@ import jakarta.jms.JMSContext;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -16,7 +15,6 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Each class has its own launcher and thread, so that this test decides how their lifetimes overlap. */
-@Timeout(120)
 class ParallelClassesTest {
 
     private static final CompletableFuture<String> FIRST_BEGAN = new CompletableFuture<>();

@@ -14,12 +14,10 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's admin client does not repeat a failed DescribeConfigs, and a Connect worker exits on one. */
 @Tag("full")
-@Timeout(180)
 class HandoverTest {
 
     private static final List<ConfigResource> TOPICS = IntStream.range(0, 30)

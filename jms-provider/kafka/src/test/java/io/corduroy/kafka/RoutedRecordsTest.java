@@ -18,10 +18,8 @@ import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Records from Kafka producers in wildcard subscriptions, consumer queues, rewinds and forks. */
-@Timeout(90)
 class RoutedRecordsTest {
     private static final String TOPIC = "VirtualTopic.t";
     private static final String QUEUE = "Consumer.A." + TOPIC;

@@ -5,10 +5,8 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Timeout;
 
 /** One broker with three log partitions for all tests of a class. */
-@Timeout(60)
 @SuppressWarnings("NullAway.Init")
 abstract class SharedBroker {
 

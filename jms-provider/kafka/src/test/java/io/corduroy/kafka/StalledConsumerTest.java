@@ -15,10 +15,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Responses wait in pooled buffers for consumers that do not read their sockets. */
-@Timeout(60)
 class StalledConsumerTest {
     private static final int RECORD_BYTES = 10_000;
     private static final int BATCH_RECORDS = 50;

@@ -31,13 +31,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users who share topics, but not their groups and transactional IDs. Each test has names of its own. */
-@Timeout(60)
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
 class TeamRightsTest {

@@ -22,18 +22,14 @@ import org.apache.activemq.command.RemoveInfo;
 import org.apache.activemq.command.SessionId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Bad input harms only its own connection. {@code -Dseeds} and {@code -Dfirst} choose the random sequences. */
 @Tag("slow")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BadInputTest extends ListenerFixture {
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.corduroy");
@@ -46,6 +42,7 @@ class BadInputTest extends ListenerFixture {
 
     @BeforeEach
     void listenToTheLog() {
+        replaceBroker(); // a listener logs only a few warnings in a minute
         log.clear();
         appender.start();
         logger.addAppender(appender);
@@ -103,9 +100,7 @@ class BadInputTest extends ListenerFixture {
         assertThat(show(next(bystander))).isEqualTo("a");
     }
 
-    /** It comes last, because it uses up the warnings that the listener logs in a minute. */
     @Test
-    @Order(Integer.MAX_VALUE)
     void commandsInAnyOrderCauseNoFaultAndLeaveNothingCharged() throws Exception {
         long first = Long.getLong("first", 0);
         for (long seed = first; seed < first + Long.getLong("seeds", Sizes.of(10, 300)); seed++) {

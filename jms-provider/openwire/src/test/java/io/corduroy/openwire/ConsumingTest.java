@@ -26,7 +26,6 @@ import org.apache.activemq.ActiveMQXAConnectionFactory;
 import org.apache.activemq.command.XATransactionId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -144,7 +143,6 @@ class ConsumingTest extends ListenerFixture {
     }
 
     /** Many small messages exceed the gateway's window by their count, and large ones on other partitions by their bytes. */
-    @Timeout(60)
     @ParameterizedTest
     @CsvSource({"1, 1100, 1", "16, 6, 60000", "4, 20, 60000"})
     void aRolledBackBranchGetsItsMessagesBackBeforeAnUrgentBacklog(int partitions, int count, int bytes)
@@ -176,7 +174,6 @@ class ConsumingTest extends ListenerFixture {
     }
 
     /** Such a message needs both the consumer's only credit and a loan of bytes, while the other partitions ask for them too. */
-    @Timeout(60)
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void messagesAboveAPartitionsPartOfTheBytesArriveWithLittleCredit(int prefetch) throws JMSException {

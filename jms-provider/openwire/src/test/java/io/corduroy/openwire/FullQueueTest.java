@@ -25,12 +25,10 @@ import org.apache.activemq.command.MessageDispatch;
 import org.apache.activemq.command.ProducerAck;
 import org.apache.activemq.command.Response;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The overflow policies, for each way of sending. */
-@Timeout(120)
 class FullQueueTest extends ListenerFixture {
     private void fill(String policy) throws JMSException {
         createQueue(Map.of("max-messages", "1", "overflow", policy));

@@ -41,8 +41,8 @@ abstract class ListenerFixture {
             "jms.redeliveryPolicy.initialRedeliveryDelay=0&jms.redeliveryPolicy.redeliveryDelay=0";
 
     private final List<Connection> connections = new ArrayList<>();
-    final EmbeddedBroker broker = start();
-    final Gateway gateway = ObservedListener.newest();
+    EmbeddedBroker broker = start();
+    Gateway gateway = ObservedListener.newest();
     Queue queue = new ActiveMQQueue("unused");
 
     private static EmbeddedBroker start() {
@@ -73,6 +73,12 @@ abstract class ListenerFixture {
     @AfterAll
     void stop() {
         broker.close();
+    }
+
+    void replaceBroker() {
+        broker.close();
+        broker = start();
+        gateway = ObservedListener.newest();
     }
 
     /** A raw client that has negotiated. */

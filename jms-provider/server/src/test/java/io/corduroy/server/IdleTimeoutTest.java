@@ -23,10 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a server with an idle timeout of one second does with silent clients. */
-@Timeout(60)
 @Tag("slow")
 class IdleTimeoutTest {
     private static final NodeConfig CONFIG = NodeConfig.defaults()

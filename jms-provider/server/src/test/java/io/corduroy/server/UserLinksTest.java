@@ -48,7 +48,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Gateway clients of a node of three, whose peer ports need TLS and a secret. */
 @Tag("slow")
-@Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UserLinksTest {
     private final Loops loops = Loops.start("gateway", 1);

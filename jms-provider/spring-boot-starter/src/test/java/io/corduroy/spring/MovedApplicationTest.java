@@ -11,7 +11,6 @@ import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.messaginghub.pooled.jms.JmsPoolConnectionFactory;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -23,7 +22,6 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jms.core.JmsTemplate;
 
 /** Applications that keep their Artemis or ActiveMQ configuration, on a running broker. */
-@Timeout(120)
 class MovedApplicationTest {
 
     private final ApplicationContextRunner runner = new ApplicationContextRunner()

@@ -25,14 +25,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * A broker with four log partitions for a test class. With {@code -Dstomp.peer-port}, the clients connect to another
  * broker on loopback instead, to compare it. With {@code -Dstomp.websocket=true}, they use WebSocket.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(120)
 abstract class StompFixture {
     private final List<AutoCloseable> clients = new ArrayList<>();
     private final Gateway gateway;

@@ -12,10 +12,8 @@ import jakarta.jms.Message;
 import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** An administered object is the destination that it names, wherever the client takes one. */
-@Timeout(60)
 class AdministeredObjectsTest {
     private final JMSContext context = new CorduroyConnectionFactory("corduroy:embedded:").createContext();
     private final AdministeredQueue queue = new AdministeredQueue();

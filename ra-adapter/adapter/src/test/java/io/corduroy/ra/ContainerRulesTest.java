@@ -35,11 +35,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The API's guarantees hold on pooled connections, and the web and EJB restrictions apply only in those containers. */
-@Timeout(60)
 @Tag("slow")
 class ContainerRulesTest {
     private final TestServer server = new TestServer();

@@ -12,9 +12,7 @@ import jakarta.jms.Queue;
 import java.time.Duration;
 import java.util.concurrent.Phaser;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(90)
 class DeactivationDuringOutageTest {
     private static final int SESSIONS = 16;
 

@@ -21,11 +21,9 @@ import java.util.stream.Stream;
 import javax.naming.Context;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
 /** A server with JNDI, the adapter and a new broker, for tests that deploy beans by their properties. */
-@Timeout(120)
 abstract class DeployedBeans {
     static final String URL = "corduroy:embedded:?node.name=beans&node.id=7106";
     static final String QUEUE = "destinationType=jakarta.jms.Queue";

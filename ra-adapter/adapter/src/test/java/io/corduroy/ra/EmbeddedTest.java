@@ -20,11 +20,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker that belongs to the resource adapter: its URL is said there, and nowhere else. */
-@Timeout(60)
 @Tag("slow")
 class EmbeddedTest {
 

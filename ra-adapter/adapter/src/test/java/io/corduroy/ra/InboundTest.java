@@ -32,13 +32,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages for message-driven beans (Jakarta Connectors 2.1, 13; Jakarta Messaging 3.1, 13). */
-@Timeout(60)
 @Tag("slow")
 class InboundTest {
     private static final String URL = "corduroy:embedded:";

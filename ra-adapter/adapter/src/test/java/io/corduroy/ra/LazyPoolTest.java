@@ -29,10 +29,8 @@ import org.jboss.jca.WildFlyPool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Servers that take a session into a transaction, or give one to an application, only when it is used (Jakarta Connectors 2.1, 7.16). */
-@Timeout(60)
 class LazyPoolTest {
     private static final String URL = "corduroy:embedded:";
 

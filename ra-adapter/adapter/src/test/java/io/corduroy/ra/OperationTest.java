@@ -22,10 +22,8 @@ import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What an operator sees and does by JMX. */
-@Timeout(60)
 class OperationTest {
     private static final String URL = "corduroy:embedded:";
     private static final MBeanServer JMX = ManagementFactory.getPlatformMBeanServer();

@@ -34,10 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Connections of an application server's pool (Jakarta Connectors 2.1, 6 to 8; Jakarta Messaging 3.1, 12). */
-@Timeout(60)
 @Tag("slow")
 class OutboundTest {
     private static final String URL = "corduroy:embedded:";

@@ -36,10 +36,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Servers deploy anew without a restart of their own: nothing of what was there before may stay in their memory. */
-@Timeout(120)
 @Tag("slow")
 class RedeploymentTest {
     private static final int DEPLOYMENTS = 10 * Integer.getInteger("test.scale", 1);

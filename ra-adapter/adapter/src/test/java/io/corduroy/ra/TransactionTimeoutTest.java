@@ -23,12 +23,10 @@ import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server ends a pooled session's transaction on its timeout thread. */
-@Timeout(60)
 @Tag("slow")
 class TransactionTimeoutTest {
     private static final String URL = "corduroy:embedded:?node.name=timeouts&node.id=7105&node.partitions=4";

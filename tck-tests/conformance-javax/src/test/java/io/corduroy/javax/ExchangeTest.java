@@ -20,10 +20,8 @@ import javax.jms.JMSException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A client for javax.jms and one for jakarta.jms, with nothing but the server between them. */
-@Timeout(60)
 class ExchangeTest {
 
     private static final String EVERY_TYPE = "io.corduroy.conformance.EveryMessageType";

@@ -17,10 +17,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A consumer that is busy or failing does not hold up the others. */
-@Timeout(120)
 class BusyWorkersTest {
     private static final long WAIT_MS = 30_000;
 

@@ -24,13 +24,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Jakarta Messaging 3.1, 6.1.8, 6.2.15 and 7.3.4: what a close, commit or rollback waits for, also when another thread
  * closes concurrently.
  */
-@Timeout(30)
 @SuppressWarnings("NullAway") // made before each test; what is null fails it
 class ClosedByAnotherThreadTest {
 

@@ -17,12 +17,10 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Messages whose sender compresses their bodies are messages like others, to consumers that know nothing of it. */
-@Timeout(120)
 @Tag("slow")
 class CompressionTest {
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What Corduroy does about a connection consumer that cannot serve, and about groups of messages; the rules are in the sections 11.2. */
 @ParameterizedClass(name = "{0}")
 @EnumSource(Reach.class)
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @SuppressWarnings("NullAway") // made before each test; what is null fails it
 @Tag("slow")
 class ConnectionConsumersTest {

@@ -16,11 +16,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
 /** A non-durable subscription ends with more dead letters than the server copies at a time. */
-@Timeout(60)
 class DeadLetterCopyLimitTest {
     private static final int MESSAGES = 6_000;
     private final Broker broker = Broker.withPartitions(1);

@@ -24,10 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Dead letters, expired messages and moves reach the named queue from every partition. */
-@Timeout(60)
 @Tag("slow")
 class DeadLettersAcrossPartitionsTest {
     private static final int PARTITIONS = 4;

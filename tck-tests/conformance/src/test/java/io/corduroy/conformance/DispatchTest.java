@@ -19,11 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prefetch, groups and restarts as an application sees them. */
-@Timeout(60)
 class DispatchTest {
     private static final long WAIT_MS = 20_000;
 

@@ -20,12 +20,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A message that names itself is there once, however often it is sent: our property and the one of Artemis. */
-@Timeout(60)
 class DuplicateIdTest {
     private static final String PROPERTY = "JMS_CORDUROY_DuplicateId";
 

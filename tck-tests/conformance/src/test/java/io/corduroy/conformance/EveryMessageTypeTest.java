@@ -5,10 +5,8 @@ import io.corduroy.server.config.NodeConfig;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** All message types and value types arrive as they were sent (3.5, 3.11), within a process and over TCP. */
-@Timeout(60)
 class EveryMessageTypeTest {
 
     @Test

@@ -16,12 +16,10 @@ import jakarta.jms.Topic;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The destination setting {@code exclusive} applies to consumers that do not ask for it. */
-@Timeout(120)
 class ExclusiveSettingTest {
     private final Broker broker = Broker.withPartitions(2);
     private final Connection connection;

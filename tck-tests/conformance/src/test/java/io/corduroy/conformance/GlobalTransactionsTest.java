@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What Corduroy adds to the rules of the sections 11.3: decisions by hand, work outside of branches, and what is said of branches. */
 @ParameterizedClass(name = "{0}")
 @EnumSource(Reach.class)
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @SuppressWarnings("NullAway.Init") // made before each test
 @Tag("slow")
 class GlobalTransactionsTest {

@@ -29,10 +29,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Chunked messages behave like any others. */
-@Timeout(120)
 class LargeMessagesTest {
 
     private static final byte[] BODY = new byte[3_000_001];

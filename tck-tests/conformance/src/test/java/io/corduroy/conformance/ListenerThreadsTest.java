@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Sessions borrow the threads of their listeners. */
-@Timeout(180)
 @Tag("slow")
 class ListenerThreadsTest {
     private static final String URL = "corduroy:embedded:?node.name=listener-threads";

@@ -11,10 +11,8 @@ import jakarta.jms.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Times to live and delivery delays at the ends of their ranges. */
-@Timeout(30)
 class MessageTimesTest {
     private final Broker broker = new Broker();
     private Session session;

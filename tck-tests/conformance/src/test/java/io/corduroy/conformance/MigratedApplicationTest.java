@@ -37,14 +37,12 @@ import javax.naming.Context;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Configuration and code from ActiveMQ Classic and Artemis, against a plaintext server with several partitions. */
-@Timeout(60)
 class MigratedApplicationTest {
     private static final long WAIT_MS = 20_000;
 

@@ -33,13 +33,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A factory's connections share sockets and still behave as separate connections. */
-@Timeout(60)
 @Tag("slow")
 class MultiplexingTest {
     /** Several for each of the client's event loops, which have a socket each. */

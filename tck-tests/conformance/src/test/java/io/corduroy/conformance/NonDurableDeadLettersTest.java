@@ -16,10 +16,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A PERSISTENT message that fails on a non-durable subscription reaches the dead-letter queue. */
-@Timeout(60)
 class NonDurableDeadLettersTest {
     private static final int WAIT_MS = 15_000;
 

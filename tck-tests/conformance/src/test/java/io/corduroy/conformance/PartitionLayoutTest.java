@@ -31,12 +31,10 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queues and streams with more partitions than there are logs. */
-@Timeout(120)
 @SuppressWarnings("NullAway.Init") // each test starts the broker that it needs
 @Tag("slow")
 class PartitionLayoutTest {

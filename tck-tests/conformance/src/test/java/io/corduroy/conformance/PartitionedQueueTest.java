@@ -30,10 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A queue partitioned over all three log partitions of a node, as applications and operators see it. */
-@Timeout(30)
 @Tag("slow")
 class PartitionedQueueTest {
 

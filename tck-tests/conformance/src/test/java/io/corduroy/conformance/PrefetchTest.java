@@ -29,10 +29,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a consumer buffers. */
-@Timeout(60)
 @Tag("slow")
 class PrefetchTest {
     private static final int LIMIT = 40_000;

@@ -9,10 +9,8 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a connection says of messages that come back from its consumers. */
-@Timeout(30)
 class RedeliveryOptionsTest {
 
     @Test

@@ -27,12 +27,10 @@ import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sole consumer gets its released messages before any later one, with a backlog beyond its prefetch (6.2.10). */
-@Timeout(60)
 @Tag("slow")
 class RedeliveryOrderTest {
     private static final int BACKLOG = 1_000;

@@ -20,10 +20,8 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Changing a queue's partition count while its producers stay connected. */
-@Timeout(120)
 class RepartitioningTest {
     private final Broker broker = Broker.withPartitions(3);
     private Connection operator;

@@ -22,12 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replies and their acknowledgments may wait for a shared socket write, but never for the application. */
-@Timeout(60)
 @Tag("slow")
 class RequestReplyTest {
     private static final int REQUESTS = 100;

@@ -23,10 +23,8 @@ import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The API's QueueRequestor and TopicRequestor, which receive replies on a temporary destination. */
-@Timeout(30)
 @Tag("slow")
 class RequestorTest {
 

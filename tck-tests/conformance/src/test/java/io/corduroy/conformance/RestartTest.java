@@ -39,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
  * A server that goes in order, and comes back, while applications work: they wait, and nothing is lost, doubled or out of
  * order.
  */
-@Timeout(60)
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("slow")
 class RestartTest {
@@ -75,7 +74,7 @@ class RestartTest {
     }
 
     @BeforeEach
-    @Timeout(60)
+    @Timeout(600)
     void connect() throws JMSException {
         tests++;
         connection = new CorduroyConnectionFactory(server.url()).createConnection();

@@ -17,12 +17,10 @@ import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A producer waits for its own window, and for consumers only while its sends hold them up. */
-@Timeout(60)
 class SendWindowTest {
     private static final int FULL_WINDOW = 8_192;
 

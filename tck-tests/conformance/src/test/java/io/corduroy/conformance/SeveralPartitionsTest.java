@@ -28,10 +28,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What an application does with destinations that live on different partitions of one node. */
-@Timeout(30)
 @Tag("slow")
 class SeveralPartitionsTest {
 

@@ -23,11 +23,9 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Encrypted links as a user sets them up: files made with keytool, a section of the server's configuration, a URL. */
-@Timeout(60)
 @Tag("slow")
 class TlsTest {
 

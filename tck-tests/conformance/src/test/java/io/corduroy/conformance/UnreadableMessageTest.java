@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * A message that a process cannot read, as its disk has no place for a large body, is not consumed by the listener that never saw it,
  * whatever that acknowledges or commits afterwards.
  */
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
 class UnreadableMessageTest {
 

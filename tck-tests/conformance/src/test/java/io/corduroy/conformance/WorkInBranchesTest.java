@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Corduroy's extensions also work in XA branches: chunked large messages, and groups that stay with their consumer. */
 @ParameterizedClass(name = "{0}")
 @EnumSource(Reach.class)
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @SuppressWarnings("NullAway.Init") // made before each test
 @Tag("slow")
 class WorkInBranchesTest {

@@ -12,10 +12,8 @@ import jakarta.jms.Session;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A client whose clock differs from the server's. In this package because it sets the node's clock. */
-@Timeout(30)
 @Tag("slow")
 class ClockSkewTest {
     @Test

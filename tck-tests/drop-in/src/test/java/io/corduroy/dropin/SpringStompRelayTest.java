@@ -41,7 +41,6 @@ import org.springframework.messaging.support.MessageBuilder;
 
 /** The relay behind {@code enableStompBrokerRelay}, with channels in place of a browser's WebSocket. */
 @Tag("full")
-@Timeout(120)
 class SpringStompRelayTest {
     private static final String USER = "shop";
     private static final String PASSWORD = "a:\\n\\\\c";

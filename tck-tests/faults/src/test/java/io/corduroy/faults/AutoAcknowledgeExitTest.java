@@ -19,12 +19,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** In AUTO_ACKNOWLEDGE a process that dies repeats at most its last message (Jakarta Messaging 3.1, 6.2.11). */
-@Timeout(90)
 @Tag("slow")
 class AutoAcknowledgeExitTest {
     /** Beyond the prefetch. The process halts with a backlog in it, or with the last message. */

@@ -31,7 +31,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Transactions move tokens between partitions, on one server or several, during backups. Every backup must have each
@@ -60,7 +59,6 @@ class BackupTest {
     }
 
     @Test
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void hasWhatWasConfirmedAndEachTransactionWholeOrNotAtAll() throws Exception {
         List<String> options = new ArrayList<>(SETTINGS);
         options.addAll(List.of("--set", "node.partitions=" + PARTITIONS));
@@ -73,7 +71,6 @@ class BackupTest {
     }
 
     @Test
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     @Tag("full")
     void hasThePartitionsOfAllServersOfACluster() throws Exception {
         try (Servers servers = Servers.onLoopback(

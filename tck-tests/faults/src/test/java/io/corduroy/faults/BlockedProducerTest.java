@@ -38,13 +38,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The overflow policy {@code block} as applications see it. Producers and consumers share one connection. */
-@Timeout(120)
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
 class BlockedProducerTest {

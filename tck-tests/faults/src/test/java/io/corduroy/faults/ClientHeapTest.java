@@ -17,11 +17,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client whose prefetch overflows the heap tells the application, and new connections work. */
-@Timeout(180)
 @Tag("slow")
 class ClientHeapTest {
     private static final int SUBSCRIBERS = 16;

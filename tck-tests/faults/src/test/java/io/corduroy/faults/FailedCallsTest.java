@@ -28,11 +28,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A call that fails, or meets a deleted destination, affects no other call. */
-@Timeout(60)
 @Tag("slow")
 class FailedCallsTest {
     private static final long WAIT_MS = 20_000;

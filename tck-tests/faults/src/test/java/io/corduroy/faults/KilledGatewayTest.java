@@ -2,6 +2,7 @@ package io.corduroy.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.harness.OpenWireCluster;
 import io.corduroy.transport.LocalPorts;
@@ -19,11 +20,9 @@ import java.util.Set;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A crash flags what Classic's client had received or prefetched. A client that allows no redelivery must not bury it for that. */
-@Timeout(300)
 class KilledGatewayTest {
     private static final int QUEUES = 6;
     private static final int ORDERS = 5;
@@ -93,7 +92,7 @@ class KilledGatewayTest {
     }
 
     private static String take(Session session, MessageConsumer consumer) throws JMSException {
-        Message order = consumer.receive(Long.getLong("await.timeout-s", 120) * 1_000);
+        Message order = consumer.receive(Await.LIMIT_MS);
         assertThat(order).as("the next order of %s", consumer).isNotNull();
         try {
             session.commit();

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +35,6 @@ class LeakedConnectionsTest {
     private final List<SocketChannel> leaked = new ArrayList<>();
 
     @Test
-    @Timeout(300)
     void theLogStillOpensNewSegments(@TempDir Path directory) throws IOException {
         int client = LocalPorts.reserve();
         int kafka = LocalPorts.reserve();

@@ -11,12 +11,10 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.Queue;
 import jakarta.jms.ResourceAllocationRuntimeException;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node without a data directory treats its full memory like a full disk. */
-@Timeout(120)
 @Tag("slow")
 class MemoryFullTest {
     private static final int MEMORY_MIB = 16;

@@ -14,10 +14,8 @@ import jakarta.jms.Session;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Messages that an offline subscription's selector rejects do not fill its topic. */
-@Timeout(90)
 class RejectedBySelectorTest {
     private static final List<String> TOPICS = List.of("a", "b", "c", "d", "e");
 

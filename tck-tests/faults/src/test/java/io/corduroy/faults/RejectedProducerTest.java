@@ -21,12 +21,10 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A NON_PERSISTENT send at a limit either throws or is delivered, although it does not normally wait for its result. */
-@Timeout(120)
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
 class RejectedProducerTest {

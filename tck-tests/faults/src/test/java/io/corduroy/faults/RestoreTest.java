@@ -18,11 +18,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server process is replaced by its backup while a client holds a message that the backup lacks. */
-@Timeout(300)
 @Tag("slow")
 class RestoreTest {
     private static final long WAIT_MS = 60_000;

@@ -16,10 +16,8 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Long-lived connections that use one temporary queue per request keep nothing of the old ones. */
-@Timeout(90)
 class TemporaryQueueMemoryTest {
     /** More than the client's caches of other connections' temporary destinations hold. */
     private static final int LATER_REQUESTS = 300;

@@ -16,13 +16,11 @@ import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On each of its log partitions, a branch's messages return as redelivered and ahead of a full prefetch. */
-@Timeout(300)
 @Tag("slow")
 class XaRollbackAfterRestartTest {
     private static final int PARTITIONS = 2;

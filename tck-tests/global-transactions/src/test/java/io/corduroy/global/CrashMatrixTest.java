@@ -26,14 +26,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Moves messages from a broker into a second resource, each in a global transaction during which a process is killed.
  * After recovery each message must have moved on both resources or on neither, and nothing may be in doubt.
  */
 @Tag("slow")
+@Timeout(value = 3, unit = TimeUnit.HOURS)
 class CrashMatrixTest {
 
     private static final int REPETITIONS = Integer.getInteger("repetitions", 1);

@@ -21,11 +21,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Narayana rolls back on its reaper thread while the application still works. */
-@Timeout(60)
 @Tag("slow")
 class TimeoutTest {
     @Test

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
  * short wait ends promptly and a long one costs little. An interrupt, as from a test's timeout, fails the wait.
  */
 public final class Await {
-    /** Ends a hung test; it is not a speed target. */
-    private static final long LIMIT_MS = TimeUnit.SECONDS.toMillis(Long.getLong("await.timeout-s", 300));
+    /** Ends a hung wait, and is no speed target. It is half a test's limit, so that the failure names the wait. */
+    public static final long LIMIT_MS = TimeUnit.SECONDS.toMillis(Long.getLong("test.timeout-s", 600)) / 2;
 
     private static final long LONGEST_INTERVAL_MS = 200;
 

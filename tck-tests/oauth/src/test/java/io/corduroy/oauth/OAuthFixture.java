@@ -22,11 +22,9 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
 /** A provider and nodes that trust it. Every test fails if a log at any level, or an error, shows a token or the secret. */
-@Timeout(180)
 abstract class OAuthFixture {
     /** So long that no test sees an expiry by accident. */
     static final long SKEW_S = 300;

@@ -1,6 +1,7 @@
 package io.corduroy.comparison;
 
 import io.corduroy.features.Broker;
+import io.corduroy.harness.Await;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
@@ -24,8 +25,6 @@ import java.util.function.Function;
 
 /** One broker and its client, on which calls run one at a time. */
 final class Provider implements AutoCloseable {
-    private static final long HUNG_S = Long.getLong("await.timeout-s", 120);
-
     final ConnectionFactory factory;
     final XAConnectionFactory xaFactory;
     final Connection sharedConnection;
@@ -63,7 +62,7 @@ final class Provider implements AutoCloseable {
     /** Sends a message and returns it as received. */
     Message echo(Message message) throws JMSException {
         producer.send(echoQueue, message);
-        return Objects.requireNonNull(echoes.receive(TimeUnit.SECONDS.toMillis(HUNG_S)), "a message was lost");
+        return Objects.requireNonNull(echoes.receive(Await.LIMIT_MS), "a message was lost");
     }
 
     /** Starts to collect the outcomes of calls. One that may block counts as blocked after {@code waitMs}. */
@@ -85,7 +84,7 @@ final class Provider implements AutoCloseable {
             }
         });
         try {
-            return outcome.get(HUNG_S, TimeUnit.SECONDS);
+            return outcome.get(Await.LIMIT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new AssertionError(
                     call.name() + " has no outcome on " + factory.getClass().getName(), e);

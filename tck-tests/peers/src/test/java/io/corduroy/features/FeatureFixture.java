@@ -21,12 +21,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One broker for a test class; a session and a queue for each test. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(90)
 @SuppressWarnings("NullAway.Init")
 abstract class FeatureFixture {
     static final long TIMEOUT_MS = 20_000;

@@ -25,10 +25,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Calls that applications written for Classic or Artemis make. */
-@Timeout(120)
 @Tag("slow")
 class PortedApplicationTest {
     private static Broker broker;

@@ -33,13 +33,11 @@ import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where topics are placed, and what that means for groups, beyond the {@link GroupCases} that Classic shares. */
-@Timeout(120)
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
 class GatheredTopicsTest {

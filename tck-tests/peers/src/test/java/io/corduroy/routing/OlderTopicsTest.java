@@ -34,13 +34,11 @@ import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Groups across topics that were in use before their pattern, with default settings on four log partitions. */
-@Timeout(120)
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
 class OlderTopicsTest {

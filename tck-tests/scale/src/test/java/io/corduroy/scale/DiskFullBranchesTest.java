@@ -16,19 +16,16 @@ import jakarta.jms.XASession;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * XA branches on a full disk: a prepared branch can be committed or rolled back, one that consumes can be prepared, and
  * one that sends is rejected and rolled back. All of this also holds across a restart.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("slow")
 class DiskFullBranchesTest {
     private static final int DISK_MIB = 160;

@@ -19,13 +19,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * On a full disk, sends fail with a clear message and the specification's exception, consuming and acknowledging
  * continue, sends resume when space is freed, and confirmed messages are kept.
  */
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tag("slow")
 class DiskFullTest {
     private static final int DISK_MIB = 160;

@@ -15,13 +15,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application must see no difference between a broker and its conversion that the report does not name. */
 @Tag("full")
+@Timeout(value = 3, unit = TimeUnit.HOURS)
 class ConvertedBrokerTest {
     private static final int FIRST_SEED = Integer.getInteger("conversion.first", 0);
     private static final int SEEDS = Integer.getInteger("conversion.seeds", 100);

@@ -28,12 +28,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is special about links that share a socket. {@code LinkTest} has what holds for every link. */
-@Timeout(60)
 @Tag("slow")
 final class MultiplexingTest {
     private volatile long sharedWaitNs;

@@ -30,12 +30,10 @@ import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes, of which the first has all the clients and is drained. */
 @Tag("full")
-@Timeout(300)
 class DrainTest {
     private static final int ORDERS = 6;
 

@@ -46,14 +46,12 @@ import org.apache.qpid.protonj2.types.transport.Open;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What gateway clients meet when another node stops leading, or has their earlier connection. */
 @Tag("full")
-@Timeout(180)
 class MissedMessagesTest {
     private final List<Node> nodes = new ArrayList<>();
 

@@ -17,13 +17,11 @@ import java.util.Map;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An orderly restart does not charge the messages that a gateway client has only prefetched. */
-@Timeout(120)
 @Tag("slow")
 class RestartTest {
     private static final int ORDERS = 8;

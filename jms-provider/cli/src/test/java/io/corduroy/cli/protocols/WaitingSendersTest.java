@@ -44,13 +44,11 @@ import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Senders that wait at a full queue or at their rate limit hold up no others, and lose nothing when they close. */
-@Timeout(300)
 @Tag("slow")
 class WaitingSendersTest {
     private static final int WAIT_MS = 60_000;

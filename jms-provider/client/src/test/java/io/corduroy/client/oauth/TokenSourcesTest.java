@@ -17,12 +17,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Timeout(120)
 class TokenSourcesTest {
     private static final String TOKEN = "eyJhbGciOiJSUzI1NiJ9.e30.AAAA";
     private static final String BROKER = "corduroy://127.0.0.1?";

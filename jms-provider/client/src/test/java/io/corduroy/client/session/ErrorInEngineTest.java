@@ -14,9 +14,7 @@ import jakarta.jms.Session;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class ErrorInEngineTest {
     private static final String URL = "corduroy:embedded:?node.name=errors";
     private final Queue queue = new CorduroyQueue("orders");

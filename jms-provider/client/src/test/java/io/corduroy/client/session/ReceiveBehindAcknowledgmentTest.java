@@ -17,7 +17,6 @@ import java.lang.management.ThreadInfo;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A receive without a wait does not report an empty queue while its message only waits for the previous acknowledgment. The
  * broker can respond to the poll before the session learns that the acknowledgment is transmitted.
  */
-@Timeout(60)
 class ReceiveBehindAcknowledgmentTest {
     private static final Queue ORDERS = new CorduroyQueue("orders");
 

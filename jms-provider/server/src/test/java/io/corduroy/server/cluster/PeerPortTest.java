@@ -24,12 +24,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client protocol as a guest on a port for peers. */
-@Timeout(60)
 class PeerPortTest {
     private final Loops loops = Loops.start("peers", 1);
     private final SocketLimit peerSockets = new SocketLimit(() -> 1);

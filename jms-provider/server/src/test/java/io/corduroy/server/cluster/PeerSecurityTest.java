@@ -30,9 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
 @Tag("slow")
 class PeerSecurityTest {
     private static final String KEY_STORES = "../../cluster/transport/src/test/resources/tls/";

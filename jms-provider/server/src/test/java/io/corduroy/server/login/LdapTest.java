@@ -23,11 +23,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** JAAS logins against an in-process directory. */
-@Timeout(60)
 class LdapTest {
     private static final Authentication ALICE =
             Authentication.accepted(new Identity("alice", Set.of("billing", "operators")));

@@ -23,10 +23,8 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Calls that a worker makes while another thread closes its session. */
-@Timeout(60)
 class LocalSessionTest {
     private final Queue jobs = new CorduroyQueue("jobs");
     /** Runs once, just before a client session closes. */

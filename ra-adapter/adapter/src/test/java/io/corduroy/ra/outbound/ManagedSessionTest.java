@@ -14,9 +14,7 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class ManagedSessionTest {
 
     @Test

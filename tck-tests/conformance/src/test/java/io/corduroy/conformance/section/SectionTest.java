@@ -28,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -41,7 +40,6 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
 @ParameterizedClass(name = "{0}", autoCloseArguments = false)
 @ArgumentsSource(ProvidersUnderTest.class)
 @ExtendWith(ContainerRestrictions.class)
-@Timeout(60)
 abstract class SectionTest {
 
     /** The timeout for an expected event. A passing test never waits this long. */

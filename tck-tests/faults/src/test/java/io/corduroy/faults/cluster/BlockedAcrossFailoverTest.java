@@ -20,10 +20,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -43,7 +41,6 @@ class BlockedAcrossFailoverTest {
     private long largestBacklog;
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void theBacklogStaysAtTheLimitAndNothingIsLost(@TempDir Path directory) throws Exception {
         try (Servers servers = Servers.onLoopback(directory, 3, List.of("-Xmx256m"), "node.partitions=1")) {
             servers.start();

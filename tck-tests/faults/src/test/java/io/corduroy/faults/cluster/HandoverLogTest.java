@@ -10,11 +10,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What nodes log during planned maintenance, while an application sends and receives. */
 @Tag("full")
@@ -24,7 +22,6 @@ class HandoverLogTest {
     private static final int LOGGED_MS = 60_000;
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void plannedChangesLogNoWarningsAndADecommissionedNodeExplainsItself() throws Exception {
         Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "handover-");
         try (Servers servers = Servers.onLoopback(

@@ -63,7 +63,6 @@ class LastingDiskFaultsTest {
     }
 
     @Test
-    @Timeout(600)
     void aStandaloneServerNamesItsHungDisk() throws Exception {
         Path directory = WatchedCluster.newDirectory();
         SlowFsync fsync = new SlowFsync(directory.resolve("fsync"));

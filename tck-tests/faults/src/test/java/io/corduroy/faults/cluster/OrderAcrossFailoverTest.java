@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One consumer drains a backlog while leaders are stopped, then killed. Prints how long each failover delays sends and delivery. */
@@ -28,7 +27,6 @@ class OrderAcrossFailoverTest {
     private static final int PER_ROUND = 50;
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void orderHoldsAndAPlannedStopFlagsNothing(@TempDir Path directory) throws Exception {
         try (Servers servers =
                 Servers.onLoopback(directory, 3, List.of("-Xmx256m"), "node.partitions=1", "log.segment-size=8MiB")) {

@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Temporary queues come and go while the link is lost again and again. */
 @Tag("slow")
@@ -22,7 +21,6 @@ class TemporaryQueuesTest {
     private static final int CUTS_PER_QUEUE = 6;
 
     @Test
-    @Timeout(60)
     void areDeletedThoughTheResponseIsLostWithTheLink() throws Exception {
         int port = LocalPorts.reserve();
         AtomicBoolean over = new AtomicBoolean();

@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Prints what a mirror behind a slow link costs its source, and how old its cuts get. Runs only when named:
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * <p>For the measurements without it, the mirror's process is frozen, so that it stays warm. The source then keeps its
  * log for it. The first row, from before the mirror exists, shows whether that matters.
  */
+@Timeout(value = 3, unit = TimeUnit.HOURS)
 class MirrorBenchmark {
     private static final int ROUNDS = Integer.getInteger("rounds", 5);
     private static final int RATE = Integer.getInteger("mirror.rate", 10_000);

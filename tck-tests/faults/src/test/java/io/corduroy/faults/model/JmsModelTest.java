@@ -36,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -43,6 +44,7 @@ import org.slf4j.LoggerFactory;
  * partitions. One in four connects over TCP, through a relay that stalls and drops the connection.
  */
 @Tag("slow")
+@Timeout(value = 3, unit = TimeUnit.HOURS)
 class JmsModelTest {
     private static final int HISTORIES = Integer.getInteger("histories", 120);
     private static final long FIRST_SEED = Long.getLong("model.seed", 1);

@@ -1,6 +1,7 @@
 package io.corduroy.faults.openwire;
 
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.Await;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -10,7 +11,7 @@ import java.util.List;
 
 /** Reads queues with Corduroy's client, because Classic's hides duplicates. */
 final class Stored {
-    static final long WAIT_MS = 1000 * Long.getLong("await.timeout-s", 120);
+    static final long WAIT_MS = Await.LIMIT_MS;
 
     private Stored() {}
 

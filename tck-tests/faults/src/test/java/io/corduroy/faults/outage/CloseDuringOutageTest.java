@@ -31,13 +31,11 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A close waits for the broker once, however much is open. */
-@Timeout(90)
 @Tag("slow")
 class CloseDuringOutageTest extends OutageFixture {
     private static final String CLOSE_TIMEOUT = "closeTimeoutMs=400";

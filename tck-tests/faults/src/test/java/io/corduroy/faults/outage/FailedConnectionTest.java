@@ -51,12 +51,10 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls every method of the API, found by reflection, on the objects of a connection that has failed permanently. */
-@Timeout(120)
 class FailedConnectionTest extends OutageFixture {
     /** They declare no exception, or only lead to another object. */
     private static final Set<String> LOCAL =

@@ -32,13 +32,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the ExceptionListener and the connection listener learn of an outage. */
-@Timeout(120)
 @Tag("slow")
 class InterruptionTest implements CorduroyConnectionListener {
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();

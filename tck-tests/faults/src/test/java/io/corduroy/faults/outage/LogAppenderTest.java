@@ -16,11 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
 /** The client logs a reconnect, and no appender can hold that reconnect up. */
-@Timeout(90)
 class LogAppenderTest extends OutageFixture {
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.corduroy.client");
     private final CompletableFuture<Boolean> entered = new CompletableFuture<>();

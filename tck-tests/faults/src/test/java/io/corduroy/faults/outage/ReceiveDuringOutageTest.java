@@ -15,13 +15,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A receive with a timeout returns without the broker, and every message still arrives once and in order. */
-@Timeout(90)
 @Tag("slow")
 class ReceiveDuringOutageTest extends OutageFixture {
     private final List<Integer> received = new ArrayList<>();

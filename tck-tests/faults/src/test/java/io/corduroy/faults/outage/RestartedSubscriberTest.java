@@ -11,10 +11,8 @@ import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** An application that has vanished without closing does not keep its successor from its durable subscriptions. */
-@Timeout(90)
 class RestartedSubscriberTest extends OutageFixture {
     /** Enough to lie on several partitions. */
     private static final int TOPICS = 8;

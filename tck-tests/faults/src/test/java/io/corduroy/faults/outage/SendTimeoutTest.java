@@ -11,10 +11,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** {@code sendTimeoutMs} limits every wait of a synchronous send, and the session works again after the outage. */
-@Timeout(120)
 class SendTimeoutTest extends OutageFixture {
     private static final String NOT_SENT = "not sent";
 

@@ -13,12 +13,10 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stop or close during an outage that it outlasts has the same effect as without one. */
-@Timeout(90)
 class ShortOutageTest extends OutageFixture {
     private static final String PATIENT = "closeTimeoutMs=60000";
     private static final int COUNT = 40;

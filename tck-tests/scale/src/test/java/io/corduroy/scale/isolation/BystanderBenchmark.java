@@ -9,9 +9,12 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Prints the bystander's worst delay for each costly input. Runs only when named: {@code -Dtest=BystanderBenchmark}. */
+@Timeout(value = 3, unit = TimeUnit.HOURS)
 class BystanderBenchmark {
     private static final long NS_PER_MS = 1_000_000;
 

@@ -10,12 +10,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What becomes of an application's calls while the broker is away for longer than connections wait for it, and of the next ones. */
-@Timeout(600)
 class AbsentBrokerTest {
 
     private static final Logger log = LoggerFactory.getLogger(AbsentBrokerTest.class);

@@ -20,14 +20,12 @@ import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What the application does is seen from outside, by what it sends. */
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
-@Timeout(60)
 class ApplicationServerTest {
 
     private static final BrokerProcess BROKER = start();
@@ -154,7 +152,6 @@ class ApplicationServerTest {
     }
 
     @Test
-    @Timeout(120)
     void aTimedOutTransactionNeitherSendsNorConsumes(@ArquillianResource URL application) throws Exception {
         for (String state : List.of("used", "open", "absent")) {
             try (JMSContext context = Brokers.clients(BROKER.url()).createContext()) {

@@ -16,14 +16,12 @@ import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** After the shipped setup, an application that names no provider sends to Corduroy and receives from it. */
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
-@Timeout(60)
 class DefaultProviderTest {
 
     private static final BrokerProcess BROKER = start();

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.harness.BrokerProcess;
 import jakarta.jms.JMSContext;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** With a back-off, a bean that fails on every message because its database rejects writes is paused, and no order is lost. */
-@Timeout(600)
 class FailingBeanTest {
 
     private static final long BROKEN_MS = 5_000;

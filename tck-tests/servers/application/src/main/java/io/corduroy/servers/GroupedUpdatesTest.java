@@ -24,7 +24,6 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.postgresql.xa.PGXADataSource;
@@ -32,7 +31,6 @@ import org.postgresql.xa.PGXADataSource;
 /** Each message of a group reads what the previous one wrote. Derby's read locks would hide a fault, so this uses PostgreSQL. */
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
-@Timeout(600)
 @DisabledIfSystemProperty(
         named = "server.home",
         matches = ".*tomee.*",

@@ -2,13 +2,11 @@ package io.corduroy.servers;
 
 import io.corduroy.harness.BrokerProcess;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * A bean takes an order, writes to a database and replies, all in one transaction, while one of the three ends by
  * {@code kill -9}.
  */
-@Timeout(600)
 class KilledBrokerTest {
 
     private static final int KILLS = Integer.getInteger("kills");

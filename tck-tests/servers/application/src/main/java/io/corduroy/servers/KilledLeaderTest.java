@@ -3,12 +3,10 @@ package io.corduroy.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** As {@link KilledBrokerTest} with a cluster, whose other nodes go on at once. */
-@Timeout(600)
 class KilledLeaderTest {
 
     private static final Logger log = LoggerFactory.getLogger(KilledLeaderTest.class);
