@@ -167,9 +167,9 @@ final class PartitionComponents {
         XABranches branches = new XABranches(context, clients, transactions, inDoubt, coordinator);
         outcomes = new OutcomeResolver(context, clients, transactions, inDoubt, coordinator);
         limits = new RequestLimits(partition, config, state, journal, clients);
-        Quotas quotas = new Quotas(placement, state, journal, depths);
-        sends = new Sends(context, deletions, placement, quotas, transactions, clients, limits.memory);
         SelectorSweep selectors = new SelectorSweep(state, journal, port, dispatcher);
+        Quotas quotas = new Quotas(placement, state, journal, depths, selectors::unsweptCount);
+        sends = new Sends(context, deletions, placement, quotas, transactions, clients, limits.memory);
         virtualTopics = new VirtualTopics(state, journal, outboxes, depths, selectors::sweptBelow);
         Expiry expiry = new Expiry(state, journal, dispatcher, removals, selectors);
         port.use(expiry);

@@ -3,8 +3,17 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.StateMismatch;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.storage.CheckpointCheck;
+import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.MessageFields;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -164,6 +173,117 @@ class ByteLimitTest {
         partition.advance(600_000);
 
         assertThat(stat()).containsEntry("delayed", "0").containsEntry("bytes", String.valueOf(before));
+    }
+
+    /** A topic with a byte limit, whose subscriptions have shares of 9,000 messages. */
+    private int topicWithBacklog(int level, int subscriptions) {
+        create(level, Map.of());
+        partition.checking = false;
+        client.done(client.admin("topic.create", Map.of("name", "news", "max-bytes", "1GiB")));
+        int topic = client.open(TestClient.NEWS);
+        for (int i = 0; i < subscriptions; i++) {
+            String selector = i == 0 ? "" : "device = " + i;
+            client.done(client.consumer(i, 1, topic, OfflineSubscribers.spec(i), selector, 0, List.of()));
+            client.closeConsumer(i, List.of());
+        }
+        for (int i = 0; i < 9_000; i++) {
+            client.tell(client.draft(producer, topic, "")
+                    .message(new MessageFields()
+                            .property("device", i % subscriptions)
+                            .text("x".repeat(i % 7)))
+                    .frame());
+        }
+        partition.settle();
+        return topic;
+    }
+
+    private Destination destination(int id) {
+        return Objects.requireNonNull(partition.engine.state().destination(id));
+    }
+
+    private List<Long> bytesBySubscription(int topic) {
+        return destination(topic).subscriptions().stream()
+                .filter(Subscription::isDurable)
+                .map(each -> each.pending().bytes())
+                .toList();
+    }
+
+    @Test
+    void aCheckpointHoldsTheTotalsOfDurableSubscriptions() {
+        int topic = topicWithBacklog(ClusterLevel.NEWEST, 70);
+        long waiting = destination(topic).waitingBytes();
+        List<Long> pending = bytesBySubscription(topic);
+        partition.engine.checkpoint();
+        partition.settle();
+
+        partition.crash(() -> {
+            assertThat(destination(topic).hasCountedBytes()).isTrue();
+            assertThat(destination(topic).waitingBytes()).isEqualTo(waiting);
+            assertThat(bytesBySubscription(topic)).isEqualTo(pending);
+        });
+
+        partition.engine.assertInvariants();
+    }
+
+    @Test
+    void theStoredTotalLacksWhatOnlyANonDurableSubscriptionNeeds() {
+        create(ClusterLevel.NEWEST, Map.of());
+        client.done(client.admin("topic.create", Map.of("name", "news", "max-bytes", "1GiB")));
+        int topic = client.open(TestClient.NEWS);
+        client.subscribe(1, topic, OfflineSubscribers.spec(1), "JMSPriority = 4 AND kept");
+        client.subscribe(2, topic, new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false), "");
+        for (int i = 0; i < 10; i++) {
+            client.tell(client.draft(producer, topic, "")
+                    .message(new MessageFields().property("kept", i % 2 == 0))
+                    .frame());
+        }
+        partition.settle();
+        long durable = bytesBySubscription(topic).get(0);
+        assertThat(destination(topic).waitingBytes()).isGreaterThan(durable);
+        partition.engine.checkpoint();
+        partition.settle();
+
+        partition.crash(() -> assertThat(destination(topic).waitingBytes()).isEqualTo(durable));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theOfflineCheckNamesAWrongTotal(boolean ofSubscription) throws IOException {
+        create(ClusterLevel.NEWEST, Map.of("max-bytes", "1GiB"));
+        send(10, SMALL);
+        partition.checking = false;
+        LaneBytes bytes = Objects.requireNonNull(
+                Objects.requireNonNull(destination(queue).laneIfPresent(4)).bytes());
+        if (ofSubscription) {
+            bytes.restore(destination(queue).progressIn(4).get(0), 1);
+        } else {
+            bytes.restore(10, 1);
+        }
+        partition.engine.checkpoint();
+        partition.settle();
+        List<StateMismatch> found = new ArrayList<>();
+
+        CheckpointCheck.run(1, partition.disk.copy(1).storage().directory("log"), found::add);
+
+        assertThat(found)
+                .singleElement()
+                .satisfies(each -> assertThat(each.found()).contains("waiting bytes"));
+    }
+
+    @Test
+    void belowLevel8OnePassCountsForAllSubscriptions() {
+        int topic = topicWithBacklog(ClusterLevel.L7, 300);
+        List<Long> pending = bytesBySubscription(topic);
+        partition.engine.checkpoint();
+        partition.settle();
+        int[] turns = {0};
+        partition.afterTurn = () -> turns[0] += destination(topic).hasCountedBytes() ? 0 : 1;
+
+        partition.crash();
+
+        assertThat(bytesBySubscription(topic)).isEqualTo(pending);
+        assertThat(turns[0]).isLessThan(10);
+        partition.engine.assertInvariants();
     }
 
     @Test

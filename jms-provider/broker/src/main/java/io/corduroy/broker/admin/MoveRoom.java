@@ -153,7 +153,7 @@ final class MoveRoom {
     void onAppended() {
         Destination queue = local.isOutbox() ? null : context.state().destination(local);
         if (slice.count() > 0 && queue != null) {
-            parts.quotas().onAppended(queue, slice.count(), slice.bytes(), LogKind.DURABLE);
+            parts.quotas().onAppended(queue, slice, LogKind.DURABLE, null);
         } else if (slice.count() > 0 && backlog != null && backlog.limits(Arrival.MOVE)) {
             backlog = null;
         }

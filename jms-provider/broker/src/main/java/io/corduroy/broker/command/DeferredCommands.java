@@ -18,13 +18,15 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends wait here while the log has no room, and clients then take turns. Acknowledgments and credit pass them. Every other command keeps
- * its place, and also waits for a full disk and for its client's sliced work. See {@code decisions/0130-sends-wait.md}.
+ * its place, and also waits for a full disk and for its client's sliced work. A commit that waits for its own sends steps
+ * aside, so that the connection's other sessions go on. See {@code decisions/0130-sends-wait.md}.
  */
 public final class DeferredCommands {
 
@@ -54,6 +56,9 @@ public final class DeferredCommands {
 
         /** How many of them each producer has; those that are no sends count for 0. */
         final Map<Long, Integer> counts = new HashMap<>();
+
+        /** The commits that have stepped aside, by session. They precede {@link #commands}. */
+        final Map<Integer, Command> commits = new LinkedHashMap<>();
 
         final List<Runnable> whenEmpty = new ArrayList<>(0);
         long bytes;
@@ -113,7 +118,12 @@ public final class DeferredCommands {
             end(client, line);
             line = null;
         }
-        if ((line == null || passes(client, line, command)) && admits(client, command, false)) {
+        boolean isNext = line == null || (line.commands.isEmpty() && passesCommits(client, line, command));
+        if (isNext && fanOut.awaitsSends(client, command)) {
+            setAside(client, lines.computeIfAbsent(client, Line::new), KeptCommand.copyOf(command));
+            return true;
+        }
+        if ((line == null || isNext || passes(client, line, command)) && admits(client, command, false)) {
             return false;
         }
         line = lines.computeIfAbsent(client, Line::new);
@@ -126,13 +136,48 @@ public final class DeferredCommands {
         return true;
     }
 
-    private static boolean passes(AttachedClient client, Line line, Command command) {
-        if (line.counts.containsKey(0L) || !client.attached) {
-            return false;
+    private void setAside(AttachedClient client, Line line, Command commit) {
+        line.commits.put(sessionOf(client, commit).orElseThrow(), commit);
+    }
+
+    /** Whether a command is known to be independent of the commits that have stepped aside. */
+    private boolean passesCommits(AttachedClient client, Line line, Command command) {
+        if (line.commits.isEmpty() || command instanceof ClientFrame.Credit) {
+            return true;
         }
-        Consumer consumer = command instanceof ClientFrame.Acknowledge acknowledge && acknowledge.transaction() == 0
+        OptionalInt session = sessionOf(client, command);
+        return session.isPresent() && !line.commits.containsKey(session.getAsInt());
+    }
+
+    /** The session of a send, an acknowledgment or a commit. A gateway's consumer may belong to any of its sessions. */
+    private OptionalInt sessionOf(AttachedClient client, Command command) {
+        if (command instanceof ClientFrame.Commit commit) {
+            return OptionalInt.of(commit.sessionId());
+        } else if (command instanceof ClientFrame.PrepareBranch prepare && prepare.onePhase()) {
+            return OptionalInt.of(prepare.sessionId());
+        } else if (command instanceof ClientFrame.Acknowledge acknowledge && acknowledge.transaction() != 0) {
+            return OptionalInt.of(acknowledge.sessionId());
+        }
+        Consumer consumer = acknowledgingConsumer(client, command);
+        if (consumer != null) {
+            return consumer.redelivery().keepsCopies() ? OptionalInt.empty() : OptionalInt.of(consumer.session());
+        }
+        Producer producer = producerOf(command) == 0 ? null : state.producer(producerOf(command));
+        return producer == null ? OptionalInt.empty() : OptionalInt.of(producer.session());
+    }
+
+    /** The consumer of an acknowledgment outside a transaction. */
+    private static @Nullable Consumer acknowledgingConsumer(AttachedClient client, Command command) {
+        return command instanceof ClientFrame.Acknowledge acknowledge && acknowledge.transaction() == 0
                 ? client.consumers.get(acknowledge.consumerId())
                 : command instanceof ClientFrame.Receipt receipt ? client.consumers.get(receipt.consumerId()) : null;
+    }
+
+    private boolean passes(AttachedClient client, Line line, Command command) {
+        if (line.counts.containsKey(0L) || !client.attached || !passesCommits(client, line, command)) {
+            return false;
+        }
+        Consumer consumer = acknowledgingConsumer(client, command);
         if (consumer == null) {
             return command instanceof ClientFrame.Credit;
         }
@@ -230,10 +275,23 @@ public final class DeferredCommands {
         if (line == null) {
             return false;
         }
+        boolean hurries = urgent || line.lost;
+        for (Map.Entry<Integer, Command> each : List.copyOf(line.commits.entrySet())) {
+            Command commit = each.getValue();
+            if (line.link.isOpen()
+                    && (hurries || !fanOut.awaitsSends(client, commit))
+                    && admits(client, commit, hurries)
+                    && line.commits.remove(each.getKey(), commit)) {
+                executor.accept(client, commit);
+            }
+        }
         long before = line.bytes;
         while (line.link.isOpen() && !line.commands.isEmpty()) {
             boolean usedUp = before - line.bytes >= state.tuning().get(Threshold.DEFERRED_BYTES_PER_TURN);
-            if (usedUp || !admits(client, line.commands.element(), urgent || line.lost)) {
+            Command next = line.commands.element();
+            boolean mayRun = !usedUp && passesCommits(client, line, next);
+            boolean stepsAside = mayRun && !hurries && fanOut.awaitsSends(client, next);
+            if (!stepsAside && !(mayRun && admits(client, next, hurries))) {
                 if (line.bytes < before) {
                     lines.remove(client);
                     lines.put(client, line);
@@ -242,9 +300,16 @@ public final class DeferredCommands {
                 client.work.pace(usedUp || !isWorthReading(client, line));
                 return usedUp;
             }
-            Command next = line.commands.remove();
-            count(line, next, -1);
-            executor.accept(client, next);
+            count(line, line.commands.remove(), -1);
+            if (stepsAside) {
+                setAside(client, line, next);
+            } else {
+                executor.accept(client, next);
+            }
+        }
+        if (line.link.isOpen() && !line.commits.isEmpty()) {
+            client.work.pace(false);
+            return false;
         }
         end(client, line);
         return line.lost;

@@ -9,6 +9,7 @@ import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.message.BatchSummary;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Admits sends, batches and commits to topics by messages times subscriptions. A batch is applied without interruption, on every replica, so the leader
@@ -38,11 +39,9 @@ final class FanOutPacing {
             return admitsTo(
                     append.destinationId(),
                     append.summary().map(BatchSummary::count).orElse(1));
-        } else if (command instanceof ClientFrame.Commit commit) {
-            return admitsCommit(client, commit.sessionId(), commit.transaction());
         }
-        return !(command instanceof ClientFrame.PrepareBranch prepare && prepare.onePhase())
-                || admitsCommit(client, prepare.sessionId(), prepare.transaction());
+        TransactionDraft draft = committedBy(client, command);
+        return draft == null || admits(draft.sends, draft.fanOut);
     }
 
     private boolean admitsTo(int destination, long messages) {
@@ -52,24 +51,36 @@ final class FanOutPacing {
                 || admits(messages, messages * state.routes().fanOut(topic));
     }
 
-    private boolean admitsCommit(AttachedClient client, int sessionId, long number) {
-        AttachedClient.SessionSide session = client.sessions.get(sessionId);
-        TransactionDraft draft = session == null
-                ? null
-                : session.draft != null && session.draft.number == number
-                        ? session.draft
-                        : session.ofBranches.get(number);
-        if (draft == null) {
-            return true;
-        }
-        // Messages for many selectors must share the commit's batch. They are in it already, or are copied once they
-        // are applied.
-        boolean inOpenBatch = draft.firstSelectiveBatch >= 0 && draft.firstSelectiveBatch == journal.copies.openBatch();
-        if (!inOpenBatch && !journal.isApplied(draft.lastSelectiveRecord)) {
-            journal.requestFlush();
+    /**
+     * Whether a command is a commit that has to wait until its sends are applied. Messages for many selectors must share the commit's
+     * batch: they are in it already, or are copied then.
+     */
+    boolean awaitsSends(AttachedClient client, Command command) {
+        TransactionDraft draft = committedBy(client, command);
+        if (draft == null
+                || journal.isApplied(draft.lastSelectiveRecord)
+                || (draft.firstSelectiveBatch >= 0 && draft.firstSelectiveBatch == journal.copies.openBatch())) {
             return false;
         }
-        return admits(draft.sends, draft.fanOut);
+        journal.requestFlush();
+        return true;
+    }
+
+    private static @Nullable TransactionDraft committedBy(AttachedClient client, Command command) {
+        if (command instanceof ClientFrame.Commit commit) {
+            return draftOf(client, commit.sessionId(), commit.transaction());
+        }
+        return command instanceof ClientFrame.PrepareBranch prepare && prepare.onePhase()
+                ? draftOf(client, prepare.sessionId(), prepare.transaction())
+                : null;
+    }
+
+    private static @Nullable TransactionDraft draftOf(AttachedClient client, int sessionId, long number) {
+        AttachedClient.SessionSide session = client.sessions.get(sessionId);
+        if (session == null) {
+            return null;
+        }
+        return session.draft != null && session.draft.number == number ? session.draft : session.ofBranches.get(number);
     }
 
     private boolean admits(long messages, long visits) {

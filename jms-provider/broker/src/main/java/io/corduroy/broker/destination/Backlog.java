@@ -49,6 +49,10 @@ public record Backlog(DestinationName name, DestinationSettings settings, Load l
 
     /** Whether it has a limit that can keep such a message out. */
     public boolean limits(Arrival arrival) {
+        return limits(settings, arrival);
+    }
+
+    static boolean limits(DestinationSettings settings, Arrival arrival) {
         return (settings.maxMessages() > 0 || settings.maxBytes() > 0) && arrival.isStoppedBy(settings.overflow());
     }
 

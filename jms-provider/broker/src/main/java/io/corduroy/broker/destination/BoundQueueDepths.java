@@ -105,15 +105,14 @@ public final class BoundQueueDepths {
         Arrival arrival = request.arrival();
         long bytes = request.bytes();
         Watch watch = watchOf(queue);
-        boolean limited = watch.reported.limits(arrival);
-        if ((!limited && watch.reportedMs != Long.MIN_VALUE) || !outboxes.canForward()) {
+        if (!mayLimit(queue, arrival)) {
             return null;
         }
         Backlog atMost = watch.reported.plus(sure).plus(possible).plus(watch.moved.minus(watch.reflected));
         if (isCurrent(watch) && atMost.overflow(arrival, bytes) == null) {
             return null;
         }
-        hurry(watch, limited);
+        hurry(watch, watch.reported.limits(arrival));
         Destination outbox = outboxes.existingOutboxOf(queue);
         Load forwarding =
                 outbox == null ? Load.NONE : outbox.subscriptions().get(0).untaken();
@@ -124,6 +123,12 @@ public final class BoundQueueDepths {
                         ? watch.reportedMs >= watch.quickFromMs
                         : watch.reportNumber > request.reportsBefore());
         return arrival != Arrival.SEND || unresponsive || confirmed ? full : Overflow.untilKnown(queue);
+    }
+
+    /** Whether a queue elsewhere has a limit that keeps such messages out, or has yet to report that it has none. */
+    boolean mayLimit(DestinationName queue, Arrival arrival) {
+        Watch watch = watchOf(queue);
+        return (watch.reported.limits(arrival) || watch.reportedMs == Long.MIN_VALUE) && outboxes.canForward();
     }
 
     long asked() {

@@ -6,6 +6,7 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Recipients;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.Durability;
 import io.corduroy.protocol.DestinationName;
@@ -13,9 +14,11 @@ import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.OverflowPolicy;
 import io.corduroy.protocol.SubscriptionLimits.Limit;
 import io.corduroy.protocol.routing.TopicPattern;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * durability among them. {@link Arrival} says what happens at a limit.
  *
  * <p>Unapplied sends count, so that concurrent producers cannot exceed a limit, and so do delayed messages. The sends of a
- * transaction count from its commit. A message is refused only on what is known to wait: where that is still being counted, a
+ * transaction count from its commit. Only the subscriptions that a message reaches judge it, and only they count it. A message is refused only on what is known to wait: where that is still being counted, a
  * send waits for the result.
  */
 public final class Quotas {
@@ -35,39 +38,49 @@ public final class Quotas {
     private final PartitionState state;
     private final Journal journal;
     private final BoundQueueDepths depths;
+    private final ToLongFunction<Subscription> unswept;
     private final NumberMap<Use> uses = new NumberMap<>();
+
+    /** The part of their topics' {@link Use#underWay} that selective subscriptions will get. For look-ups only. */
+    private final Map<Subscription, Load> shares = new HashMap<>();
 
     private static final class Use {
         /** Appended and not yet applied. */
         Load underWay = Load.NONE;
 
         long countingSinceMs = Long.MAX_VALUE;
+
+        /** The last result of {@link #rejectsWithin}, and for how many more messages it holds. */
+        boolean isNearLimit;
+
+        long forecastLeft;
     }
 
     /**
      * A message that asks for room.
      *
      * @param ahead the messages of other producers that come first
-     * @param gets tests the full subscriptions that take only some messages
      * @param reportsBefore {@link #reportsAsked} when it first arrived; only a later report can refuse a send
      */
-    public record Request(Arrival arrival, long bytes, Load ahead, Predicate<Subscription> gets, long reportsBefore) {
+    public record Request(Arrival arrival, long bytes, Load ahead, Recipients recipients, long reportsBefore) {
         /** For a message that cannot wait for a report. */
-        public Request(Arrival arrival, long bytes, Load ahead, Predicate<Subscription> gets) {
-            this(arrival, bytes, ahead, gets, 0);
-        }
-
-        /** For a message that any subscription may get. */
-        public Request(Arrival arrival, long bytes) {
-            this(arrival, bytes, Load.NONE, any -> true);
+        public Request(Arrival arrival, long bytes, Load ahead, Recipients recipients) {
+            this(arrival, bytes, ahead, recipients, 0);
         }
     }
 
-    public Quotas(Placement placement, PartitionState state, Journal journal, BoundQueueDepths depths) {
+    /** {@code unswept} gives at most how many messages of a subscription its selector has yet to see. */
+    public Quotas(
+            Placement placement,
+            PartitionState state,
+            Journal journal,
+            BoundQueueDepths depths,
+            ToLongFunction<Subscription> unswept) {
         this.placement = placement;
         this.depths = depths;
         this.state = state;
         this.journal = journal;
+        this.unswept = unswept;
     }
 
     /** A topic is also subject to the limits of its bound queues. */
@@ -128,9 +141,12 @@ public final class Quotas {
         }
         Load arriving = request.ahead.plus(underWayTo(destination));
         full = surer(full, overflowOf(destination, arriving.plus(delayedFor(destination)), request));
-        if (!destination.subscriptionLimits().isEmpty() || destination.hasBindings()) {
-            for (int i = 0; i < destination.subscriptions().size() && !isSure(full); i++) {
-                full = surer(full, overflowOf(destination.subscriptions().get(i), arriving, request));
+        if (destination.subscriptionsMayStopSends()) {
+            List<Subscription> candidates = request.recipients.candidatesIn(destination);
+            for (int i = 0; i < candidates.size() && !isSure(full); i++) {
+                Subscription each = candidates.get(i);
+                Load own = each.isSelective() ? request.ahead.plus(shares.getOrDefault(each, Load.NONE)) : arriving;
+                full = surer(full, overflowOf(each, own, request));
             }
         }
         // The two directions of a relay must not wait for each other.
@@ -157,11 +173,9 @@ public final class Quotas {
     /** The delayed messages that will enter a wildcard topic wait in the matching topics. */
     private static Load delayedFor(Destination destination) {
         Load most = Load.NONE;
-        for (int i = 0;
-                TopicPattern.isWildcardTopic(destination.name())
-                        && i < destination.subscriptions().size();
-                i++) {
-            Load delayed = destination.subscriptions().get(i).delayed();
+        for (Subscription each :
+                TopicPattern.isWildcardTopic(destination.name()) ? destination.unindexed() : List.<Subscription>of()) {
+            Load delayed = each.delayed();
             most = delayed.count() > most.count() ? delayed : most;
         }
         return most;
@@ -193,6 +207,7 @@ public final class Quotas {
     }
 
     private @Nullable Overflow overflowOf(Subscription subscription, Load arriving, Request request) {
+        state.countVisits(1);
         DestinationName queue = subscription.boundQueue();
         Overflow full = queue == null
                 ? overflowOfOwnLimit(subscription, arriving, request.arrival)
@@ -200,7 +215,7 @@ public final class Quotas {
         if (full == null || !subscription.isSelective()) {
             return full;
         }
-        return request.gets.test(subscription) ? full.onlyFor(subscription) : null;
+        return request.recipients.countFor(subscription) > 0 ? full.onlyFor(subscription) : null;
     }
 
     /** A selector may have yet to see the messages on their way, so they can only make a send wait. */
@@ -223,19 +238,46 @@ public final class Quotas {
         return mayBeFull ? Overflow.untilKnown(queue) : full;
     }
 
-    /** Whether one of the next {@code count} messages of this length would be rejected if none is consumed meanwhile. */
+    /**
+     * Whether one of the next {@code count} messages of this length could be rejected if none is consumed meanwhile. They may go to
+     * any subscription. Where a message reaches only one in so many, one look at all of them serves that many messages.
+     */
     public boolean rejectsWithin(Destination destination, int bytes, int count) {
-        Load ahead = new Load(count, (long) count * bytes);
-        Overflow full = overflow(destination, new Request(Arrival.IMMEDIATE_SEND, bytes, ahead, any -> true));
+        long subscriptions = state.routes().subscriptionCount(destination);
+        long further = subscriptions / Math.max(1, state.routes().fanOut(destination)) - 1;
+        if (further <= 0) {
+            return rejectsAfter(destination, bytes, count);
+        }
+        Use use = useOf(destination);
+        if (use.forecastLeft-- == 0) {
+            use.forecastLeft = further;
+            use.isNearLimit = rejectsAfter(destination, bytes, count + further);
+        }
+        return use.isNearLimit;
+    }
+
+    private boolean rejectsAfter(Destination destination, int bytes, long count) {
+        Load ahead = new Load(count, count * bytes);
+        Overflow full = overflow(destination, new Request(Arrival.IMMEDIATE_SEND, bytes, ahead, Recipients.ANY));
         return full != null && !full.blocks();
     }
 
-    private static @Nullable Overflow overflowOfOwnLimit(Subscription subscription, Load arriving, Arrival arrival) {
+    private @Nullable Overflow overflowOfOwnLimit(Subscription subscription, Load arriving, Arrival arrival) {
         Limit limit = limitOf(subscription).orElse(null);
-        if (limit == null
-                || !arrival.isStoppedBy(limit.policy())
-                || subscription.depth() + subscription.delayed().count() + arriving.count() < limit.maxMessages()) {
+        if (limit == null || !arrival.isStoppedBy(limit.policy())) {
             return null;
+        }
+        long atMost = subscription.depth()
+                - subscription.discardingCount()
+                + subscription.delayed().count()
+                + arriving.count();
+        if (atMost < limit.maxMessages()) {
+            return null;
+        }
+        if (subscription.hasUnfiltered() && atMost - unswept.applyAsLong(subscription) < limit.maxMessages()) {
+            return arrival == Arrival.SEND
+                    ? Overflow.untilKnown(subscription.destination().name())
+                    : null;
         }
         return new Overflow(
                 subscription.describe() + " on " + subscription.destination().name() + " is full: its limit is "
@@ -275,23 +317,73 @@ public final class Quotas {
         return Backlog.of(destination).plus(underWayTo(destination));
     }
 
-    /** Messages were appended outside a transaction. They count as arriving until they are applied. */
-    public void onAppended(Destination destination, long count, long bytes, LogKind log) {
+    /**
+     * Messages were appended outside a transaction. They count as arriving until they are applied.
+     *
+     * @param recipients null if no selector decides about the messages yet, as for delayed ones
+     */
+    public void onAppended(Destination destination, Load load, LogKind log, @Nullable Recipients recipients) {
         for (Destination wildcard : state.routes().wildcardsOf(destination)) {
             if (!wildcard.subscriptions().isEmpty()) {
-                onAppended(wildcard, count, bytes, log);
+                onAppended(wildcard, load, log, recipients);
             }
         }
         if (!isCounted(destination)) {
             return;
         }
+        Load wanted = recipients == null || destination.isQueue() ? load : shareOut(destination, load, log, recipients);
         Use use = useOf(destination);
-        use.underWay = use.underWay.plus(count, bytes);
-        Runnable applied = () -> use.underWay = use.underWay.plus(-count, -bytes);
+        use.underWay = use.underWay.plus(wanted);
+        onceApplied(log, () -> use.underWay = use.underWay.minus(wanted));
+    }
+
+    /** Counts messages for the selective subscriptions that have a limit. Returns at most what will wait in the topic. */
+    private Load shareOut(Destination topic, Load load, LogKind log, Recipients recipients) {
+        long wanted = Backlog.limits(topic.settings(), Arrival.SEND) ? 0 : load.count();
+        boolean mayStop = topic.subscriptionsMayStopSends();
+        List<Subscription> candidates = mayStop || wanted == 0 ? recipients.candidatesIn(topic) : List.of();
+        for (int i = 0; i < candidates.size() && (mayStop || wanted < load.count()); i++) {
+            Subscription each = candidates.get(i);
+            if (!each.isSelective()) {
+                wanted = load.count();
+            } else if (mayStop && mayStopSends(each)) {
+                wanted += addShare(each, load.part(recipients.countFor(each)), log);
+            } else if (wanted < load.count()) {
+                wanted += recipients.countFor(each);
+            }
+        }
+        return load.part(wanted);
+    }
+
+    private boolean mayStopSends(Subscription subscription) {
+        DestinationName queue = subscription.boundQueue();
+        if (queue == null) {
+            return limitOf(subscription)
+                    .map(Limit::policy)
+                    .filter(Arrival.SEND::isStoppedBy)
+                    .isPresent();
+        }
+        Destination here = depths.wholeHere(queue);
+        return here == null ? depths.mayLimit(queue, Arrival.SEND) : Backlog.limits(here.settings(), Arrival.SEND);
+    }
+
+    /** Returns the number of the messages. */
+    private long addShare(Subscription subscription, Load share, LogKind log) {
+        if (share.count() > 0) {
+            shares.merge(subscription, share, Load::plus);
+            onceApplied(
+                    log,
+                    () -> shares.computeIfPresent(
+                            subscription, (any, all) -> all.count() == share.count() ? null : all.minus(share)));
+        }
+        return share.count();
+    }
+
+    private void onceApplied(LogKind log, Runnable action) {
         if (log == LogKind.DURABLE) {
-            journal.onceApplied(applied);
+            journal.onceApplied(action);
         } else {
-            journal.onceTransientApplied(applied);
+            journal.onceTransientApplied(action);
         }
     }
 

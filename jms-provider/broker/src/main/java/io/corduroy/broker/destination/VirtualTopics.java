@@ -17,7 +17,6 @@ import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToLongBiFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Moves the messages of each {@linkplain Subscription#boundQueue binding} to its queue: by reference within the partition, otherwise
@@ -32,10 +31,10 @@ public final class VirtualTopics {
     private final Outboxes outboxes;
     private final BoundQueueDepths depths;
 
-    private final Set<Destination> due = new LinkedHashSet<>();
+    private final Set<Subscription> due = new LinkedHashSet<>();
     private final ToLongBiFunction<Subscription, Integer> filteredBelow;
-    /** Topics with messages that a binding's selector has yet to see. */
-    private final Set<Destination> filtering = new LinkedHashSet<>();
+    /** Bindings with messages that their selectors have yet to see. */
+    private final Set<Subscription> filtering = new LinkedHashSet<>();
 
     private long nextScanMs;
 
@@ -67,7 +66,9 @@ public final class VirtualTopics {
             Set<DestinationName> bound = new HashSet<>();
             state.destinations().forEach(each -> {
                 if (TopicRoutes.feedsQueues(each)) {
-                    due.add(each);
+                    each.subscriptions().stream()
+                            .filter(Subscription::feedsQueue)
+                            .forEach(due::add);
                     each.subscriptions().stream()
                             .map(Subscription::boundQueue)
                             .filter(Objects::nonNull)
@@ -80,19 +81,19 @@ public final class VirtualTopics {
             due.clear();
             return false;
         }
-        int moves = 0;
-        while (!due.isEmpty() && moves < state.tuning().get(Threshold.MOVES_PER_TURN)) {
-            Destination topic = due.iterator().next();
-            due.remove(topic);
-            for (Subscription subscription : topic.subscriptions()) {
-                DestinationName queue = subscription.boundQueue();
-                if ((queue != null || subscription.isRelay()) && moveSome(subscription, queue)) {
-                    moves++;
-                    due.add(topic);
-                }
+        long atMost = (long) state.tuning().get(Threshold.MOVES_PER_TURN)
+                * state.tuning().get(Threshold.MESSAGES_PER_MOVE);
+        long moved = 0;
+        while (!due.isEmpty() && moved < atMost) {
+            Subscription binding = due.iterator().next();
+            due.remove(binding);
+            int count = binding.isDeleted() || binding.destination().isDeleted() ? 0 : moveSome(binding);
+            if (count == state.tuning().get(Threshold.MESSAGES_PER_MOVE)) {
+                due.add(binding);
             }
+            moved += count;
         }
-        return moves > 0;
+        return moved > 0;
     }
 
     /** When {@link #run} is due without any other event. */
@@ -100,8 +101,10 @@ public final class VirtualTopics {
         return depths.nextDueMs();
     }
 
-    /** The queue is null for a relay. */
-    private boolean moveSome(Subscription binding, @Nullable DestinationName queue) {
+    /** Returns how many messages it has moved. */
+    private int moveSome(Subscription binding) {
+        DestinationName queue = binding.boundQueue(); // null for a relay
+        state.countVisits(1);
         RangeBuilder durable = new RangeBuilder();
         RangeBuilder volatiles = new RangeBuilder();
         int count = 0;
@@ -114,7 +117,7 @@ public final class VirtualTopics {
             }
             long end = filteredBelow.applyAsLong(binding, lane);
             if (end != Long.MAX_VALUE) {
-                filtering.add(binding.destination());
+                filtering.add(binding);
             }
             for (long s = progress.nextAvailable(0);
                     s >= 0
@@ -139,6 +142,6 @@ public final class VirtualTopics {
                 depths.onMoved(queue, moved);
             }
         }
-        return count > 0;
+        return count;
     }
 }

@@ -16,6 +16,7 @@ public final class LaneAudit {
     private final long[] marked;
     private final List<Long> wrongChunks = new ArrayList<>();
     private final RetainedTotals retained = new RetainedTotals();
+    private final LaneBytes bytesOfEntries;
     private long live;
     private long wrongEntries;
     private long wrongPages;
@@ -33,6 +34,7 @@ public final class LaneAudit {
         this.lane = lane;
         this.subscriptions = subscriptions;
         marked = new long[subscriptions.size()];
+        bytesOfEntries = new LaneBytes(lane, ByteCounting.ALL);
         lane.chunks.forEach(each -> count(each, lane.chunks.peek(each)));
     }
 
@@ -65,6 +67,10 @@ public final class LaneAudit {
             wrongChunks.add(chunk.firstSequence);
         }
         live += chunk.live;
+        LaneBytes bytes = lane.bytes();
+        if (bytes != null && bytes.countsAll() && chunk.firstSequence < bytes.end()) {
+            bytesOfEntries.addUp(chunk, 0, chunk.ceilingIndex(bytes.end()), subscriptions);
+        }
         for (int i = chunk.ceilingIndex(lane.retainedFrom()); i < chunk.count; i++) {
             if (chunk.references(i) > 0) {
                 retained.onAppended(chunk.lengthBytes(i), chunk.references(i) - 1, 1);
@@ -92,6 +98,12 @@ public final class LaneAudit {
         return retained.retainedCount == lane.retainedCount()
                 && retained.retainedBytes == lane.retainedBytes()
                 && retained.unmeasuredCount == lane.unmeasuredCount();
+    }
+
+    /** Whether the totals for {@code max-bytes} are those of the entries. */
+    public boolean hasRightBytes() {
+        LaneBytes bytes = lane.bytes();
+        return bytes == null || !bytes.countsAll() || bytes.agreesWith(bytesOfEntries, subscriptions);
     }
 
     /** Makes all facts agree. The lane must not have changed since the audit. */

@@ -1,8 +1,8 @@
 package io.corduroy.broker.lane;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -10,7 +10,7 @@ import java.util.function.LongUnaryOperator;
  *
  * <p>The totals cover exactly the entries in one range of sequences, so they are never too high. With
  * {@link ByteCounting#ALL} the range ends at the first entry that has yet to be {@linkplain #count counted}. Each
- * replica keeps its own totals, which no record or checkpoint holds.
+ * replica keeps its own totals, and stores them in its checkpoints.
  */
 public final class LaneBytes {
     private final Lane lane;
@@ -40,6 +40,28 @@ public final class LaneBytes {
     /** Whether the totals need no more {@link #count}. */
     public boolean isComplete() {
         return counting != ByteCounting.ALL || end == lane.nextSequence() || lane.waitingCount() == 0;
+    }
+
+    /** Whether the range starts with the lane, so that a checkpoint can hold the totals. */
+    public boolean countsAll() {
+        return counting == ByteCounting.ALL;
+    }
+
+    /** The end of the counted range. */
+    long end() {
+        return end;
+    }
+
+    /** Restores the range and its total from a checkpoint, after the lane's entries. */
+    public void restore(long countedEnd, long waitingBytes) {
+        end = countedEnd;
+        waiting = waitingBytes;
+    }
+
+    /** Restores the total of a subscription, which has nothing taken yet. */
+    public void restore(LaneProgress of, long pendingBytes) {
+        makeRoom(of.slot());
+        pending[of.slot()] = pendingBytes;
     }
 
     /** The bytes that any subscription needs. */
@@ -83,13 +105,17 @@ public final class LaneBytes {
 
     /** Adds an entry to a slot's totals; a factor of −1 removes it. */
     void add(int slot, long sequence, int toPending, int toTaken) {
+        makeRoom(slot);
+        long length = of(sequence);
+        pending[slot] += toPending * length;
+        taken[slot] += toTaken * length;
+    }
+
+    private void makeRoom(int slot) {
         if (slot >= pending.length) {
             pending = Arrays.copyOf(pending, 2 * slot + 1);
             taken = Arrays.copyOf(taken, pending.length);
         }
-        long length = of(sequence);
-        pending[slot] += toPending * length;
-        taken[slot] += toTaken * length;
     }
 
     /** A slot is about to release an entry. */
@@ -116,47 +142,79 @@ public final class LaneBytes {
     }
 
     /**
-     * Extends the counted range. It stops at a retained entry of unknown length, which only a record may change.
+     * Extends the counted range, chunk by chunk. It stops before a chunk with a retained entry of unknown length, which only a record may change.
      *
      * @param subscriptions the progress of all subscriptions in this lane
-     * @param atMost about how many pairs of an entry and a subscription to visit
+     * @param atMost about how many entries and subscriptions to visit
      * @param lengths gives the length of an entry's record, or 0 to stop there
      * @return whether it has stopped only because of {@code atMost}
      */
     public boolean count(List<LaneProgress> subscriptions, int atMost, LongUnaryOperator lengths) {
-        if (end == 0 || lane.waitingCount() == 0) { // skips what only retention keeps
+        if ((end == 0 && lane.retainedCount() > 0) || lane.waitingCount() == 0) { // skips what only retention keeps
             end = subscriptions.stream()
                     .mapToLong(each -> each.pendingCount() == 0 ? -1 : each.nextPending(0))
                     .filter(first -> first >= 0)
                     .min()
                     .orElse(lane.nextSequence());
         }
-        for (int left = atMost; left > 0; left -= 1 + subscriptions.size()) {
+        for (int left = atMost; left > 0; ) {
             long sequence = lane.nextLive(end);
             end = sequence < 0 ? lane.nextSequence() : sequence;
-            if (sequence < 0 || (lane.needersOf(sequence) > 0 && !learn(sequence, lengths))) {
+            Chunk chunk = sequence < 0 ? null : lane.chunkWith(sequence);
+            if (chunk == null || !learnLengths(chunk, lengths)) {
                 return false;
             }
-            end++;
-            waiting += lane.needersOf(sequence) > 0 ? of(sequence) : 0;
-            for (LaneProgress each : subscriptions) {
-                if (each.isPending(sequence)) {
-                    add(each.slot(), sequence, 1, each.isTaken(sequence) ? 1 : 0);
+            addUp(chunk, chunk.ceilingIndex(end), chunk.count, subscriptions);
+            end = chunk.endSequence;
+            left -= chunk.count + subscriptions.size();
+        }
+        return true;
+    }
+
+    /** Returns whether all uncounted waiting entries of a chunk have their lengths. */
+    private boolean learnLengths(Chunk chunk, LongUnaryOperator lengths) {
+        for (int i = chunk.ceilingIndex(end); i < chunk.count; i++) {
+            if (chunk.lengthBytes(i) == 0 && isWaiting(chunk, i)) {
+                long length = chunk.sequenceAt(i) < lane.retainedFrom() ? lengths.applyAsLong(chunk.sequenceAt(i)) : 0;
+                if (length == 0) {
+                    return false;
                 }
+                chunk.setLength(i, length);
             }
         }
         return true;
     }
 
-    private boolean learn(long sequence, LongUnaryOperator lengths) {
-        if (lane.knownLengthOf(sequence) == 0 && !lane.isRetained(sequence)) {
-            long length = lengths.applyAsLong(sequence);
-            if (length > 0) {
-                Chunk chunk = Objects.requireNonNull(lane.chunkWith(sequence));
-                chunk.setLength(chunk.indexOf(sequence), length);
+    private boolean isWaiting(Chunk chunk, int i) {
+        return chunk.references(i) > (chunk.sequenceAt(i) < lane.retainedFrom() ? 0 : 1);
+    }
+
+    /** Adds the entries between two indexes to the totals. A subscription costs one step for each run of its pending entries. */
+    void addUp(Chunk chunk, int first, int last, List<LaneProgress> subscriptions) {
+        long[] before = new long[chunk.count + 1];
+        for (int i = first; i < chunk.count; i++) {
+            before[i + 1] = before[i] + (i < last && isWaiting(chunk, i) ? chunk.lengthBytes(i) : 0);
+        }
+        waiting += before[chunk.count];
+        for (LaneProgress each : subscriptions) {
+            int slot = each.slot();
+            makeRoom(slot);
+            BitSet marked = each.markedIn(chunk, false);
+            for (int i = marked.nextSetBit(first); i >= 0 && i < last; i = marked.nextSetBit(i)) {
+                int runEnd = Math.min(marked.nextClearBit(i), last);
+                pending[slot] += before[runEnd] - before[i];
+                for (; each.takenCount() > 0 && i < runEnd; i++) {
+                    taken[slot] += chunk.marks.isTaken(slot, i) ? before[i + 1] - before[i] : 0;
+                }
+                i = runEnd;
             }
         }
-        return lane.knownLengthOf(sequence) > 0;
+    }
+
+    /** Whether other totals of the same range are the same. */
+    boolean agreesWith(LaneBytes other, List<LaneProgress> subscriptions) {
+        return waiting == other.waiting
+                && subscriptions.stream().allMatch(each -> pending(each) == other.pending(each));
     }
 
     /**

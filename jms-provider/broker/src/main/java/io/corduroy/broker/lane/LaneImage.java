@@ -37,6 +37,8 @@ public final class LaneImage {
     private final long retainedCount;
     private final long retainedBytes;
     private final long unmeasuredCount;
+    private final long countedEnd;
+    private final long waitingBytes;
 
     // Results of writeTo
     /** New locations of the pages copied from older checkpoints, by index in {@link #chunks}. */
@@ -44,6 +46,7 @@ public final class LaneImage {
 
     private long onlyRetainedCount;
     private long onlyRetainedBytes;
+    private long onlyVolatileBytes;
 
     /** A chunk that has no up-to-date page. */
     private static final class UnpagedChunk {
@@ -80,6 +83,9 @@ public final class LaneImage {
         retainedCount = lane.retainedCount();
         retainedBytes = lane.retainedBytes();
         unmeasuredCount = lane.unmeasuredCount();
+        LaneBytes bytes = lane.bytes();
+        countedEnd = bytes == null ? 0 : bytes.end();
+        waitingBytes = bytes == null ? 0 : bytes.waiting();
     }
 
     void add(Page page) {
@@ -148,6 +154,7 @@ public final class LaneImage {
         newPlaces = new KeptEntry[emptied.isEmpty() ? 0 : chunks.size()];
         onlyRetainedCount = 0;
         onlyRetainedBytes = 0;
+        onlyVolatileBytes = 0;
         Iterator<UnpagedChunk> nextFresh = fresh.iterator();
         for (int i = 0; i < chunks.size(); i++) {
             ChunkSummary each = chunks.get(i);
@@ -194,7 +201,11 @@ public final class LaneImage {
                     i = chunk.next(progress.slot(), i + 1, false)) {
                 any = true;
                 chunk.release(i);
-                if (chunk.sequenceAt(i) >= retainedFrom && chunk.references(i) == 1) {
+                boolean onlyRetained = chunk.sequenceAt(i) >= retainedFrom && chunk.references(i) == 1;
+                if ((onlyRetained || chunk.references(i) == 0) && chunk.sequenceAt(i) < countedEnd) {
+                    onlyVolatileBytes += chunk.lengthBytes(i);
+                }
+                if (onlyRetained) {
                     onlyRetainedCount++;
                     onlyRetainedBytes += chunk.lengthBytes(i);
                 }
@@ -226,6 +237,16 @@ public final class LaneImage {
     /** See {@link #retainedCount}. */
     public long unmeasuredCount() {
         return unmeasuredCount;
+    }
+
+    /** For {@link LaneBytes#restore(long, long)}. */
+    public long countedEnd() {
+        return countedEnd;
+    }
+
+    /** The same, once the chunks are written. */
+    public long waitingBytes() {
+        return waitingBytes - onlyVolatileBytes;
     }
 
     /** Makes unchanged chunks evictable after the checkpoint has succeeded. */

@@ -62,6 +62,7 @@ public enum Feature {
     SELECTOR_CHANGES(7, "changing the selector of a binding"),
     LARGE_KAFKA_BATCHES(7, "storing a Kafka batch compressed that expands to more than 2 MiB"),
     SETTING_SOURCES(7, "unsetting a setting, or applying changed rules,"),
+    BYTE_TOTALS(8, "the size of a backlog in a checkpoint"),
     AUDITED_CHECKPOINTS(8, "trusting that release 0.7.0 has not read a checkpoint");
 
     private final int since;

@@ -19,7 +19,9 @@ import io.corduroy.broker.state.AccessState;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.JoinedProducer;
 import io.corduroy.broker.state.JoinedProducers;
+import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Recipients;
 import io.corduroy.broker.state.kafka.ProducerStates;
 import io.corduroy.log.LogFullException;
 import io.corduroy.protocol.AppendStatus;
@@ -40,6 +42,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Checks batches for streams, appends each as one log batch, and responds when it is applied. */
@@ -178,23 +181,30 @@ final class Appends {
             refuse(request, batch, () -> respond(request, AppendStatus.INVALID_TIMESTAMP, -1));
             return;
         }
-        String full =
-                admit(stream, batch, whole ? append.kafkaBatch().orElseThrow().remaining() : append.messageBytes());
+        Recipients recipients = new BatchRecipients(state, stream, each -> forEachMessage(request, append, each));
+        String full = admit(
+                stream,
+                batch,
+                recipients,
+                whole ? append.kafkaBatch().orElseThrow().remaining() : append.messageBytes());
         if (full != null) {
             refuse(request, batch, new Refusal(ErrorCode.RESOURCE_EXHAUSTED, full));
             return;
         }
         try {
+            long bytes;
             if (whole) {
-                writeKafkaBatch(stream, batch, append, contents);
+                bytes = writeKafkaBatch(stream, batch, append, contents);
             } else {
                 ByteBuffer messages = messagesOf(append);
+                bytes = messages.remaining();
                 write(
                         request,
                         batch,
                         messages,
                         contents.groupIds.isEmpty() ? inspect(client, messages, configs) : contents);
             }
+            quotas.onAppended(stream, new Load(batch.count(), bytes), LogKind.DURABLE, recipients);
             unapplied.add(request);
             traffic.onSent(client, stream.id(), batch.count());
         } catch (LogFullException e) {
@@ -273,14 +283,15 @@ final class Appends {
     }
 
     /** Returns why there is no room for a batch, or null after charging it. */
-    private @Nullable String admit(Destination stream, BatchRecord batch, int bytes) {
+    private @Nullable String admit(Destination stream, BatchRecord batch, Recipients recipients, int bytes) {
         if (journal.isFull(LogKind.DURABLE)) {
             return Sends.DISK_FULL;
         }
         if (!state.batches().producers().hasRoomFor(stream.name(), batch, journal.wallClockMs())) {
             return tooManyProducers();
         }
-        Overflow full = quotas.overflow(stream, new Quotas.Request(Arrival.IMMEDIATE_SEND, bytes));
+        Overflow full =
+                quotas.overflow(stream, new Quotas.Request(Arrival.IMMEDIATE_SEND, bytes, Load.NONE, recipients));
         String refusal = full != null ? full.text() : admitRange(stream, batch);
         return refusal != null ? refusal : limits.admitBatch(stream, Streams.LANE, batch.count());
     }
@@ -316,7 +327,8 @@ final class Appends {
         return contents.logBytes <= journal.maxRecordBytes();
     }
 
-    private void writeKafkaBatch(Destination stream, BatchRecord batch, Append append, Contents contents) {
+    /** Returns what the batch counts toward {@code max-bytes}. */
+    private long writeKafkaBatch(Destination stream, BatchRecord batch, Append append, Contents contents) {
         KafkaBatchRecord record = new KafkaBatchRecord(
                 stream.id(),
                 batch.count(),
@@ -328,7 +340,7 @@ final class Appends {
                 append.messageBytes(),
                 append.kafkaBatch().orElseThrow());
         journal.appendKafkaBatch(batch.encode(), record, quotas.durabilityOf(stream));
-        quotas.onAppended(stream, record.count(), (long) record.count() * record.bytesPerMessage(), LogKind.DURABLE);
+        return (long) record.count() * record.bytesPerMessage();
     }
 
     private void write(Request request, BatchRecord batch, ByteBuffer entries, Contents contents) {
@@ -343,17 +355,28 @@ final class Appends {
             write(request, messages, sequence + i, contents.groupIds.get(i), baseMs);
         }
         journal.separate(entries.remaining());
-        quotas.onAppended(request.stream, batch.count(), entries.remaining(), LogKind.DURABLE);
     }
 
     /** A method of its own, because the JVM compiles one after 200 calls, but a loop only after 60,000 rounds. */
     private void write(Request request, MessageBatch messages, long sequence, String groupId, long baseMs) {
-        Destination stream = request.stream;
-        Send send = new Send(
+        Send send = sendOf(request, messages, sequence, groupId);
+        journal.appendReserved(journal.write.messageHead(send, 0, false, false, baseMs), send.message());
+    }
+
+    /** Shows the messages to selectors, which read a group ID from the message itself. */
+    private void forEachMessage(Request request, Append append, Consumer<Send> action) {
+        MessageBatch messages = new MessageBatch(messagesOf(append));
+        for (long sequence = journal.endPosition(); messages.next(); sequence++) {
+            action.accept(sendOf(request, messages, sequence, ""));
+        }
+    }
+
+    private Send sendOf(Request request, MessageBatch messages, long sequence, String groupId) {
+        return new Send(
                 partition,
                 state.batchProducer(),
                 sequence,
-                stream.id(),
+                request.stream.id(),
                 0,
                 true,
                 false,
@@ -364,7 +387,6 @@ final class Appends {
                 groupId,
                 0,
                 messages.message());
-        journal.appendReserved(journal.write.messageHead(send, 0, false, false, baseMs), send.message());
     }
 
     private void refuse(Request request, BatchRecord batch, Refusal refusal) {

@@ -8,6 +8,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.WarningRate;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Load;
+import io.corduroy.broker.state.Recipients;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.protocol.frame.ClientFrame.AwaitRoom;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,6 +97,7 @@ final class BlockedProducers {
     private static final class Line {
         final Destination destination;
         final @Nullable Subscription selective;
+        final Recipients recipients;
         final Set<Block> waiting = new LinkedHashSet<>();
 
         /** With the length of the message for which room is kept. */
@@ -114,6 +115,7 @@ final class BlockedProducers {
         Line(Block first) {
             destination = first.destination;
             selective = first.selective;
+            recipients = Recipients.only(selective);
         }
 
         boolean takeCall(ProducerProgress progress) {
@@ -133,10 +135,6 @@ final class BlockedProducers {
         Load reserved() {
             return new Load(called.size(), calledBytes);
         }
-
-        boolean isOf(@Nullable Subscription subscription) {
-            return selective == subscription;
-        }
     }
 
     BlockedProducers(Journal journal, Quotas quotas) {
@@ -146,7 +144,7 @@ final class BlockedProducers {
 
     /** The limit that keeps a producer from sending now, where those that wait come first; null if there is room. */
     @Nullable
-    Overflow overflow(ProducerProgress progress, Destination destination, int bytes, Predicate<Subscription> gets) {
+    Overflow overflow(ProducerProgress progress, Destination destination, int bytes, Recipients gets) {
         progress.reportsBefore = Math.min(progress.reportsBefore, quotas.reportsAsked());
         Overflow full = overflow(progress, destination, bytes, Load.NONE, gets);
         if (!lines.isEmpty()) {
@@ -165,18 +163,18 @@ final class BlockedProducers {
     }
 
     private @Nullable Overflow overflow(
-            ProducerProgress progress, Destination destination, int bytes, Load ahead, Predicate<Subscription> gets) {
+            ProducerProgress progress, Destination destination, int bytes, Load ahead, Recipients gets) {
         return quotas.overflow(
                 destination, new Quotas.Request(Arrival.SEND, bytes, ahead, gets, progress.reportsBefore));
     }
 
     private @Nullable Overflow behindOthers(
-            ProducerProgress progress, Destination destination, int bytes, Predicate<Subscription> gets) {
+            ProducerProgress progress, Destination destination, int bytes, Recipients gets) {
         for (Line line : linesOf(destination)) {
-            if (line.selective == null || gets.test(line.selective)) {
+            if (line.selective == null || gets.countFor(line.selective) > 0) {
                 // A large message that waits must not stop small ones while there is room for them.
                 Load ahead = line.reserved().plus(line.waiting.size(), (long) line.waiting.size() * bytes);
-                Overflow full = overflow(progress, destination, bytes, ahead, line::isOf);
+                Overflow full = overflow(progress, destination, bytes, ahead, line.recipients);
                 if (full != null && full.blocks()) {
                     return full;
                 }
@@ -191,7 +189,7 @@ final class BlockedProducers {
 
     private Line lineFor(Block block) {
         return linesOf(block.destination).stream()
-                .filter(line -> line.isOf(block.selective))
+                .filter(line -> line.selective == block.selective)
                 .findFirst()
                 .orElseGet(() -> {
                     Line line = new Line(block);
@@ -363,10 +361,10 @@ final class BlockedProducers {
     /** Calls a producer that has room or must fail. Otherwise returns the limit that keeps it waiting. */
     private @Nullable Overflow callIfRoom(Line line, Block block) {
         if (block.link.isOpen() && !line.destination.isDeleted()) {
-            Overflow own = overflow(block.progress, line.destination, block.bytes, Load.NONE, line::isOf);
+            Overflow own = overflow(block.progress, line.destination, block.bytes, Load.NONE, line.recipients);
             Overflow full = own != null
                     ? own
-                    : overflow(block.progress, line.destination, block.bytes, line.reserved(), line::isOf);
+                    : overflow(block.progress, line.destination, block.bytes, line.reserved(), line.recipients);
             if (full != null && (own == null || own.blocks())) {
                 return full;
             }

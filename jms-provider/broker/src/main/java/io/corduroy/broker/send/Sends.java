@@ -25,6 +25,7 @@ import io.corduroy.broker.state.OperationState;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.broker.state.Recipients;
+import io.corduroy.broker.state.SendRecipients;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.log.Durability;
@@ -267,7 +268,8 @@ public final class Sends {
             onDuplicate(client, progress, send, destination, id);
             return;
         }
-        Overflow overflow = overflow(client, progress, send, kind, destination);
+        Recipients recipients = new SendRecipients(state, progress.producer.client(), send);
+        Overflow overflow = overflow(client, progress, send, kind, destination, recipients);
         if (overflow != null && overflow.blocks() && canWait(client)) {
             if (send.sequence() > decidedBefore) {
                 progress.highestDecided = decidedBefore;
@@ -292,15 +294,19 @@ public final class Sends {
             duplicateIds.beforeAppend();
         }
         try {
-            accept(client, progress, send, kind, hasDuplicateId, destination);
+            accept(client, progress, send, kind, hasDuplicateId, destination, recipients);
         } catch (LogFullException e) {
             refuse(client, progress, send, ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(e.getMessage()));
         }
     }
 
     private @Nullable Overflow overflow(
-            AttachedClient client, ProducerProgress progress, Send send, SendKind kind, Destination destination) {
-        Recipients gets = new Recipients(state, progress.producer.client(), send);
+            AttachedClient client,
+            ProducerProgress progress,
+            Send send,
+            SendKind kind,
+            Destination destination,
+            Recipients gets) {
         int bytes = large.bytesOf(progress, send);
         Arrival arrival = switch (kind) {
             case OWN, FOREIGN -> canWait(client) ? Arrival.SEND : Arrival.IMMEDIATE_SEND;
@@ -351,7 +357,8 @@ public final class Sends {
             Send send,
             SendKind kind,
             boolean hasDuplicateId,
-            Destination destination) {
+            Destination destination,
+            Recipients recipients) {
         long transaction = 0;
         TransactionDraft draft = null;
         if (send.transaction() != 0) {
@@ -400,11 +407,11 @@ public final class Sends {
         if (draft != null) {
             draft.sends++;
             if (!destination.isQueue() && send.deliveryDelayMs() == 0) {
-                countFanOut(draft, destination, log);
+                countFanOut(draft, destination, log, send.message().remaining());
             }
             draft.needsFsync |= durability == Durability.FORCED;
         } else {
-            quotas.onAppended(destination, 1, bytes, log);
+            quotas.onAppended(destination, new Load(1, bytes), log, send.deliveryDelayMs() == 0 ? recipients : null);
         }
         large.onAccepted(progress, send);
 
@@ -412,12 +419,17 @@ public final class Sends {
     }
 
     /** Notes what the commit will cost, and whether it should wait until the message that was just appended can be copied. */
-    private void countFanOut(TransactionDraft draft, Destination topic, LogKind log) {
+    private void countFanOut(TransactionDraft draft, Destination topic, LogKind log, int bytes) {
         draft.fanOut += state.routes().fanOut(topic);
-        if (log == LogKind.DURABLE && journal.copies.isWanted(topic, 0)) {
+        if (log != LogKind.DURABLE || !journal.copies.isWanted(topic, 0)) {
+            return;
+        }
+        if (draft.lastSelectiveRecord == 0) {
+            journal.keepBatchOpen();
+        }
+        if (journal.copies.isWanted(topic, bytes)) {
             if (draft.lastSelectiveRecord == 0) {
                 draft.firstSelectiveBatch = journal.copies.openBatch();
-                journal.keepBatchOpen();
             }
             draft.lastSelectiveRecord = journal.appendedRecords();
         }

@@ -45,6 +45,7 @@ public final class Destination implements LaneOwner {
     private Map<String, String> storedSettings = Map.of();
     private SubscriptionLimits subscriptionLimits = SubscriptionLimits.NONE;
     private boolean dropsOldest;
+    private boolean limitsStopSends;
     private @Nullable StreamIndex streamIndex;
     private CompactionMark compactionMark = CompactionMark.NONE;
     private boolean deleted;
@@ -132,6 +133,8 @@ public final class Destination implements LaneOwner {
                 : SubscriptionLimits.parse(settings.subscriptionLimits()).orElseThrow();
         dropsOldest = settings.overflow() == OverflowPolicy.DROP_OLDEST
                 || subscriptionLimits.uses(OverflowPolicy.DROP_OLDEST);
+        limitsStopSends =
+                subscriptionLimits.uses(OverflowPolicy.REJECT) || subscriptionLimits.uses(OverflowPolicy.BLOCK);
         updateByteCounting();
     }
 
@@ -158,6 +161,11 @@ public final class Destination implements LaneOwner {
     /** Whether it, or one of its subscriptions, has the overflow policy {@code drop-oldest}. */
     public boolean dropsOldest() {
         return dropsOldest;
+    }
+
+    /** Whether the limit of a subscription, or that of a bound queue, may keep a send out. */
+    public boolean subscriptionsMayStopSends() {
+        return limitsStopSends || hasBindings();
     }
 
     /** Producers that wait for room to send here; leader only. */
@@ -565,8 +573,8 @@ public final class Destination implements LaneOwner {
         return bySelector == null ? subscriptions.size() : bySelector.mostVisited();
     }
 
-    /** The subscriptions that {@link #bySelector} cannot rule out, which include all that have no selector. */
-    List<Subscription> unindexed() {
+    /** The subscriptions that the selector index cannot rule out, which include all that have no selector. */
+    public List<Subscription> unindexed() {
         return bySelector == null ? subscriptions : bySelector.unindexed();
     }
 

@@ -366,9 +366,7 @@ final class Destinations {
         subscriptions.remove(subscription.id());
         freeName(subscription);
         lanes.releaseAll(subscription);
-        if (subscription.isRelay()) {
-            lanes.routes.relays.remove(subscription);
-        }
+        lanes.routes.onDeleted(subscription);
         subscription.destination().remove(subscription);
         subscription.markDeleted();
     }

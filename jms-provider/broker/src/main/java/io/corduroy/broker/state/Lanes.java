@@ -36,8 +36,8 @@ final class Lanes {
     final SelectorView view = new SelectorView().atLevel(ClusterLevel.L1);
     final Tuning tuning;
     final TopicRoutes routes;
-    /** Called when a message enters a destination with {@code drop-oldest}; set by the leader. */
-    Consumer<Destination> overflowWatcher = destination -> {};
+    /** Called when a message enters a subscription that may have {@code drop-oldest}; set by the leader. */
+    Consumer<Subscription> overflowWatcher = subscription -> {};
 
     /** Destinations whose byte totals may lack some messages, until a leader has counted them. */
     final Set<Destination> uncounted = new LinkedHashSet<>();
@@ -303,17 +303,22 @@ final class Lanes {
 
     /** The stable offset of a stream has risen. */
     void onStable(Destination stream) {
-        stream.subscriptions().forEach(each -> each.signal(Streams.LANE));
+        stream.subscriptions().forEach(each -> onAvailable(each, Streams.LANE));
         stream.streamIndex().signal();
-        routes.onArrival(stream);
-        if (stream.dropsOldest()) {
-            overflowWatcher.accept(stream);
+    }
+
+    /** Tells dispatch, and whatever else takes a subscription's messages, that a lane has new ones. */
+    void onAvailable(Subscription subscription, int lane) {
+        subscription.signal(lane);
+        routes.onAvailable(subscription);
+        if (subscription.destination().dropsOldest()) {
+            overflowWatcher.accept(subscription);
         }
     }
 
     /** A wildcard topic may have groups once a topic that has them feeds it. That is replicated state, so only the durable log sets it. */
     private List<Destination> wildcardsEntered(Destination destination, int lane) {
-        List<Destination> wildcards = routes.onArrival(destination);
+        List<Destination> wildcards = routes.wildcardsOf(destination);
         if (destination.hasHadGroups() && !isTransient(lane)) {
             wildcards.forEach(Destination::onGroup);
         }
@@ -356,9 +361,6 @@ final class Lanes {
     private void onArrival(Destination destination, int count) {
         destination.traffic().onSent(count);
         destination.onUsed(uses);
-        if (destination.dropsOldest()) {
-            overflowWatcher.accept(destination);
-        }
     }
 
     /** Makes new entries pending for the subscriptions that want them. */
@@ -373,7 +375,7 @@ final class Lanes {
             for (int entry = 0; entry < count; entry++) {
                 progress.onWanted(firstSequence + entry, excluded);
             }
-            getting.get(i).signal(laneNumber);
+            onAvailable(getting.get(i), laneNumber);
         }
         visits += (long) (count - 1) * getting.size();
         wanted.clear();

@@ -12,6 +12,11 @@ public record Load(long count, long bytes) {
         return new Load(count + moreCount, bytes + moreBytes);
     }
 
+    /** At most so many of the messages, each taken to have the average length. */
+    public Load part(long atMost) {
+        return atMost >= count ? this : new Load(atMost, bytes * atMost / count);
+    }
+
     public Load minus(Load other) {
         return plus(-other.count, -other.bytes);
     }

@@ -336,6 +336,11 @@ public final class PartitionState {
         return lanes.visits;
     }
 
+    /** Adds the leader's own look at subscriptions, for their limits or bindings, to {@link #visits}. */
+    public void countVisits(int count) {
+        lanes.visits += count;
+    }
+
     void raiseLevel(int newLevel) {
         if (newLevel > ClusterLevel.NEWEST) {
             throw new MalformedRecordException(

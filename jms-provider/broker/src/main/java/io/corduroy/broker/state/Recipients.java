@@ -1,42 +1,52 @@
 package io.corduroy.broker.state;
 
-import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.tuning.Threshold;
-import io.corduroy.protocol.frame.ClientFrame.Send;
-import io.corduroy.selector.Selector;
-import java.util.function.Predicate;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Predicts whether a subscription would get a send. Where that takes too much work, it says yes. */
-public final class Recipients implements Predicate<Subscription> {
-    private final PartitionState state;
-    private final Client sender;
-    private final Send send;
-    private @Nullable SelectorView view;
-    private long workLeft;
+/** The subscriptions that a send or a batch will reach, as the leader predicts them before it appends. */
+public interface Recipients {
+    /** For a message that is not known yet. */
+    Recipients ANY = new Recipients() {
+        @Override
+        public List<Subscription> candidatesIn(Destination topic) {
+            return topic.subscriptions();
+        }
 
-    public Recipients(PartitionState state, Client sender, Send send) {
-        this.state = state;
-        this.sender = sender;
-        this.send = send;
-        workLeft = state.tuning().get(Threshold.SELECTOR_WORK_PER_STEP) / 8;
+        @Override
+        public long countFor(Subscription selective) {
+            return 1;
+        }
+    };
+
+    /** The subscriptions of a topic that its selector index cannot rule out. They include all that take every message. */
+    List<Subscription> candidatesIn(Destination topic);
+
+    /** How many of the messages a {@linkplain Subscription#isSelective selective} subscription gets. */
+    long countFor(Subscription selective);
+
+    /** For a message that at most one selective subscription gets. */
+    static Recipients only(@Nullable Subscription one) {
+        return new Recipients() {
+            @Override
+            public List<Subscription> candidatesIn(Destination topic) {
+                return withUnindexed(topic, one != null && one.destination() == topic ? List.of(one) : List.of());
+            }
+
+            @Override
+            public long countFor(Subscription selective) {
+                return selective == one ? 1 : 0;
+            }
+        };
     }
 
-    @Override
-    public boolean test(Subscription subscription) {
-        Selector selector = subscription.selector();
-        return !subscription.isLocal(sender) && (selector == null || mayMatch(selector));
-    }
-
-    private boolean mayMatch(Selector selector) {
-        if (view == null) {
-            view = new SelectorView().atLevel(state.level()).of(MessageRecord.of(send), state.logId());
+    /** Adds the subscriptions that a topic's index never rules out to some others. */
+    static List<Subscription> withUnindexed(Destination topic, List<Subscription> others) {
+        if (others.isEmpty()) {
+            return topic.unindexed();
         }
-        long cost = selector.cost(view.headerBytes());
-        if (cost > workLeft) {
-            return true;
-        }
-        workLeft -= cost;
-        return selector.matches(view);
+        List<Subscription> all = new ArrayList<>(topic.unindexed());
+        all.addAll(others);
+        return all;
     }
 }

@@ -165,7 +165,7 @@ public final class Replays {
             }
         }
         replay.subscription().signal(lane);
-        state.routes().onArrival(replay.target); // a virtual topic's binding follows the cursor
+        state.routes().onAvailable(replay.subscription()); // a virtual topic's binding follows the cursor
         if (replay.nextLane() < 0) {
             replay.complete = true;
             end(replay);

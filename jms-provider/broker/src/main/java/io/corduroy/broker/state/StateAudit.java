@@ -158,6 +158,9 @@ public final class StateAudit {
             if (!audit.hasRightTotals()) {
                 report(Kind.MISMATCH, "other totals of retained messages, in " + name, "the sums of its entries");
             }
+            if (!audit.hasRightBytes()) {
+                report(Kind.MISMATCH, "other totals of waiting bytes, in " + name, "the sums of its entries");
+            }
             for (int i = 0; i < progress.size(); i++) {
                 long counted = progress.get(i).pendingCount();
                 if (audit.markedCount(i) != counted) {
@@ -179,13 +182,12 @@ public final class StateAudit {
                 if (each.selector() != null && progress.get(i).pendingCount() > audit.markedCount(i)) {
                     each.markUnfiltered(number);
                 }
-                each.signal(number);
+                state.lanes.onAvailable(each, number);
             }
             state.transactions.open.forEach(open -> open.forEachAcknowledged(this::takeAgain));
             if (destination.hasUncountedBytes()) {
                 state.lanes.uncounted.add(destination);
             }
-            state.routes().onArrival(destination);
         }
 
         private void takeAgain(int subscriptionId, LaneRange range) {

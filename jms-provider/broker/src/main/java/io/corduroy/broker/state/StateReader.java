@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.CompactionMark;
 import io.corduroy.broker.record.Feature;
@@ -151,6 +152,10 @@ public final class StateReader {
             case ItemType.RETAINED_COUNTS ->
                 currentLane().restoreRetained(Varints.get(in), Varints.get(in), Varints.get(in));
             case ItemType.PAGED_PROGRESS -> pagedProgress(in);
+            case ItemType.LANE_BYTES -> currentBytes().restore(Varints.get(in), Varints.get(in));
+            case ItemType.PENDING_BYTES ->
+                currentBytes()
+                        .restore(state.lanes.progress(subscriptionOf(Varints.get(in)), laneNumber), Varints.get(in));
             default -> throw new MalformedRecordException("an item of type " + type);
         }
     }
@@ -272,6 +277,14 @@ public final class StateReader {
 
     private Lane currentLane() {
         return currentDestination().lane(laneNumber, 0);
+    }
+
+    private LaneBytes currentBytes() {
+        LaneBytes bytes = currentLane().bytes();
+        if (bytes == null || !bytes.countsAll()) {
+            throw new MalformedRecordException("byte totals for a destination without max-bytes");
+        }
+        return bytes;
     }
 
     private Destination currentDestination() {

@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneBytes;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.BranchFields;
 import io.corduroy.broker.record.CompactionMark;
@@ -65,7 +66,7 @@ final class StateWriter extends ItemWriter {
         state.destinations.all.forEach(this::destination);
         state.destinations.subscriptions.forEach(this::subscription);
         state.dispatchHistory().write(this);
-        defer(new LanesPart(lanes, pagedLanes, tuning));
+        defer(new LanesPart(lanes, pagedLanes, version, tuning));
         state.preparations.departed.forEach(this::departed);
         state.transactions.open.forEach(this::transaction);
         state.preparations.decisions().forEach(this::decision);
@@ -258,7 +259,9 @@ final class StateWriter extends ItemWriter {
                 volatileNeeds.add(progress);
             }
         }
-        return new LaneWriter.PagedLane(destination.id(), number, lane.image(volatileNeeds), durable);
+        LaneBytes bytes = lane.bytes();
+        boolean withBytes = bytes != null && bytes.countsAll() && Feature.BYTE_TOTALS.isAt(state.level);
+        return new LaneWriter.PagedLane(destination.id(), number, lane.image(volatileNeeds), durable, withBytes);
     }
 
     private LaneWriter.FrozenLane frozen(Destination destination, int number, Lane frozenLane) {

@@ -39,6 +39,7 @@ public final class Subscription {
     private boolean transientUnfiltered;
     UnfilteredWatcher unfilteredWatcher = UnfilteredWatcher.NONE;
     private boolean deleted;
+    private long discardingCount;
     private long usedMs;
     private long keptUntilMs = Long.MIN_VALUE;
     /** Moves in progress that need its messages; leader only. */
@@ -192,6 +193,11 @@ public final class Subscription {
     /** Whether this is its topic's {@link Destination#relay}. */
     public boolean isRelay() {
         return destination.relay() == this;
+    }
+
+    /** Whether the broker moves its messages on, to a {@link #boundQueue} or to a relay's outbox. */
+    public boolean feedsQueue() {
+        return boundQueue != null || isRelay();
     }
 
     void markDeleted() {
@@ -415,6 +421,15 @@ public final class Subscription {
             depth += progress == null ? 0 : progress.pendingCount();
         }
         return depth;
+    }
+
+    /** The part of its {@link #depth} that the selector has rejected, and whose removal is not applied yet; leader only. */
+    public long discardingCount() {
+        return discardingCount;
+    }
+
+    public void addDiscarding(long change) {
+        discardingCount += change;
     }
 
     /** The messages of its {@link #depth}, with their counted bytes. */

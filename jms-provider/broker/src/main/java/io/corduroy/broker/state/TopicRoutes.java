@@ -20,7 +20,7 @@ public final class TopicRoutes {
     private final Tuning tuning;
     private final Map<Destination, TopicPattern> wildcards = new LinkedHashMap<>();
     private final Map<Destination, List<Destination>> matches = new HashMap<>(); // for look-ups only
-    private final Set<Destination> virtualArrivals = new LinkedHashSet<>();
+    private final Set<Subscription> virtualArrivals = new LinkedHashSet<>();
     final Set<Subscription> relays = new LinkedHashSet<>();
     private int cachedReferences;
     private boolean enabled;
@@ -46,7 +46,7 @@ public final class TopicRoutes {
 
     void onDeleted(Destination destination) {
         matches.remove(destination);
-        virtualArrivals.remove(destination);
+        destination.subscriptions().forEach(virtualArrivals::remove);
         if (wildcards.remove(destination) != null) {
             clearCache();
         }
@@ -57,15 +57,16 @@ public final class TopicRoutes {
         cachedReferences = 0;
     }
 
-    /** A message entered a destination; returns the wildcard topics that it must enter too. */
-    List<Destination> onArrival(Destination destination) {
-        if (destination.isQueue()) {
-            return List.of();
+    void onDeleted(Subscription subscription) {
+        relays.remove(subscription);
+        virtualArrivals.remove(subscription);
+    }
+
+    /** A subscription may have new messages. */
+    void onAvailable(Subscription subscription) {
+        if (subscription.feedsQueue()) {
+            virtualArrivals.add(subscription);
         }
-        if (feedsQueues(destination)) {
-            virtualArrivals.add(destination);
-        }
-        return wildcardsOf(destination);
     }
 
     /** Whether the broker moves a destination's messages on, to consumer queues or to a relay's outbox. */
@@ -78,8 +79,8 @@ public final class TopicRoutes {
         return Collections.unmodifiableSet(relays);
     }
 
-    /** Moves the topics that {@linkplain #feedsQueues feed queues} and have received messages since the last call into a set. */
-    public void drainVirtualArrivals(Set<Destination> into) {
+    /** Moves the subscriptions that {@linkplain Subscription#feedsQueue feed a queue} and have received messages since the last call into a set. */
+    public void drainVirtualArrivals(Set<Subscription> into) {
         if (!virtualArrivals.isEmpty()) {
             into.addAll(virtualArrivals);
             virtualArrivals.clear();

@@ -64,8 +64,8 @@ public final class VolatileChanges {
         return !releasing.isEmpty();
     }
 
-    /** Sets the callback for messages that enter a destination with {@code drop-oldest}. */
-    public void watchOverflow(Consumer<Destination> watcher) {
+    /** Sets the callback for messages that enter a subscription that may have {@code drop-oldest}. */
+    public void watchOverflow(Consumer<Subscription> watcher) {
         lanes.overflowWatcher = watcher;
     }
 

@@ -52,6 +52,11 @@ final class Discards {
         ranges.forEach(range -> state.volatileChanges().take(subscription, range));
         journal.append(ranges, part -> journal.write.acknowledged(subscription.id(), 0, part));
         Destination topic = subscription.destination();
+        if (!topic.subscriptionLimits().isEmpty()) {
+            long count = ranges.stream().mapToLong(LaneRange::count).sum();
+            subscription.addDiscarding(count);
+            journal.onceApplied(() -> subscription.addDiscarding(-count));
+        }
         if (topic.settings().maxMessages() > 0 || topic.settings().maxBytes() > 0) {
             discountUntilApplied(topic, ranges);
         }

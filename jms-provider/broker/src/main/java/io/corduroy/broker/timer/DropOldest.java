@@ -39,7 +39,7 @@ public final class DropOldest {
 
     private final DeadLetterRouter removals;
     private final SelectorSweep selectors;
-    private final Set<Destination> toCheck = new LinkedHashSet<>();
+    private final Set<Subscription> toCheck = new LinkedHashSet<>();
     private final WarningRate warnings = new WarningRate();
     private boolean begun;
 
@@ -60,7 +60,7 @@ public final class DropOldest {
     /** A destination may be over its limit. */
     void check(Destination destination) {
         if (destination.dropsOldest()) {
-            toCheck.add(destination);
+            toCheck.addAll(destination.subscriptions());
         }
     }
 
@@ -73,19 +73,16 @@ public final class DropOldest {
         if (journal.isAltering()) { // the limit may be about to rise
             return false;
         }
-        int work = 0;
-        while (work < state.tuning().get(Threshold.ENTRIES_PER_STEP) && !toCheck.isEmpty()) {
-            Destination destination = toCheck.iterator().next();
-            toCheck.remove(destination);
-            int dropped = 0;
-            List<Subscription> subscriptions = destination.isDeleted() ? List.of() : destination.subscriptions();
-            for (int i = 0; i < subscriptions.size() && dropped < state.tuning().get(Threshold.ENTRIES_PER_STEP); i++) {
-                dropped += trim(subscriptions.get(i), state.tuning().get(Threshold.ENTRIES_PER_STEP) - dropped);
+        int atMost = state.tuning().get(Threshold.ENTRIES_PER_STEP);
+        for (int work = 0; work < atMost && !toCheck.isEmpty(); work++) {
+            Subscription subscription = toCheck.iterator().next();
+            toCheck.remove(subscription);
+            int dropped =
+                    subscription.isDeleted() || subscription.destination().isDeleted() ? 0 : trim(subscription, atMost);
+            if (dropped == atMost) {
+                toCheck.add(subscription);
             }
-            if (dropped == state.tuning().get(Threshold.ENTRIES_PER_STEP)) {
-                toCheck.add(destination);
-            }
-            work += 1 + subscriptions.size() + dropped;
+            work += dropped;
         }
         return !toCheck.isEmpty();
     }
@@ -113,6 +110,7 @@ public final class DropOldest {
 
     /** Returns how many messages it has dropped. */
     private int trim(Subscription subscription, int atMost) {
+        state.countVisits(1);
         Load kept = Quotas.keptAtMost(subscription);
         Load pending = subscription.pending();
         // After a failover, messages that reconnecting consumers hold look like waiting ones.

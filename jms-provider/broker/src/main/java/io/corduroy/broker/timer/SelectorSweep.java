@@ -123,6 +123,23 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
         return span == null ? Long.MAX_VALUE : span.next;
     }
 
+    /** At most how many of a subscription's messages have yet to be looked at. */
+    public long unsweptCount(Subscription subscription) {
+        if (!begun) {
+            begin();
+        }
+        long count = 0;
+        for (int lane = 0; lane < LaneRange.LANES && !spans.isEmpty(); lane++) {
+            LaneProgress progress = subscription.lane(lane);
+            Span span = progress == null ? null : spans.get(new Key(subscription, lane));
+            if (progress != null && span != null) {
+                long end = Math.min(span.end, progress.lane().nextSequence());
+                count += Math.min(end - span.next, progress.pendingCount() - progress.takenCount());
+            }
+        }
+        return count;
+    }
+
     /** Returns how many messages it has looked at. A taken one is skipped: it has matched, or is being removed. */
     private int step(Span span) {
         Subscription subscription = span.key.subscription;

@@ -109,11 +109,11 @@ public enum Threshold {
     MAX_UNSETTLED(0, 16_384),
     /** The message lengths in one record of a measurement. */
     MEASURED_PER_RECORD(1, 256),
-    /** The entries that one step of counting a destination's bytes visits. */
+    /** The entries and subscriptions that one step of counting a destination's bytes visits, in whole chunks. */
     COUNTED_PER_STEP(1, 16_384),
     /** The messages that one record moves from a topic to a bound queue. */
     MESSAGES_PER_MOVE(1, 256),
-    /** Such records in one turn. */
+    /** One turn moves as many messages as so many full records hold. */
     MOVES_PER_TURN(1, 64),
     /** The outboxes that forward at the same time. */
     MAX_RUNNING_OUTBOXES(1, 8),

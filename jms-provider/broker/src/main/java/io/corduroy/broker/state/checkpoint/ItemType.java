@@ -117,6 +117,13 @@ import io.corduroy.broker.lane.LaneImage;
  * 91 SPLIT      as its record
  * 92 ELSEWHERE  id kind name:s [share] (a destination that the split gave to another partition)
  * </pre>
+ *
+ * <p>From version 8, for a paged lane of a destination with {@code max-bytes}:
+ *
+ * <pre>
+ * 33 LANE_BYTES     the sequence below which entries are counted, and the bytes of those that wait; follows LANE_END
+ * 34 PENDING_BYTES  subscription, its part of those bytes (only if it is not 0)
+ * </pre>
  */
 public final class ItemType {
     public static final int VERSION = 8;
@@ -155,6 +162,8 @@ public final class ItemType {
     public static final int CHUNK = 30;
     public static final int RETAINED_COUNTS = 31;
     public static final int PAGED_PROGRESS = 32;
+    public static final int LANE_BYTES = 33;
+    public static final int PENDING_BYTES = 34;
     public static final int REGISTRATIONS = 36;
     public static final int EPOCH_ENDING = 37;
 

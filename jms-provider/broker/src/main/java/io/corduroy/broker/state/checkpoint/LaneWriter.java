@@ -25,23 +25,30 @@ public final class LaneWriter extends ItemWriter implements LaneImage.Items {
     public record FrozenProgress(int subscription, LaneProgress progress) {}
 
     /** A lane whose full chunks are paged, and its durable subscriptions. */
-    public record PagedLane(int destination, int number, LaneImage image, List<PagedProgress> durable) {}
+    public record PagedLane(
+            int destination, int number, LaneImage image, List<PagedProgress> durable, boolean withBytes) {}
 
     /** A subscription's progress in a paged lane. */
     public record PagedProgress(
-            int subscription, long startSequence, long dispatchMark, long redeliveredBelow, long pendingCount) {
+            int subscription,
+            long startSequence,
+            long dispatchMark,
+            long redeliveredBelow,
+            long pendingCount,
+            long pendingBytes) {
         public static PagedProgress of(int subscription, LaneProgress progress) {
             return new PagedProgress(
                     subscription,
                     progress.startSequence(),
                     progress.dispatchMark(),
                     progress.redeliveredBelow(),
-                    progress.pendingCount());
+                    progress.pendingCount(),
+                    progress.pendingBytes());
         }
     }
 
-    LaneWriter(CheckpointState.Sink sink, Tuning tuning) {
-        super(1, tuning);
+    LaneWriter(CheckpointState.Sink sink, int version, Tuning tuning) {
+        super(version, tuning);
         this.sink = sink;
     }
 
@@ -57,6 +64,9 @@ public final class LaneWriter extends ItemWriter implements LaneImage.Items {
             item(ItemType.RETAINED_COUNTS, image.retainedCount(), image.retainedBytes(), image.unmeasuredCount());
         }
         item(ItemType.LANE_END, image.nextSequence());
+        if (paged.withBytes) {
+            item(ItemType.LANE_BYTES, image.countedEnd(), image.waitingBytes());
+        }
         for (PagedProgress each : paged.durable) {
             item(
                     ItemType.PAGED_PROGRESS,
@@ -66,6 +76,9 @@ public final class LaneWriter extends ItemWriter implements LaneImage.Items {
                     each.dispatchMark,
                     each.redeliveredBelow,
                     each.pendingCount);
+            if (paged.withBytes && each.pendingBytes > 0) {
+                item(ItemType.PENDING_BYTES, each.subscription, each.pendingBytes);
+            }
         }
         write(takeFullEntries(), sink);
     }

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 
 /** The lanes of a snapshot. */
-public record LanesPart(List<LaneWriter.FrozenLane> whole, List<LaneWriter.PagedLane> paged, Tuning tuning)
+public record LanesPart(List<LaneWriter.FrozenLane> whole, List<LaneWriter.PagedLane> paged, int version, Tuning tuning)
         implements SnapshotPart {
     @Override
     public void writeTo(Sink sink, Set<Long> emptied) throws IOException {
-        LaneWriter writer = new LaneWriter(sink, tuning);
+        LaneWriter writer = new LaneWriter(sink, version, tuning);
         for (LaneWriter.FrozenLane lane : whole) {
             writer.write(lane);
         }
