@@ -17,6 +17,7 @@
     </properties>
 
     <modules>
+        <module>build-report</module>
         <module>property-support</module>
         <module>harness</module>
         <!-- The longest suites first, for the parallel build. -->
@@ -39,6 +40,21 @@
         <module>global-transactions</module>
         <module>servers</module>
     </modules>
+
+    <build>
+        <pluginManagement>
+            <plugins>
+                <plugin>
+                    <!-- A module that has only tests has no jar, and sets maven.install.skip. -->
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-jar-plugin</artifactId>
+                    <configuration>
+                        <skipIfEmpty>true</skipIfEmpty>
+                    </configuration>
+                </plugin>
+            </plugins>
+        </pluginManagement>
+    </build>
 
     <profiles>
         <profile>

@@ -14,6 +14,7 @@
     <properties>
         <!-- These tests end before the optimizing compiler pays off. -->
         <test.jvm.args>-XX:TieredStopAtLevel=1</test.jvm.args>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>

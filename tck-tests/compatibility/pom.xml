@@ -12,6 +12,7 @@
     <properties>
         <!-- "all" adds the releases between the first and the newest. -->
         <releases>first-and-newest</releases>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
     <dependencies>
         <dependency>

@@ -17,6 +17,7 @@
         <!-- What Artemis depends on is Artemis' own. -->
         <enforcer.skip>true</enforcer.skip>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>

@@ -16,6 +16,7 @@
         <conformance.providers>CorduroyOverTcp</conformance.providers>
         <!-- -Pslow runs the specification's sections and the exchange with jakarta.jms; -Pfull repeats all the others too. -->
         <conformance.left.out>io/corduroy/conformance/*Test.class</conformance.left.out>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>

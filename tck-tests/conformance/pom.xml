@@ -59,6 +59,17 @@
     <build>
         <plugins>
             <plugin>
+                <!-- Other modules depend on this one for the order of the build, so it needs a jar. -->
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <configuration>
+                    <classesDirectory>${project.basedir}</classesDirectory>
+                    <includes>
+                        <include>SECTIONS.md</include>
+                    </includes>
+                </configuration>
+            </plugin>
+            <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>

@@ -20,6 +20,7 @@
         <pooled-jms.version>3.2.6</pooled-jms.version>
         <!-- What others depend on is theirs: they do not agree on a logger's version. -->
         <enforcer.skip>true</enforcer.skip>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>

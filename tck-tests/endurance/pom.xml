@@ -14,6 +14,7 @@
         <!-- Options make single tests run for hours. -->
         <junit.jupiter.execution.timeout.testable.method.default>${test.timeout-s}00</junit.jupiter.execution.timeout.testable.method.default>
         <test.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx512m</test.jvm.args>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>

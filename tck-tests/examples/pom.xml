@@ -13,6 +13,7 @@
     <properties>
         <!-- The JDK that runs the applications. -->
         <examples.jdk>${java.home}</examples.jdk>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
     <dependencies>
         <!-- Installed for the applications. -->

@@ -13,6 +13,7 @@
     <properties>
         <!-- Options make single tests run for hours. -->
         <junit.jupiter.execution.timeout.testable.method.default>${test.timeout-s}00</junit.jupiter.execution.timeout.testable.method.default>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>

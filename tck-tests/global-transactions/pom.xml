@@ -14,6 +14,7 @@
     <properties>
         <repetitions>1</repetitions>
         <points>AFTER_SECOND_HAS_PREPARED</points>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>

@@ -11,6 +11,7 @@
     <name>Corduroy: tests of the manual</name>
     <properties>
         <corduroy.version>${project.version}</corduroy.version>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
     <dependencies>
         <dependency>

@@ -12,6 +12,7 @@
     <properties>
         <!-- The provider's dependencies do not converge. -->
         <enforcer.skip>true</enforcer.skip>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
     <dependencies>
     <dependency>

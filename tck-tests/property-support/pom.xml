@@ -15,4 +15,23 @@
             <artifactId>jqwik</artifactId>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <!-- It starts here, because nearly every module waits for this one. -->
+                <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-build-report</artifactId>
+                <version>${project.version}</version>
+                <executions>
+                    <execution>
+                        <phase>verify</phase>
+                        <goals>
+                            <goal>start</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

@@ -38,6 +38,7 @@
         <delayed.seconds>2</delayed.seconds>
         <!-- Where the data goes; the directory is deleted again. -->
         <scale.dir>${project.build.directory}</scale.dir>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>

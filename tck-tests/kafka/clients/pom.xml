@@ -9,6 +9,10 @@
     </parent>
     <artifactId>corduroy-kafka-client-tests</artifactId>
     <name>Corduroy: tests with Java, C, Python and Node Kafka clients</name>
+    <properties>
+        <maven.install.skip>true</maven.install.skip>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>

@@ -9,6 +9,10 @@
     </parent>
     <artifactId>corduroy-kafka-connect-tests</artifactId>
     <name>Corduroy: tests with Kafka Connect, Debezium and MirrorMaker</name>
+    <properties>
+        <maven.install.skip>true</maven.install.skip>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>

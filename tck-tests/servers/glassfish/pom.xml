@@ -34,6 +34,7 @@
         <server.forgets>false</server.forgets>
         <server.url>http://127.0.0.1:${http.port}</server.url>
         <server.command>${server.home}/bin/asadmin start-domain --verbose ${domain}</server.command>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>

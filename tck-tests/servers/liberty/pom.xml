@@ -26,6 +26,7 @@
         <server.transactions>${server.directory}/tranlog</server.transactions>
         <server.url>http://127.0.0.1:${http.port}</server.url>
         <server.command>${server.home}/bin/server run</server.command>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>

@@ -26,6 +26,7 @@
         <recovery.options>-Djboss.tx.node.id=orders -Dcom.arjuna.ats.arjuna.recovery.periodicRecoveryPeriod=5 -Dcom.arjuna.ats.arjuna.recovery.recoveryBackoffPeriod=2</recovery.options>
         <server.options>-Djboss.socket.binding.port-offset=${port.offset} -Dcorduroy.user=${broker.user} -Dcorduroy.password=${broker.password} ${recovery.options}</server.options>
         <server.command>${server.home}/bin/standalone.sh -c standalone-full.xml ${server.options}</server.command>
+        <maven.install.skip>true</maven.install.skip>
     </properties>
 
     <dependencies>
