@@ -13,8 +13,6 @@
 
     <properties>
         <module.name>io.corduroy.membership</module.name>
-        <!-- These tests mostly wait for timeouts, and the server waits for them. -->
-        <forkCount>3</forkCount>
     </properties>
 
     <dependencies>

@@ -13,8 +13,8 @@
 
     <properties>
         <module.name>io.corduroy.cli</module.name>
-        <!-- The longest suites wait for this module. -->
-        <forkCount>3</forkCount>
+        <!-- Many of these tests start servers, which need processors too. -->
+        <forkCount>0.5C</forkCount>
     </properties>
 
     <dependencies>

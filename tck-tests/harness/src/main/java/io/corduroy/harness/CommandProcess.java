@@ -34,6 +34,7 @@ public record CommandProcess(List<String> words, int status, String output, Stri
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        command.add("-XX:-UseG1GC"); // JAVA_TOOL_OPTIONS may select it for the servers
         command.addAll(jvmOptions);
         command.addAll(ServerClasses.fastest());
         command.add("io.corduroy.cli.Main");

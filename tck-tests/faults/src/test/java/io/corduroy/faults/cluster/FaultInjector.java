@@ -71,7 +71,7 @@ final class FaultInjector implements AutoCloseable {
     private ClientProcess applications(String side, int host) throws IOException {
         return new ClientProcess(
                 net.enter(host),
-                List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
+                List.of(),
                 Applications.class,
                 side,
                 directory.resolve(side + "applications.log").toString(),
