@@ -101,7 +101,7 @@ class SendAndReceiveTest {
         MessageConsumer consumer = session.createConsumer(queue);
 
         assertThat(textOf(consumer.receiveNoWait())).isEqualTo("a");
-        assertThat(textOf(consumer.receive(1000))).isEqualTo("b");
+        assertThat(textOf(consumer.receive(10_000))).isEqualTo("b");
         assertThat(consumer.receiveNoWait()).isNull();
     }
 

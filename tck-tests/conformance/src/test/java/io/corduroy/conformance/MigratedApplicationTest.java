@@ -345,7 +345,7 @@ class MigratedApplicationTest {
             Session session = gated.createSession();
             Queue queue = session.createQueue("q");
             MessageProducer producer = session.createProducer(queue);
-            trySend(producer, session.createMessage(), "before");
+            assertThat(sendUntilDecided(producer, session, "before")).isEmpty();
             first.close();
 
             // A send that starts before the client notices the loss has an unknown outcome.
@@ -362,10 +362,16 @@ class MigratedApplicationTest {
                 second.listen();
                 MessageConsumer consumer =
                         session.createConsumer(queue, "JMSType IN ('after', 'during" + attempt + "')");
-                trySend(producer, session.createMessage(), "after");
+                assertThat(sendUntilDecided(producer, session, "after")).isEmpty();
                 assertThat(consumer.receive(WAIT_MS).getJMSType()).isEqualTo("after");
             }
         }
+    }
+
+    /** A pause of the machine can use up a short timeout without an outage. */
+    private static String sendUntilDecided(MessageProducer producer, Session session, String type) throws JMSException {
+        String outcome = trySend(producer, session.createMessage(), type);
+        return outcome.equals("SEND_TIMEOUT") ? sendUntilDecided(producer, session, type) : outcome;
     }
 
     /** Returns the error code, or an empty string. */

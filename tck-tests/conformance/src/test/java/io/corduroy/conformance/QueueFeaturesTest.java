@@ -173,12 +173,13 @@ class QueueFeaturesTest {
             producer.send(message);
         }
 
-        Message taken = first.receive(1_000);
-        MessageConsumer owner = taken == null ? second : first;
-        List<String> received = new ArrayList<>();
-        if (taken != null) {
-            received.add(text(taken));
+        MessageConsumer owner = first;
+        Message taken = owner.receiveNoWait();
+        while (taken == null) {
+            owner = owner == first ? second : first;
+            taken = owner.receive(50);
         }
+        List<String> received = new ArrayList<>(List.of(text(taken)));
         while (received.size() < 6) {
             received.add(text(owner.receive(5_000)));
         }

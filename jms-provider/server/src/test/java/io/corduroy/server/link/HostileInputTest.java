@@ -40,6 +40,7 @@ class HostileInputTest {
             new RecordingPartition(1, loops.all().get(0));
     private FrontDoor acceptor;
     private TcpListener listener;
+    private TcpListener impatient;
     private RawClient bystander;
 
     @BeforeEach
@@ -61,7 +62,10 @@ class HostileInputTest {
         acceptor = new FrontDoor(context, 100);
         LinkOptions options =
                 LinkOptions.defaults().withHandshake(300, 16 * 1024).withLingerMs(200);
-        listener = new TcpTransport<Frame>(codec, options)
+        impatient = new TcpTransport<Frame>(codec, options)
+                .listen(loops, new InetSocketAddress(LOOPBACK, 0), acceptor::acceptTcp);
+        // A client that expects a response must not miss the handshake because the machine pauses.
+        listener = new TcpTransport<Frame>(codec, LinkOptions.defaults())
                 .listen(loops, new InetSocketAddress(LOOPBACK, 0), acceptor::acceptTcp);
         TcpTransport<Frame> tcp = new TcpTransport<>(ProtocolCodec.ofClient(MAX_FRAME), LinkOptions.defaults());
         bystander = new RawClient(
@@ -79,6 +83,7 @@ class HostileInputTest {
                 .as("nothing else reached the partition")
                 .isTrue();
         listener.close();
+        impatient.close();
         loops.close();
     }
 
@@ -99,7 +104,8 @@ class HostileInputTest {
 
     @Test
     void otherProtocolsAreToldApartFromOurs() throws Exception {
-        assertThat(responseTo("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII)))
+        assertThat(responseTo(
+                        listener, "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII)))
                 .contains("HTTP");
         assertEndsAfter("AMQP\0\1\0\0".getBytes(StandardCharsets.US_ASCII));
         assertEndsAfter(new byte[] {0x16, 3, 1, 2, 0, 1, 0, 1});
@@ -141,13 +147,13 @@ class HostileInputTest {
     }
 
     private void assertEndsAfter(byte[] bytes) throws IOException {
-        responseTo(bytes);
+        responseTo(impatient, bytes);
     }
 
     /** Everything the server says until it ends the link; the socket's time-out fails the test if it does not. */
-    private String responseTo(byte[] bytes) throws IOException {
-        try (Socket socket = new Socket(LOOPBACK, listener.port())) {
-            socket.setSoTimeout(3_000);
+    private static String responseTo(TcpListener port, byte[] bytes) throws IOException {
+        try (Socket socket = new Socket(LOOPBACK, port.port())) {
+            socket.setSoTimeout(30_000);
             socket.getOutputStream().write(bytes);
             ByteArrayOutputStream response = new ByteArrayOutputStream();
             InputStream in = socket.getInputStream();

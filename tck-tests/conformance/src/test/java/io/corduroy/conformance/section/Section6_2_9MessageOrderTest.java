@@ -140,10 +140,12 @@ class Section6_2_9MessageOrderTest extends SectionTest {
         Session session = session();
         Queue queue = queue();
         MessageProducer producer = session.createProducer(queue);
-        producer.setDeliveryDelay(150);
-        producer.send(session.createTextMessage("later"));
+        producer.setDeliveryDelay(3_600_000); // no pause between the sends can make it due
+        producer.send(session.createTextMessage("much later"));
         producer.setDeliveryDelay(0);
         producer.send(session.createTextMessage("at once"));
+        producer.setDeliveryDelay(150);
+        producer.send(session.createTextMessage("later"));
 
         assertThat(receiveTexts(session.createConsumer(queue), 2)).containsExactly("at once", "later");
     }
