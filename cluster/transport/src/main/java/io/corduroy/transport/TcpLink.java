@@ -62,7 +62,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     private @Nullable Cancellable handshakeTimer;
     private @Nullable Cancellable lingerTimer;
     private @Nullable CloseReason fault; // the transport's reason, if the handler responds with closeAfter
-    private @Nullable CloseReason lastReason; // reported after closeAfter completes
+    private @Nullable CloseReason lastReason; // reported instead of what ends the link at last
     private boolean peerGone; // the link ends after the input that the allowance has held back
     private boolean readsToEnd; // the socket has only its last input left, so a pause does not stop reading it
     private boolean handshakeDone;
@@ -534,6 +534,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
 
     /** The peer is gone, but its last frames, acknowledgments for example, may still be unread. Reading ends the link. */
     private void readToEnd(CloseReason reason) {
+        lastReason = reason; // the socket then reads like one that the peer has closed in order
         stopSending();
         if (lingerTimer == null) {
             lingerTimer = Linger.start(loop, options.lingerMs(), () -> {

@@ -2,23 +2,79 @@ package io.corduroy.gateway;
 
 import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.Link;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Counts a connection's unfinished calls, and stops reading its socket while there are too many. */
+/** Gives each unfinished call of a connection a ticket, and stops reading its socket while there are too many. */
 final class Backlog {
+    /** Decides the limits that a ticket counts for. */
+    enum Kind {
+        CALL,
+        /** A call that opens or closes something. */
+        LOOKUP,
+        /** A send whose client does not wait for confirmations, so that only a pause can slow it. */
+        UNPACED_SEND,
+        /** The step of a call that has a ticket of its own. It counts for no limit. */
+        PART
+    }
+
+    final class Ticket {
+        private final Kind kind;
+        private final int bytes;
+        private boolean inMemory;
+        private boolean released;
+
+        private Ticket(Kind kind, int bytes) {
+            this.kind = kind;
+            this.bytes = bytes;
+            count(1);
+            keepInMemory(bytes > 0);
+        }
+
+        /** A send's message has left memory, but its confirmation is withheld. */
+        void onStored() {
+            keepInMemory(false);
+            onShrunk();
+        }
+
+        void release() {
+            if (released) {
+                throw new IllegalStateException("a call has ended twice: " + kind);
+            }
+            released = true;
+            count(-1);
+            onStored();
+        }
+
+        private void count(int sign) {
+            tickets[kind.ordinal()] += sign;
+            unfinished += sign;
+            unpacedBytes += kind == Kind.UNPACED_SEND ? (long) sign * bytes : 0;
+        }
+
+        private void keepInMemory(boolean keep) {
+            if (keep != inMemory) {
+                inMemory = keep;
+                int sign = keep ? 1 : -1;
+                sendsInMemory += sign;
+                bytesInMemory += (long) sign * bytes;
+                buffers.chargeInput((long) sign * bytes);
+            }
+        }
+    }
+
     private final GatewayTuning tuning;
     private final Link<?> socket;
     private final BufferBudget buffers;
     private final GatewayConnection.Listener listener;
     private final Runnable freeMemory;
-    private int calls;
-    private int lookups;
-    private int sends;
-    private int queuedSends;
-    private long bytes;
-    private int unpacedSends;
+    private final int[] tickets = new int[Kind.values().length];
+    private int unfinished;
     private long unpacedBytes;
+    private int sendsInMemory;
+    private long bytesInMemory;
     private boolean paused;
+    private @Nullable Long resumedNs;
     private @Nullable Runnable whenEmpty;
 
     /** @param freeMemory lets the sends that wait at a limit pass it */
@@ -35,9 +91,13 @@ final class Backlog {
         this.tuning = tuning;
     }
 
+    Ticket add(Kind kind) {
+        return add(kind, 0);
+    }
+
     /** One send never stops the reading: it may wait for room that this client's acknowledgments make. */
-    void add(int sendBytes) {
-        change(1, sendBytes);
+    Ticket add(Kind kind, int sendBytes) {
+        Ticket ticket = new Ticket(kind, sendBytes);
         // Another call may be added in the middle of a frame, whose memory a pause for the sends would keep as long as
         // they wait.
         if (!paused && (hasTooManyUnconfirmed(1) || (sendBytes > 0 && hasTooMuchInMemory(1)))) {
@@ -47,76 +107,57 @@ final class Backlog {
         if (sendBytes > 0 && mustFreeMemory()) {
             freeMemory.run();
         }
+        return ticket;
     }
 
-    /** A send's message has left memory, but its confirmation is withheld. */
-    void onStored(int sendBytes) {
-        calls++;
-        remove(sendBytes);
-    }
-
-    void remove(int sendBytes) {
-        change(-1, sendBytes);
+    private void onShrunk() {
         if (paused && !hasTooManyUnconfirmed(2) && !hasTooMuchInMemory(2)) {
             paused = false;
+            resumedNs = socket.loop().nowNs();
             listener.onBacklogCleared(socket);
         }
         Runnable action = whenEmpty;
-        if (calls == 0 && action != null) {
+        if (unfinished == 0 && action != null) {
             whenEmpty = null;
             action.run();
         }
     }
 
-    int calls() {
-        return calls;
+    /** How many tickets are not released. */
+    int size() {
+        return unfinished;
     }
 
     boolean isPaused() {
         return paused;
     }
 
-    /** Call just before {@link #add} or {@link #remove}. */
-    void countLookups(int change) {
-        lookups += change;
-    }
-
-    /** The same for a send whose client does not wait for confirmations, so that only a pause can slow it. */
-    void countUnpaced(int sign, int sendBytes) {
-        unpacedSends += sign;
-        unpacedBytes += (long) sign * sendBytes;
-    }
-
-    /** A send that waits for its step is two calls, the step and the confirmation. The limit counts it once. */
-    void countQueuedSends(int change) {
-        queuedSends += change;
+    /** Whether the reading has been paused within so long, or still is. */
+    boolean wasPausedWithin(long timeMs) {
+        return paused
+                || (resumedNs != null && socket.loop().nowNs() - resumedNs < TimeUnit.MILLISECONDS.toNanos(timeMs));
     }
 
     /** Whether sends that wait at a limit would keep memory from other connections, or keep this one from being read. */
     boolean mustFreeMemory() {
-        return (bytes > BufferBudget.FREE_BYTES ? buffers.isInputBusy() : buffers.isInputScarce())
+        return (bytesInMemory > BufferBudget.FREE_BYTES ? buffers.isInputBusy() : buffers.isInputScarce())
                 || (paused && !hasTooManyUnconfirmed(2));
     }
 
     private boolean hasTooManyUnconfirmed(int part) {
-        return calls - queuedSends > tuning.maxCalls() / part
-                || lookups > tuning.maxLookups() / part
-                || (unpacedSends > 1 && unpacedBytes > tuning.maxSendBytes() / part);
+        return unfinished - ticketsOf(Kind.PART) > tuning.maxCalls() / part
+                || ticketsOf(Kind.LOOKUP) > tuning.maxLookups() / part
+                || (ticketsOf(Kind.UNPACED_SEND) > 1 && unpacedBytes > tuning.maxSendBytes() / part);
     }
 
     private boolean hasTooMuchInMemory(int part) {
-        return sends > 1
-                && (bytes > tuning.maxSendBytes() / part
-                        || (bytes > BufferBudget.FREE_BYTES && buffers.isInputScarce()));
+        return sendsInMemory > 1
+                && (bytesInMemory > tuning.maxSendBytes() / part
+                        || (bytesInMemory > BufferBudget.FREE_BYTES && buffers.isInputScarce()));
     }
 
-    private void change(int sign, int sendBytes) {
-        calls += sign;
-        if (sendBytes > 0) {
-            sends += sign;
-            bytes += (long) sign * sendBytes;
-            buffers.chargeInput((long) sign * sendBytes);
-        }
+    private int ticketsOf(Kind kind) {
+        return tickets[kind.ordinal()];
     }
 
     /** Call within a step, which counts as unfinished. */

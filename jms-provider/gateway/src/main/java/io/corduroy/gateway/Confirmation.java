@@ -10,8 +10,7 @@ import io.corduroy.client.engine.Nothing;
  */
 final class Confirmation implements Completion<Nothing> {
     private final GatewayEngine host;
-    private final int bytes;
-    private final boolean paced;
+    private final Backlog.Ticket ticket;
     private final Completion<Nothing> completion;
     private int holds;
     private boolean stored;
@@ -19,13 +18,8 @@ final class Confirmation implements Completion<Nothing> {
     /** @param paced whether the client waits for confirmations before it sends much more */
     Confirmation(GatewayEngine host, int bytes, boolean paced, Completion<Nothing> completion) {
         this.host = host;
-        this.bytes = bytes;
-        this.paced = paced;
         this.completion = completion;
-        if (!paced) {
-            host.backlog.countUnpaced(1, bytes);
-        }
-        host.backlog.add(bytes);
+        this.ticket = host.backlog.add(paced ? Backlog.Kind.CALL : Backlog.Kind.UNPACED_SEND, bytes);
     }
 
     /** Withholds the confirmation, but not a failure, until the result is run. */
@@ -33,7 +27,7 @@ final class Confirmation implements Completion<Nothing> {
         holds++;
         return () -> host.run(() -> {
             if (--holds == 0 && stored) {
-                end(0);
+                ticket.release();
                 completion.onDone(Nothing.NOTHING);
             }
         });
@@ -42,24 +36,17 @@ final class Confirmation implements Completion<Nothing> {
     @Override
     public void onDone(Nothing done) {
         if (holds == 0) {
-            end(bytes);
+            ticket.release();
             completion.onDone(done);
         } else {
             stored = true;
-            host.backlog.onStored(bytes);
+            ticket.onStored();
         }
     }
 
     @Override
     public void onFailed(Failure failure) {
-        end(bytes);
+        ticket.release();
         completion.onFailed(failure);
-    }
-
-    private void end(int bytesInMemory) {
-        if (!paced) {
-            host.backlog.countUnpaced(-1, bytes);
-        }
-        host.backlog.remove(bytesInMemory);
     }
 }

@@ -1,13 +1,16 @@
 package io.corduroy.gateway;
 
 import io.corduroy.client.engine.routing.NameSyntax;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.config.GatewaySettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.heap.Heap;
 import io.corduroy.server.heap.Share;
 import io.corduroy.server.listener.ListenerContext;
+import io.corduroy.server.text.Printable;
 import io.corduroy.transport.BufferBudget;
+import io.corduroy.transport.Link;
 import io.corduroy.transport.MemoryPool;
 import io.corduroy.transport.MemoryPool.Account;
 import io.corduroy.transport.RefusalLog;
@@ -17,11 +20,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What the connections of one protocol share. Any thread. */
 public final class Gateway {
     /** The memory that one handle stands for. */
     public static final int HANDLE_BYTES = 512;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
 
     /** A connection with no more is not closed for what others hold, until all have twice their limit. */
     private static final int ORDINARY_HANDLES = 2_000;
@@ -102,6 +109,18 @@ public final class Gateway {
     /** The largest uncompressed message in either direction. */
     public int maxMessageBytes() {
         return maxMessageBytes;
+    }
+
+    /** Logs what a client may not learn, a few lines a minute for the listener. */
+    void warn(Link<?> socket, String event, String reason) {
+        refusals.admit(ErrorCode.DELIVERY_UNKNOWN, socket.loop().nowNs())
+                .ifPresent(suppressed -> LOG.warn(
+                        "{}: protocol={} peer={} suppressed={} reason={}",
+                        event,
+                        protocol,
+                        socket.peer(),
+                        suppressed,
+                        Printable.line(reason)));
     }
 
     long oversizedGraceMs() {

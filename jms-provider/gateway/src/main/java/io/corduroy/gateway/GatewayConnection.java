@@ -8,6 +8,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.transport.Cancellable;
+import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -298,7 +299,7 @@ public final class GatewayConnection {
 
     /** How many calls have not completed. */
     public int unfinishedCalls() {
-        return host.backlog.calls();
+        return host.backlog.size();
     }
 
     /** Whether the rate limit has held it up within so long. */
@@ -308,6 +309,23 @@ public final class GatewayConnection {
 
     boolean isBacklogged() {
         return host.backlog.isPaused();
+    }
+
+    /**
+     * Call when the socket has ended. A client's kernel keeps the sends that a pause has left there, also after the client has closed,
+     * and discards them when a heartbeat resets the socket.
+     */
+    public void onSocketClosed(CloseReason reason) {
+        if (reason.kind() == CloseReason.Kind.IO_ERROR
+                && !host.closing
+                && host.backlog.wasPausedWithin(CLOSE_TIMEOUT_MS)) {
+            warnOfLoss("the socket was reset while the server had stopped reading it, because sends waited at a"
+                    + " full destination, a rate limit or the disk; those that had arrived are stored");
+        }
+    }
+
+    private void warnOfLoss(String reason) {
+        host.gateway.warn(host.socket, "a client's last unconfirmed sends may be lost", reason);
     }
 
     /** Call when the socket has become writable. */
@@ -341,8 +359,7 @@ public final class GatewayConnection {
             limitBlocking();
             host.engine.onTurnEnd();
             for (SessionPool.Session session : host.receivingSessions.all) {
-                host.backlog.add(0);
-                host.engine.whenAcknowledged(session.id(), () -> host.backlog.remove(0));
+                host.engine.whenAcknowledged(session.id(), host.backlog.add(Backlog.Kind.CALL)::release);
             }
             host.backlog.whenEmpty(() -> host.run(this::endAfterReturns));
         });
@@ -354,6 +371,9 @@ public final class GatewayConnection {
             if (host.throttle.wasActiveWithin(CLOSE_TIMEOUT_MS)) {
                 limitClosing();
             } else {
+                if (host.senders.stream().anyMatch(Sender::hasUnfinished)) {
+                    warnOfLoss("no leader confirmed them in time after the connection had closed");
+                }
                 end(false);
             }
         });

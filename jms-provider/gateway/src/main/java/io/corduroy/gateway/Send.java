@@ -238,7 +238,7 @@ final class Send implements SendCompletion, Steps.Caller {
             members.forEach(host.engine::invalidateDestination);
             if (!repeated && transaction == null && sender.hasOneSend()) {
                 repeated = true;
-                host.steps.add(this, this::start);
+                host.steps.addPart(this, this::start);
                 return;
             }
         }

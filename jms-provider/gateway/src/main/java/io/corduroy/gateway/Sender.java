@@ -50,29 +50,21 @@ public final class Sender {
 
     /** Completes when the message is confirmed. A failure other than that of the conversion, or a deleted temporary destination, dooms the transaction. */
     public void send(OutboundMessage message, @Nullable Transaction transaction, Completion<Nothing> completion) {
-        admit(() -> message, transaction, completion).ifPresent(this::queue);
-    }
-
-    private void queue(Send send) {
-        host.backlog.countQueuedSends(1);
-        host.steps.add(send, next -> {
-            host.backlog.countQueuedSends(-1);
-            send.start(next);
-        });
+        admit(() -> message, transaction, completion).ifPresent(send -> host.steps.addPart(send, send::start));
     }
 
     /** The same for a compressed message. Like a large frame it waits for memory, and other connections run before each one. */
     public void sendInflated(
             int compressedBytes, Inflation message, @Nullable Transaction transaction, Completion<Nothing> completion) {
         unfinished++;
-        host.backlog.add(compressedBytes);
+        Backlog.Ticket ticket = host.backlog.add(Backlog.Kind.CALL, compressedBytes);
         host.gateway.compressedBytes.addAndGet(compressedBytes);
-        host.steps.add(
+        host.steps.addPart(
                 Steps.Caller.of(transaction == null ? this : transaction),
                 next -> whenRoom(0, () -> {
                     unfinished--;
                     host.gateway.compressedBytes.addAndGet(-compressedBytes);
-                    host.backlog.remove(compressedBytes);
+                    ticket.release();
                     admit(message, transaction, completion).ifPresentOrElse(send -> send.start(next), next);
                     releaseIfDone();
                 }));
@@ -127,6 +119,10 @@ public final class Sender {
         if (waiting != null) {
             host.run(waiting);
         }
+    }
+
+    boolean hasUnfinished() {
+        return unfinished > 0;
     }
 
     /** Whether repeating a send cannot change the order. */

@@ -44,17 +44,34 @@ final class Steps {
         }
     }
 
-    private record Step(Caller caller, Consumer<Runnable> body) {}
+    /** Running it lets the next step begin. */
+    private final class Step implements Runnable {
+        final Caller caller;
+        final Consumer<? super Step> body;
+        final Backlog.Ticket ticket;
+
+        Step(Caller caller, Backlog.Kind kind, Consumer<? super Step> body) {
+            this.caller = caller;
+            this.body = body;
+            this.ticket = backlog.add(kind);
+        }
+
+        @Override
+        public void run() {
+            host.run(advance);
+            ticket.release();
+        }
+    }
 
     /** An awaited step that has begun. Only its first outcome counts. */
     private final class Call<T> {
         private final Completion<T> completion;
-        private final Runnable done;
+        private final Step step;
         private boolean ended;
 
-        Call(Completion<T> completion, Runnable done) {
+        Call(Completion<T> completion, Step step) {
             this.completion = completion;
-            this.done = done;
+            this.step = step;
         }
 
         void stepAside() {
@@ -76,12 +93,11 @@ final class Steps {
                 return;
             }
             ended = true;
-            backlog.countLookups(-1);
             if (aside.remove(this)) {
                 unpark();
-                backlog.remove(0);
+                step.ticket.release();
             } else {
-                done.run();
+                step.run();
             }
             report.run();
         }
@@ -94,7 +110,6 @@ final class Steps {
     private final EngineHost host;
     private final Backlog backlog;
     private final Runnable advance = this::advance;
-    private final Runnable next = this::next;
     private boolean busy;
 
     Steps(EngineHost host, Backlog backlog) {
@@ -108,8 +123,16 @@ final class Steps {
     }
 
     void add(Caller caller, Consumer<Runnable> step) {
-        waiting.add(new Step(caller, step));
-        backlog.add(0);
+        queue(new Step(caller, Backlog.Kind.CALL, step));
+    }
+
+    /** The same for a call that has its own ticket of the backlog. */
+    void addPart(Caller caller, Consumer<Runnable> step) {
+        queue(new Step(caller, Backlog.Kind.PART, step));
+    }
+
+    private void queue(Step step) {
+        waiting.add(step);
         wake();
     }
 
@@ -132,11 +155,10 @@ final class Steps {
 
     /** The same, until the step runs its second argument to step aside. */
     <T> void await(Caller caller, Completion<T> completion, BiConsumer<Completion<T>, Runnable> step) {
-        backlog.countLookups(1);
-        add(caller, done -> {
-            Call<T> call = new Call<>(completion, done);
+        queue(new Step(caller, Backlog.Kind.LOOKUP, begun -> {
+            Call<T> call = new Call<>(completion, begun);
             step.accept(outside(Completion.of(call::onDone, call::onFailed)), call::stepAside);
-        });
+        }));
     }
 
     /** Fails the calls that have stepped aside. Their own outcomes are dropped. */
@@ -150,8 +172,11 @@ final class Steps {
     }
 
     <T> void start(Caller caller, Completion<T> completion, Consumer<Completion<T>> step) {
-        backlog.add(0);
-        run(caller, () -> step.accept(outside(completion.precededBy(() -> backlog.remove(0)))));
+        Backlog.Ticket ticket = backlog.add(Backlog.Kind.CALL);
+        addPart(caller, done -> {
+            step.accept(outside(completion.precededBy(ticket::release)));
+            done.run();
+        });
     }
 
     /** Passes an outcome on after the engine's call has returned. */
@@ -176,11 +201,6 @@ final class Steps {
         }
     }
 
-    private void next() {
-        host.run(advance);
-        backlog.remove(0);
-    }
-
     private void advance() {
         Step step = waiting.poll();
         while (step != null && !aside.isEmpty() && park(step)) {
@@ -188,13 +208,13 @@ final class Steps {
         }
         busy = step != null;
         if (step != null) {
-            step.body().accept(next);
+            step.body.accept(step);
         }
     }
 
     private boolean park(Step step) {
-        Object owner = step.caller().owner();
-        if (!parkedOwners.contains(owner) && !step.caller().mustWait()) {
+        Object owner = step.caller.owner();
+        if (!parkedOwners.contains(owner) && !step.caller.mustWait()) {
             return false;
         }
         parked.add(step);

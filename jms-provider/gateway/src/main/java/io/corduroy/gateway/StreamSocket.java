@@ -326,17 +326,9 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         end(Completion.<Nothing>ignored().precededBy(() -> onFailed(why)));
     }
 
-    /** Logs what the client may not learn, a few lines a minute for the listener. */
+    /** Logs what the client may not learn. */
     public void warn(String event, String reason) {
-        gateway.refusals
-                .admit(ErrorCode.DELIVERY_UNKNOWN, link.loop().nowNs())
-                .ifPresent(suppressed -> LOG.warn(
-                        "{}: protocol={} peer={} suppressed={} reason={}",
-                        event,
-                        gateway.protocol,
-                        link.peer(),
-                        suppressed,
-                        Printable.line(reason)));
+        gateway.warn(link, event, reason);
     }
 
     @Override
@@ -359,6 +351,9 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     @Override
     public void onClosed(Link<ByteBuffer> closed, CloseReason reason) {
         disconnected = true;
+        if (connection != null) {
+            connection.onSocketClosed(reason);
+        }
         if (unread.isEmpty()) {
             onInputEnded();
         } else {

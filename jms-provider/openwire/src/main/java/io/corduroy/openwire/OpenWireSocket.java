@@ -243,6 +243,9 @@ final class OpenWireSocket implements LinkHandler<Command>, GatewayConnection.Li
     @Override
     public void onClosed(Link<Command> closed, CloseReason reason) {
         gateway.awaitedLogins.remove(link);
+        if (connection != null) {
+            connection.onSocketClosed(reason);
+        }
         if (dismissed && commands != null) {
             commands.closeConsumers(-1);
         }

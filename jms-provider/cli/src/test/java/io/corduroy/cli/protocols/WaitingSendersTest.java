@@ -3,8 +3,12 @@ package io.corduroy.cli.protocols;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.gateway.Gateway;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.StompClient;
 import io.corduroy.protocol.AdminVerb;
@@ -22,6 +26,7 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -36,6 +41,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.activemq.ActiveMQConnection;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -47,6 +53,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Senders that wait at a full queue or at their rate limit hold up no others, and lose nothing when they close. */
 @Tag("slow")
@@ -395,9 +402,48 @@ class WaitingSendersTest {
         createFull("full");
         Client client = open("openwire?jms.closeTimeout=500", "feed", "full", false);
 
-        send(client.sender(), 1_200, 1);
+        sendBeyondThePause(client);
         closeQuietly((Connection) client.connection());
 
         Await.until("all messages are stored", WAIT_MS, () -> stat("full", "messages") == 1_201);
+    }
+
+    /**
+     * Sends 1,200 messages that all reach the server's socket. If the server is behind when it pauses, Linux can keep the TCP window
+     * closed for a partly read packet, and the last sends stay in the client's kernel. So a round trip lets the server catch up first.
+     */
+    private static void sendBeyondThePause(Client client) throws Exception {
+        send(client.sender(), 990, 1);
+        senderOf(((Connection) client.connection()).createSession(), "other", false);
+        send(client.sender(), 210, 1);
+    }
+
+    /** A reset discards what is still in the client's kernel, and the server cannot know how much that was. */
+    @Test
+    void aResetOfAPausedSocketIsLogged() throws Exception {
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.list = new CopyOnWriteArrayList<>();
+        lines.start();
+        Logger log = (Logger) LoggerFactory.getLogger(Gateway.class);
+        log.addAppender(lines);
+        try {
+            createFull("full");
+            Client client = open("openwire", "feed", "full", false);
+            sendBeyondThePause(client);
+
+            Socket socket =
+                    ((ActiveMQConnection) client.connection()).getTransport().narrow(Socket.class);
+            socket.setSoLinger(true, 0);
+            socket.close();
+
+            Await.until("what has arrived is stored", WAIT_MS, () -> stat("full", "messages") > 990);
+            assertThat(lines.list)
+                    .extracting(ILoggingEvent::getFormattedMessage)
+                    .singleElement()
+                    .asString()
+                    .contains("last unconfirmed sends may be lost", "protocol=openwire");
+        } finally {
+            log.detachAppender(lines);
+        }
     }
 }
