@@ -336,7 +336,6 @@ public final class Node implements AutoCloseable {
             metrics().publishBean("Administration", new AdministrationBean(administration));
         }
         startListeners();
-        partitions.forEach(partition -> partition.setServing(true));
         authenticator
                 .directory()
                 .ifPresent(directory ->
@@ -344,6 +343,7 @@ public final class Node implements AutoCloseable {
         if (kafkaAddress().isPresent()) {
             groupLags.sample(0); // the first run loads many classes on an event loop, which would delay clients later
         }
+        host.setServing(true);
         return this;
     }
 
@@ -525,6 +525,15 @@ public final class Node implements AutoCloseable {
         if (closed || listening) {
             throw new IllegalStateException(closed ? "the node is closed" : "the node is already listening");
         }
+        host.setServing(false); // the lookup of the address can outlast the grace period of remote clients
+        try {
+            return openClientPort();
+        } finally {
+            host.setServing(true);
+        }
+    }
+
+    private String openClientPort() throws IOException {
         ListenAddress address = config.get(Settings.LISTEN_ADDRESS);
         InetSocketAddress socket = listeners.resolve(Settings.LISTEN_ADDRESS.key(), address);
         listeners.warnOfLowFileLimit();
@@ -535,9 +544,6 @@ public final class Node implements AutoCloseable {
         TcpListener opened = listeners.listenNatively(protocol, socket, loops.main());
         resources.onClose("the client listener", opened);
         listening = true;
-        if (config.isStandalone()) {
-            partitions.forEach(partition -> partition.setServing(true)); // remote clients get the whole grace period
-        }
         String scheme = config.get(Settings.TLS_ENABLED) ? "corduroy+ssl" : "corduroy";
         ListenAddress bound = new ListenAddress(address.host(), opened.port());
         String url = scheme + "://" + bound;

@@ -45,6 +45,7 @@ final class NodePartitions implements PartitionHost {
     private volatile NodeIdentity identity;
     private volatile NodeConfig config;
     private int fittedCount;
+    private boolean serving; // guarded by runners
 
     /** Creates a runner for each partition that the directory has. */
     NodePartitions(
@@ -92,10 +93,21 @@ final class NodePartitions implements PartitionHost {
     public PartitionRunner add(int partition) {
         Loop loop = loops.all().get((partition - 1) % loops.all().size());
         PartitionRunner runner = new PartitionRunner(partition, loop, disks, neighbours, clockMs);
-        runners.add(runner);
+        synchronized (runners) {
+            runner.setServing(serving);
+            runners.add(runner);
+        }
         loops.setHome(partition == 1 ? loop : null);
         CompletableFuture<Void> unused = runner.whenFailed().thenAccept(this::onFailed);
         return runner;
+    }
+
+    /** Says whether clients can reach the node. Their grace periods begin anew when they can. */
+    void setServing(boolean reachable) {
+        synchronized (runners) {
+            serving = reachable;
+            runners.forEach(runner -> runner.setServing(reachable));
+        }
     }
 
     private void onFailed(Throwable cause) {

@@ -71,7 +71,6 @@ final class StandalonePartitions implements NodeMode, ClusterDoor {
     StandalonePartitions(NodePartitions partitions, Closeables afterLastWrite) throws IOException {
         this.node = partitions.node();
         this.partitions = partitions;
-        partitions.runners().forEach(partition -> partition.setServing(false));
         activation = new PartitionActivation(partitions.runners().get(0), partitions.neighbours(), prepared::set);
         startUpTo(counts().created());
         image = currentImage();

@@ -56,7 +56,6 @@ final class Pods implements AutoCloseable {
         List<String> settings = new ArrayList<>(List.of(
                 "node.partitions=" + NODES.size(),
                 "log.segment-size=8MiB",
-                "delivery.grace-period=5m", // on a busy machine, a node leads long before it accepts clients
                 "cluster.bind=0.0.0.0:9760",
                 "cluster.secret=" + "0123456789abcdef".repeat(2),
                 "listen.advertised=" + name(node) + ":9750",
