@@ -30,8 +30,8 @@ final class StoredUsersGuard {
     private static final String REFUSAL =
             "the data has stored users, but this server has no authentication: set login.users to a users file,"
                     + " or set login.ignore-stored-users=true to accept every client without a password";
-    private static final String UNKNOWN =
-            "this node has not learned yet whether its cluster stores users; try again later";
+    private static final Authentication UNKNOWN =
+            Authentication.awaitingLeader("yet whether its cluster stores users; try again later");
 
     /** Each waits for up to a second. Together they outlast an election. */
     private static final int ASKS = 8;
@@ -107,26 +107,28 @@ final class StoredUsersGuard {
         @Override
         public CompletionStage<Authentication> identify(Login login) {
             return refusal(ASKS)
-                    .thenCompose(why -> why.isEmpty()
+                    .thenCompose(refused -> refused.isEmpty()
                             ? configured.identify(login)
-                            : CompletableFuture.completedFuture(
-                                    new Authentication(Verdict.BUSY, Identity.ANONYMOUS, 0, why.get())));
+                            : CompletableFuture.completedFuture(refused.get()));
         }
 
         /** Without a replica the node hears of no change, so it asks for each login. Silence never means that there are no users. */
-        private CompletionStage<Optional<String>> refusal(int asksLeft) {
+        private CompletionStage<Optional<Authentication>> refusal(int asksLeft) {
             if (!lacksReplica.getAsBoolean()
                     && (joining == null || cluster.get().isKnown())) {
-                return CompletableFuture.completedFuture(objection());
+                return judge();
             }
             if (asksLeft == 0) {
                 return CompletableFuture.completedFuture(Optional.of(UNKNOWN));
             }
             return cluster.get()
                     .refresh()
-                    .thenCompose(done -> cluster.get().isKnown()
-                            ? CompletableFuture.completedFuture(objection())
-                            : refusal(asksLeft - 1));
+                    .thenCompose(done -> cluster.get().isKnown() ? judge() : refusal(asksLeft - 1));
+        }
+
+        private CompletionStage<Optional<Authentication>> judge() {
+            return CompletableFuture.completedFuture(
+                    objection().map(why -> new Authentication(Verdict.BUSY, Identity.ANONYMOUS, 0, why)));
         }
 
         @Override

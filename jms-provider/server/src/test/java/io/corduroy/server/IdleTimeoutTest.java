@@ -3,6 +3,7 @@ package io.corduroy.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -11,6 +12,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.RawClient;
+import io.corduroy.server.login.Authenticator;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loops;
 import io.corduroy.transport.TcpTransport;
@@ -20,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,6 +86,31 @@ class IdleTimeoutTest {
             client.expectEndWithoutRefusal();
 
             assertThat(client.closeReason()).contains("PEER");
+        }
+    }
+
+    /** Such a client has a handshake timeout of its own, after which it would not try again. */
+    @Test
+    void aClientOfAnOldReleaseIsToldToRepeatALoginThatWaitsForItsHash() throws Exception {
+        Authenticator hashing = new Authenticator() {
+            @Override
+            public CompletionStage<Verdict> authenticate(Login login) {
+                return new CompletableFuture<>();
+            }
+
+            @Override
+            public boolean isWaiting(Login login) {
+                return true;
+            }
+        };
+        try (Node node = Node.start(CONFIG.with(Settings.LISTEN_IDLE_TIMEOUT, 30_000L), hashing)) {
+            RawClient client = connect(node);
+
+            client.say(new ClientFrame.Hello(1, 1, new ClientInstanceId(7, 1), "", "ada", "secret", 0, true, "test"));
+
+            ServerFrame.Refused refusal = client.expect(ServerFrame.Refused.class);
+            assertThat(refusal.code()).isEqualTo(ErrorCode.NOT_LEADER);
+            assertThat(refusal.text()).contains("waits for its check");
         }
     }
 

@@ -3,11 +3,9 @@ package io.corduroy.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
-import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.Queue;
 import java.nio.file.Files;
@@ -118,9 +116,6 @@ final class ReleasedServerTest {
         current.corduroy("server", "config", "--config", config.toString()).succeeded();
         try (BrokerProcess server = current.server(4, directory.resolve("data"), "login.users=" + users)) {
             server.start();
-            // On a busy machine, the first check of a password can outlast a client's handshake. The server remembers
-            // the result.
-            Await.until("the first login", () -> logsIn(released, server));
             try (JMSContext context = released.client(server.url()).createContext("app", "secret")) {
                 Queue queue = context.createQueue("orders");
                 context.createProducer().send(queue, "hello");
@@ -128,16 +123,6 @@ final class ReleasedServerTest {
                 assertThat(context.createConsumer(queue).receiveBody(String.class, 60_000))
                         .isEqualTo("hello");
             }
-        }
-    }
-
-    private static boolean logsIn(Build released, BrokerProcess server) throws Exception {
-        try {
-            released.client(server.url()).createContext("app", "secret").close();
-            return true;
-        } catch (JMSRuntimeException e) {
-            assertThat(e).hasMessageContaining("did not finish the handshake");
-            return false;
         }
     }
 

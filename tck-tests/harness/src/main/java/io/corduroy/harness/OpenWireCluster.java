@@ -1,9 +1,6 @@
 package io.corduroy.harness;
 
 import io.corduroy.transport.LocalPorts;
-import jakarta.jms.Connection;
-import jakarta.jms.JMSException;
-import jakarta.jms.ResourceAllocationException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +12,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.activemq.ActiveMQConnectionFactory;
 
 /** Three server processes with three log partitions and OpenWire listeners. */
 public final class OpenWireCluster implements AutoCloseable {
@@ -24,7 +20,7 @@ public final class OpenWireCluster implements AutoCloseable {
     private final List<BrokerProcess> nodes = new ArrayList<>();
     private final List<String> urls = new ArrayList<>();
 
-    /** Starts the nodes, and waits until all accept logins. */
+    /** Starts the nodes, and waits until all listen. */
     public OpenWireCluster(Path directory) throws IOException, InterruptedException {
         String peers = IntStream.rangeClosed(1, NODES)
                 .mapToObj(id -> id + "=127.0.0.1:" + LocalPorts.reserve(2))
@@ -47,24 +43,11 @@ public final class OpenWireCluster implements AutoCloseable {
                     nodes.stream().<Callable<Long>>map(node -> node::start).toList())) {
                 start.get();
             }
-            for (String url : urls) {
-                Await.until(url + " accepts logins", () -> acceptsLogin(url));
-            }
-        } catch (ExecutionException | JMSException | AssertionError e) {
+        } catch (ExecutionException e) {
             close();
             throw new IOException("the cluster did not start", e);
         } finally {
             threads.shutdown();
-        }
-    }
-
-    /** A node of a new cluster refuses logins as busy until a leader has told it whether users are stored. */
-    private static boolean acceptsLogin(String url) throws JMSException {
-        try (Connection connection = new ActiveMQConnectionFactory(url).createConnection()) {
-            connection.start();
-            return true;
-        } catch (ResourceAllocationException e) {
-            return false;
         }
     }
 

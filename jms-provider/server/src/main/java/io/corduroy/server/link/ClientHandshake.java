@@ -122,10 +122,12 @@ final class ClientHandshake {
                 link.peerCertificate(),
                 Optional.of(new Authenticator.Resumption(hello.instance().toString(), hello.proof()))
                         .filter(given -> !given.proof().isEmpty()));
-        if (canResume(version) && !hello.password().isEmpty()) {
+        if (owner.isTcp() && !hello.password().isEmpty()) {
+            // Every release repeats a login after NOT_LEADER, but gives up when its own handshake timeout passes.
+            ErrorCode repeat = canResume(version) ? ErrorCode.LOGIN_PENDING : ErrorCode.NOT_LEADER;
             patience = Optional.of(link.loop().schedule(PENDING_MS, () -> {
                 if (owner.isAdmitting() && context.authenticator().isWaiting(login)) {
-                    owner.refuseNow(ErrorCode.LOGIN_PENDING, "the password waits for its check behind other logins");
+                    owner.refuseNow(repeat, "the password waits for its check behind other logins");
                 }
             }));
         }

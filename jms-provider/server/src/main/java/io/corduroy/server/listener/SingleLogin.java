@@ -7,6 +7,7 @@ import io.corduroy.server.login.Identity;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -14,6 +15,9 @@ import java.util.function.LongSupplier;
 final class SingleLogin {
     /** As much as a native client's Hello can carry. */
     static final int MAX_USER_LENGTH = 16 << 10;
+
+    private static final long LEADER_WAIT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final Executor LATER = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
 
     private record Checked(Authentication result, long atNs) {}
 
@@ -44,7 +48,17 @@ final class SingleLogin {
     private CompletionStage<Authentication> identify(Authenticator.Login login) {
         return login.user().length() > MAX_USER_LENGTH || login.password().length() > AccessTokens.MAX_BYTES
                 ? CompletableFuture.completedFuture(rejected("the user name or password is too long"))
-                : authenticator.identify(login);
+                : identifyBy(clockNs.getAsLong() + LEADER_WAIT_NS, login);
+    }
+
+    /** These clients do not repeat a refused login, so it waits for a leader as their later calls do. */
+    private CompletionStage<Authentication> identifyBy(long deadlineNs, Authenticator.Login login) {
+        return authenticator
+                .identify(login)
+                .thenCompose(result -> result.awaitsLeader() && clockNs.getAsLong() - deadlineNs < 0
+                        ? CompletableFuture.supplyAsync(() -> login, LATER)
+                                .thenCompose(same -> identifyBy(deadlineNs, same))
+                        : CompletableFuture.completedFuture(result));
     }
 
     private Authentication aged(Checked first) {

@@ -21,6 +21,8 @@ public record Authentication(
     /** The credentials cannot be checked now; the client may try again. */
     public static final Authentication BUSY = new Authentication(Verdict.BUSY, Identity.ANONYMOUS);
 
+    private static final String NOT_LEARNED = "this node has not learned ";
+
     /** Without an expiry and a reason. */
     public Authentication(Verdict verdict, Identity identity) {
         this(verdict, identity, 0, "");
@@ -42,6 +44,20 @@ public record Authentication(
     /** The client is accepted with this identity. */
     public static Authentication accepted(Identity identity) {
         return new Authentication(Verdict.ACCEPTED, identity);
+    }
+
+    /**
+     * The credentials can be checked once a log partition has a leader.
+     *
+     * @param what continues "this node has not learned"
+     */
+    public static Authentication awaitingLeader(String what) {
+        return new Authentication(Verdict.BUSY, Identity.ANONYMOUS, 0, NOT_LEARNED + what);
+    }
+
+    /** Whether this is a result of {@link #awaitingLeader}. */
+    public boolean awaitsLeader() {
+        return verdict == Verdict.BUSY && reason.startsWith(NOT_LEARNED);
     }
 
     /** Whether the client may proceed. */

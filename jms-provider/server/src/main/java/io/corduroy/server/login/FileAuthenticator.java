@@ -30,11 +30,8 @@ public final class FileAuthenticator implements Authenticator {
     private static final int MAX_WAITING = 10_000;
     private static final int MAX_HASH_THREADS = 8;
     private static final long IDLE_S = 10;
-    private static final Authentication USERS_UNKNOWN = new Authentication(
-            Verdict.BUSY,
-            Identity.ANONYMOUS,
-            0,
-            "this node has not learned the cluster's users yet, because no log partition has a leader; try again later");
+    private static final Authentication USERS_UNKNOWN = Authentication.awaitingLeader(
+            "the cluster's users yet, because no log partition has a leader; try again later");
     private static final Authentication NOT_AMONG_LAST_KNOWN = new Authentication(
             Verdict.BUSY,
             Identity.ANONYMOUS,

@@ -94,7 +94,7 @@ public final class RawClient implements LinkHandler<Frame> {
 
     private Frame next() throws InterruptedException {
         while (true) {
-            Frame frame = frames.poll(5, TimeUnit.SECONDS);
+            Frame frame = frames.poll(5, TimeUnit.MINUTES);
             if (frame == null) {
                 throw new AssertionError("the server says nothing");
             }
