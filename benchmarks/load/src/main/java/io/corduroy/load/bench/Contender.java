@@ -357,7 +357,7 @@ record Contender(
     }
 
     /** A prefetch of about 10 small messages, or many consumers would hold a whole backlog; and redelivery without a delay. */
-    private String dispatchOptions() {
+    String dispatchOptions() {
         if (factory.equals(QPID)) {
             return "jms.prefetchPolicy.all=10";
         }
@@ -430,7 +430,7 @@ record Contender(
     }
 
     /** Whether the server is Corduroy, whatever the client is. */
-    private boolean isOurs() {
+    boolean isOurs() {
         return name.startsWith("corduroy");
     }
 
