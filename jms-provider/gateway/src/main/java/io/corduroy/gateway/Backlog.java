@@ -47,9 +47,16 @@ final class Backlog {
         }
 
         private void count(int sign) {
-            tickets[kind.ordinal()] += sign;
             unfinished += sign;
-            unpacedBytes += kind == Kind.UNPACED_SEND ? (long) sign * bytes : 0;
+            switch (kind) {
+                case CALL -> {}
+                case LOOKUP -> lookups += sign;
+                case UNPACED_SEND -> {
+                    unpacedSends += sign;
+                    unpacedBytes += (long) sign * bytes;
+                }
+                case PART -> parts += sign;
+            }
         }
 
         private void keepInMemory(boolean keep) {
@@ -68,8 +75,10 @@ final class Backlog {
     private final BufferBudget buffers;
     private final GatewayConnection.Listener listener;
     private final Runnable freeMemory;
-    private final int[] tickets = new int[Kind.values().length];
     private int unfinished;
+    private int parts;
+    private int lookups;
+    private int unpacedSends;
     private long unpacedBytes;
     private int sendsInMemory;
     private long bytesInMemory;
@@ -145,19 +154,15 @@ final class Backlog {
     }
 
     private boolean hasTooManyUnconfirmed(int part) {
-        return unfinished - ticketsOf(Kind.PART) > tuning.maxCalls() / part
-                || ticketsOf(Kind.LOOKUP) > tuning.maxLookups() / part
-                || (ticketsOf(Kind.UNPACED_SEND) > 1 && unpacedBytes > tuning.maxSendBytes() / part);
+        return unfinished - parts > tuning.maxCalls() / part
+                || lookups > tuning.maxLookups() / part
+                || (unpacedSends > 1 && unpacedBytes > tuning.maxSendBytes() / part);
     }
 
     private boolean hasTooMuchInMemory(int part) {
         return sendsInMemory > 1
                 && (bytesInMemory > tuning.maxSendBytes() / part
                         || (bytesInMemory > BufferBudget.FREE_BYTES && buffers.isInputScarce()));
-    }
-
-    private int ticketsOf(Kind kind) {
-        return tickets[kind.ordinal()];
     }
 
     /** Call within a step, which counts as unfinished. */
