@@ -27,12 +27,17 @@ public final class WantedBatches {
         return positions[index];
     }
 
-    /** The last batch that shares a system call with the given one: those before it make up two thirds of the bytes up to it. */
+    /** Whether it pays to read a part of a log whole: two thirds of it are wanted. */
+    public static boolean isDense(long wantedBytes, long spanBytes) {
+        return 3 * wantedBytes >= 2 * spanBytes;
+    }
+
+    /** The last batch that shares a system call with the given one. */
     int lastOfRun(int first, long endPosition) {
         int last = first;
         while (last + 1 < positions.length
                 && positions[last + 1] < endPosition
-                && 3L * (last + 1 - first) * averageBytes >= 2 * (positions[last + 1] - positions[first])) {
+                && isDense((last + 1L - first) * averageBytes, positions[last + 1] - positions[first])) {
             last++;
         }
         return last;

@@ -2,20 +2,26 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import io.corduroy.protocol.message.MessageFields;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random selectors, groups, releases and closes, also while the memory for waiting lists is full. */
@@ -23,9 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WaitingListsTest {
     private static final int KINDS = 6;
 
-    private final TestPartition partition = new TestPartition();
-    private final TestClient client = TestClient.attached(partition);
-    private final int queue = client.open(TestClient.ORDERS);
+    private TestPartition partition = new TestPartition();
+    private TestClient client = TestClient.attached(partition);
+    private int queue = client.open(TestClient.ORDERS);
 
     /** The kind of each message that is neither delivered nor acknowledged. */
     private final TreeMap<Integer, Integer> available = new TreeMap<>();
@@ -37,10 +43,32 @@ class WaitingListsTest {
     private static final class Worker {
         final IntPredicate accepts;
         final List<Deliver> held = new ArrayList<>();
+        final Set<String> groupsReceived = new HashSet<>();
+        int credit;
 
         Worker(IntPredicate accepts) {
             this.accepts = accepts;
         }
+    }
+
+    static IntStream seeds() {
+        return IntStream.rangeClosed(1, 12);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void alsoWhenListsHoldAlmostNothing(int seed) {
+        Random random = new Random(31L * seed);
+        Tuning tuning = new Tuning(each -> switch (each) {
+            case GUARANTEED_LIST_ENTRIES, LISTS_PER_MESSAGE, MAX_UNUSED_LISTS -> each.minimum() + random.nextInt(2);
+            case GROUP_OWNERS_PER_MIB -> seed % 4 == 0 ? 64 : each.standard();
+            default -> each.standard();
+        });
+        partition = new TestPartition(BrokerConfig.builder().tuning(tuning).build());
+        client = TestClient.attached(partition);
+        queue = client.open(TestClient.ORDERS);
+
+        everyMessageArrivesOnceAndItsGroupInOrder(seed, true);
     }
 
     @ParameterizedTest
@@ -66,6 +94,9 @@ class WaitingListsTest {
             partition.settle();
             receive();
             partition.engine.assertInvariants();
+            if (step % 500 == 499) {
+                assertOpenWorkersGetTheRest();
+            }
         }
         List.copyOf(workers.keySet()).forEach(this::close);
         open(2_000, 0, 0);
@@ -114,6 +145,48 @@ class WaitingListsTest {
         assertThat(client.takeDeliveries()).hasSize(closes ? groupCount : 2 * groupCount);
     }
 
+    @Test
+    void theGroupsThatAnExclusiveConsumerRejectsGetNoLists() {
+        partition.checking = false;
+        client.done(client.admin("queue.alter", Map.of("name", "orders", "exclusive", "true")));
+        client.done(client.consumer(1, 1, queue, "kind = 'k0'", 10));
+        long before = partition.engine.parts.dispatcher.cacheBytes();
+        long producer = client.producer(1);
+
+        for (int number = 0; number < 100; number++) {
+            client.tell(client.draft(producer, queue, "").groupId("g" + number).frame());
+        }
+        partition.settle();
+
+        assertThat(partition.engine.parts.dispatcher.cacheBytes()).isEqualTo(before);
+    }
+
+    /** A message stays only if no worker accepts it, or if its group may stick to one that does not. */
+    private void assertOpenWorkersGetTheRest() {
+        int before;
+        do {
+            before = available.size();
+            for (int id : workers.keySet()) {
+                acknowledge(id, worker(id).held.size());
+                receive();
+                grant(id, Math.max(1, 8 - worker(id).credit));
+                receive();
+            }
+        } while (available.size() < before || workers.values().stream().anyMatch(each -> !each.held.isEmpty()));
+        available.forEach((number, kind) -> assertThat(
+                        workers.values().stream().noneMatch(each -> each.accepts.test(kind))
+                                || workers.values().stream()
+                                        .anyMatch(each -> !each.accepts.test(kind)
+                                                && each.groupsReceived.contains(groups.get(number))))
+                .as("message %d may wait", number)
+                .isTrue());
+    }
+
+    private void grant(int id, int credit) {
+        worker(id).credit += credit;
+        client.credit(id, credit);
+    }
+
     private Worker worker(int id) {
         return Objects.requireNonNull(workers.get(id));
     }
@@ -153,7 +226,7 @@ class WaitingListsTest {
         } else if (action < 13) {
             acknowledge(id, random.nextInt(worker.held.size() + 1));
         } else {
-            client.credit(id, 1 + random.nextInt(8));
+            grant(id, 1 + random.nextInt(8));
         }
     }
 
@@ -187,7 +260,9 @@ class WaitingListsTest {
             assertThat(worker.accepts.test(Objects.requireNonNull(available.remove(number), "delivered twice")))
                     .isTrue();
             String group = groups.get(number);
+            worker.credit--;
             if (group != null) {
+                worker.groupsReceived.add(group);
                 assertThat(available.headMap(number).entrySet())
                         .noneMatch(earlier ->
                                 group.equals(groups.get(earlier.getKey())) && worker.accepts.test(earlier.getValue()));

@@ -5,29 +5,27 @@ import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.WantedBatches;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks a partition's pending disk reads and their waiters, and limits those for backlogs. */
 final class BatchReads {
 
     private final DeliveryPort port;
-    // Looked up and removed by position only, never iterated.
-    private final Map<ReadKey, List<ReadWaiter>> waitingForReads = new HashMap<>();
 
-    /** The batches that {@link #load} is reading, each with the waiters of its read. Never iterated either. */
-    private final Map<ReadKey, List<ReadWaiter>> loading = new HashMap<>();
+    /** The ranges of positions whose batches are being read, by their start. */
+    private final NavigableMap<Long, Span> ofDurableLog = new TreeMap<>();
+
+    private final NavigableMap<Long, Span> ofTransientLog = new TreeMap<>();
 
     private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
     private int loads;
 
-    private record ReadKey(boolean transientLog, long position) {
-        static ReadKey of(int lane, long position) {
-            return new ReadKey(lane >= SubscriptionDelivery.FIRST_TRANSIENT, position);
-        }
-    }
+    /** @param readPosition the first batch of the read that loads it */
+    private record Span(long readPosition, long endPosition, List<ReadWaiter> waiters) {}
 
     private record Deferred(int lane, ReadWaiter waiter) {}
 
@@ -35,45 +33,60 @@ final class BatchReads {
         this.port = port;
     }
 
-    /** Reads a batch, and the following ones if {@code onwards}, then notifies the waiter. */
-    void await(ReadWaiter waiter, int lane, long position, boolean onwards) {
-        request(lane, position, onwards).add(waiter);
+    private NavigableMap<Long, Span> spansOf(int lane) {
+        return lane >= SubscriptionDelivery.FIRST_TRANSIENT ? ofTransientLog : ofDurableLog;
     }
 
-    /** Notifies the waiter after a read that {@code start} submits, unless one for that position is pending. */
-    void await(ReadWaiter waiter, int lane, long position, Runnable start) {
-        request(lane, position, start).add(waiter);
+    /** Reads a batch, and the following ones if {@code onwards}, then notifies the waiter. */
+    void await(ReadWaiter waiter, int lane, long position, boolean onwards) {
+        await(waiter, lane, position, position + 1, () -> port.requestRead(lane, position, onwards));
+    }
+
+    /** Notifies the waiter after a read that {@code start} submits, unless one from that position is pending. */
+    void await(ReadWaiter waiter, int lane, long position, long endPosition, Runnable start) {
+        request(lane, position, endPosition, start).add(waiter);
+    }
+
+    private List<ReadWaiter> request(int lane, long position, long endPosition, Runnable start) {
+        Span span = spansOf(lane).get(position);
+        if (span == null || span.readPosition != position) {
+            start.run(); // first: if it throws, no later reader may wait for it
+            span = new Span(position, endPosition, new ArrayList<>(1));
+            spansOf(lane).put(position, span);
+        }
+        return span.waiters;
     }
 
     /** Starts one read for batches that are neither cached nor {@linkplain #isLoading loading}. */
     void load(int lane, WantedBatches batches) {
-        List<ReadWaiter> waiting = request(lane, batches.position(0), () -> port.requestRead(lane, batches));
+        long first = batches.position(0);
+        List<ReadWaiter> waiters = request(lane, first, first + 1, () -> port.requestRead(lane, batches));
         loads++;
-        for (int i = 0; i < batches.count(); i++) {
-            loading.put(ReadKey.of(lane, batches.position(i)), waiting);
+        for (int i = 1; i < batches.count(); i++) {
+            spansOf(lane).putIfAbsent(batches.position(i), new Span(first, batches.position(i) + 1, waiters));
         }
-        waiting.add(() -> {
+        waiters.add(() -> {
             loads--;
-            for (int i = 0; i < batches.count(); i++) {
-                loading.remove(ReadKey.of(lane, batches.position(i)));
+            for (int i = 1; i < batches.count(); i++) {
+                spansOf(lane)
+                        .computeIfPresent(batches.position(i), (at, span) -> span.readPosition == first ? null : span);
             }
         });
     }
 
     boolean isLoading(int lane, long position) {
-        return waitersOf(lane, position) != null;
+        return spanAround(lane, position) != null;
     }
 
     /** Notifies the waiter after the pending read of a batch; false if there is none. */
     boolean join(ReadWaiter waiter, int lane, long position) {
-        List<ReadWaiter> waiting = waitersOf(lane, position);
-        return waiting != null && waiting.add(waiter);
+        Span span = spanAround(lane, position);
+        return span != null && span.waiters.add(waiter);
     }
 
-    private @Nullable List<ReadWaiter> waitersOf(int lane, long position) {
-        ReadKey key = ReadKey.of(lane, position);
-        List<ReadWaiter> waiting = waitingForReads.get(key);
-        return waiting != null ? waiting : loading.get(key);
+    private @Nullable Span spanAround(int lane, long position) {
+        Map.Entry<Long, Span> entry = spansOf(lane).floorEntry(position);
+        return entry != null && position < entry.getValue().endPosition ? entry.getValue() : null;
     }
 
     /** Whether a further {@link #load} would overtake no reader, and the cache can hold what it reads. */
@@ -100,26 +113,12 @@ final class BatchReads {
         return admitted > 0;
     }
 
-    /** Returns the waiters of a read, starting the read if necessary. */
-    private List<ReadWaiter> request(int lane, long position, boolean onwards) {
-        return request(lane, position, () -> port.requestRead(lane, position, onwards));
-    }
-
-    private List<ReadWaiter> request(int lane, long position, Runnable start) {
-        ReadKey key = ReadKey.of(lane, position);
-        List<ReadWaiter> waiting = waitingForReads.get(key);
-        if (waiting == null) {
-            start.run(); // first: if it throws, no later reader may wait for it
-            waiting = new ArrayList<>(1);
-            waitingForReads.put(key, waiting);
-        }
-        return waiting;
-    }
-
     void onRead(boolean transientLog, long position) {
-        List<ReadWaiter> waiting = waitingForReads.remove(new ReadKey(transientLog, position));
-        if (waiting != null) {
-            waiting.forEach(ReadWaiter::onReadEnded);
+        NavigableMap<Long, Span> spans = transientLog ? ofTransientLog : ofDurableLog;
+        Span span = spans.get(position);
+        if (span != null && span.readPosition == position) {
+            spans.remove(position);
+            span.waiters.forEach(ReadWaiter::onReadEnded);
         }
     }
 }

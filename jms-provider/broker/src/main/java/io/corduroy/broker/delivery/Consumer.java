@@ -3,6 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.SelectorProgress;
+import io.corduroy.broker.waiting.Waiter;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.ProtocolVersion;
@@ -12,10 +13,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.selector.Selector;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,12 +30,9 @@ public final class Consumer implements Holder {
     private final Mode mode;
     private final @Nullable Selector selector;
     private final RedeliveryPolicy redelivery;
-    /** Its waiting lists; null while it takes messages straight from the lanes. */
+    /** Null until the waiting lists know it. */
     @Nullable
-    Selection selection;
-
-    /** The lists of the groups that only it may be able to take, also those of other selectors. */
-    final Map<Selection.InLane, TreeSet<Selection.GroupList>> groupLists = new LinkedHashMap<>(0);
+    Waiter waiter;
 
     /** Per lane, how far it has passed messages without a group that are reserved for others. */
     private long[] scannedTo = {};
@@ -474,9 +469,14 @@ public final class Consumer implements Holder {
         return Math.max(0, nowMs - recalls.activeMs);
     }
 
-    /** Whether a matching message belongs to another consumer for now. */
+    /** Whether it finds its messages in waiting lists, and not straight in the lanes. */
+    boolean usesLists() {
+        return waiter != null && waiter.isAttached();
+    }
+
+    /** Whether a message that may match belongs to another consumer for now. */
     boolean hasSkipped() {
-        return skippedFrom.length > 0 || (selection != null && selection.groupLists > 0);
+        return skippedFrom.length > 0 || (delivery != null && delivery.hasWaitingGroups());
     }
 
     /** What it holds, in order. */

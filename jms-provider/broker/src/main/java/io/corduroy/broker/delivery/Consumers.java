@@ -131,9 +131,13 @@ public final class Consumers {
         furthestScan[lane] = Math.max(furthestScan[lane], endSequence);
     }
 
+    boolean isScannedPast(int lane, long sequence) {
+        return furthestScan.length > 0 && sequence < furthestScan[lane];
+    }
+
     /** Rewinds the scans to a returned message. Of many that return in order, only the first visits the consumers. */
     void onReturned(int lane, long sequence) {
-        if (furthestScan.length > 0 && sequence < furthestScan[lane]) {
+        if (isScannedPast(lane, sequence)) {
             furthestScan[lane] = sequence;
             all.forEach(each -> each.onReturned(lane, sequence));
             turns.wakeAll();

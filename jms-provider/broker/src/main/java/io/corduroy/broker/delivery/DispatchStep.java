@@ -7,6 +7,7 @@ import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.waiting.WaitingLists;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
@@ -14,7 +15,6 @@ import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.selector.Selector;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One step of a subscription's dispatch: finds a consumer's next message, decides whether it may take it, and delivers it. */
@@ -59,8 +59,8 @@ final class DispatchStep {
         LOOKED,
         /** The consumer has no credit, and was told that it could take a message. */
         ANNOUNCED,
-        /** The consumer has read a message that may be for it, and keeps its turn. */
-        FOUND,
+        /** The waiting lists had outdated entries; the consumer keeps its turn. */
+        RETRY,
         NOTHING,
         /** The next message is not for this consumer yet, and nothing may overtake it. */
         HELD_UP,
@@ -78,21 +78,17 @@ final class DispatchStep {
     private final MessageRecord message;
     private final SelectorView view;
 
-    final DispatchMarks marks;
-
-    /** Null until a consumer has a selector, or has to pass a message of a group. */
-    @Nullable
-    WaitingLists lists;
+    private final DispatchMarks marks;
+    private final DispatchLists lists;
 
     /** Null until one is told of a message; most subscriptions have none. */
     @Nullable
     Watchers watchers;
     /** Null until a consumer skips a reserved message, and whenever the runs are outdated. */
-    @Nullable
-    ReservedRuns reservedRuns;
+    private @Nullable ReservedRuns reservedRuns;
 
     /** Lanes that may have something available. */
-    int availableLanes = -1;
+    private int availableLanes = -1;
 
     /** The work for other consumers since {@link #takeExtraCost}, in selector evaluations. */
     private int otherSelectors;
@@ -107,7 +103,13 @@ final class DispatchStep {
 
     private @Nullable ReadAhead transientAhead;
 
-    DispatchStep(Dispatcher dispatcher, Owner delivery, Holdings holdings, Suspects suspects, DispatchTimers timers) {
+    DispatchStep(
+            Dispatcher dispatcher,
+            Owner delivery,
+            Holdings holdings,
+            Suspects suspects,
+            DispatchTimers timers,
+            DispatchLists lists) {
         this.dispatcher = dispatcher;
         this.message = dispatcher.message;
         this.view = dispatcher.view;
@@ -116,23 +118,31 @@ final class DispatchStep {
         this.holdings = holdings;
         this.suspects = suspects;
         this.timers = timers;
+        this.lists = lists;
         this.marks = new DispatchMarks(dispatcher.port, subscription);
     }
 
-    /** From now on, a consumer finds its messages in waiting lists. */
-    void useLists(Consumer consumer) {
-        lists = lists == null
-                ? new WaitingLists(dispatcher, holdings, delivery.consumers(), delivery::schedule)
-                : lists;
-        lists.attach(consumer);
+    void onAvailable(int lane) {
+        availableLanes |= 1 << lane;
     }
 
-    /** The waiting lists, if a consumer uses them. */
-    private @Nullable WaitingLists listsOf(Consumer consumer) {
-        if (consumer.selection == null && lists != null && lists.servesAll()) {
-            useLists(consumer);
-        }
-        return consumer.selection == null ? null : lists;
+    /** A message has returned, or a reservation has ended. */
+    void onReservationsChanged() {
+        reservedRuns = null;
+    }
+
+    void expectLowerMarks() {
+        marks.mayBeLowered = true;
+    }
+
+    boolean isCountedByMark(int lane, long sequence) {
+        return marks.hasCounted(lane, sequence);
+    }
+
+    void onWithheldFreed() {
+        marks.mayBeLowered = false;
+        availableLanes = -1;
+        reservedRuns = null;
     }
 
     /** Whether the waiting lists lack an available message. */
@@ -140,7 +150,7 @@ final class DispatchStep {
         for (int lanes = availableLanes & ALL_LANES; lanes != 0; lanes &= lanes - 1) {
             int lane = Integer.numberOfTrailingZeros(lanes);
             LaneProgress progress = subscription.lane(lane);
-            if (progress != null && (lists == null || lists.hasUnread(lane, progress))) {
+            if (progress != null && lists.hasUnread(lane, progress)) {
                 return true;
             }
         }
@@ -161,13 +171,13 @@ final class DispatchStep {
         if (consumer.isClosed()) {
             return false;
         }
-        WaitingLists waiting = listsOf(consumer);
+        WaitingLists waiting = lists.of(consumer);
         if (waiting == null) {
             return progress.nextAvailable(consumer.scannedTo(lane)) >= 0;
         }
         WaitingLists.Next next = WaitingLists.Next.RETRY;
         for (int tries = 0; next == WaitingLists.Next.RETRY && tries < maxTries; tries++) {
-            next = waiting.find(consumer, lane, progress, false);
+            next = waiting.find(lists.waiterOf(consumer), lane, progress, false);
         }
         return next != WaitingLists.Next.NOTHING;
     }
@@ -224,29 +234,15 @@ final class DispatchStep {
             return Step.NOTHING;
         }
         dispatcher.countVisit();
-        WaitingLists waiting = listsOf(consumer);
+        WaitingLists waiting = lists.of(consumer);
         if (waiting == null) {
             return stepAt(consumer, progress, lane, progress.nextAvailable(consumer.scannedTo(lane)), null);
         }
-        return switch (waiting.find(consumer, lane, progress, !delivery.awaitsClients())) {
-            case READ -> classify(consumer, progress, lane, waiting);
-            case TAKE -> stepAt(consumer, progress, lane, waiting.sequence, waiting);
-            case RETRY -> Step.FOUND;
+        return switch (waiting.find(lists.waiterOf(consumer), lane, progress, !delivery.awaitsClients())) {
+            case LOOK -> stepAt(consumer, progress, lane, waiting.sequence(), waiting);
+            case RETRY -> Step.RETRY;
             case NOTHING -> stepAt(consumer, progress, lane, -1, waiting);
         };
-    }
-
-    /** Reads a message to learn whom it is for. */
-    private Step classify(Consumer consumer, LaneProgress progress, int lane, WaitingLists waiting) {
-        Step instead = load(consumer, progress, lane, waiting.sequence, false);
-        if (instead != null) {
-            return instead;
-        }
-        Origin origin = dispatcher.port.origin(subscription.destination(), progress.lane(), waiting.sequence, message);
-        view.of(message, dispatcher.port.logId()).movedFrom(origin);
-        boolean found = waiting.onRead(consumer, lane, progress, Groups.of(message.groupId()), view);
-        otherSelectors += waiting.takeEvaluations();
-        return found ? Step.FOUND : Step.LOOKED;
     }
 
     /**
@@ -265,18 +261,20 @@ final class DispatchStep {
                 && reservedRuns.pass(consumer, lane, sequence)) {
             return Step.LOOKED;
         }
-        // With a selector the mark moves only for a match, because a list may propose others.
-        Step instead = load(consumer, progress, lane, sequence, consumer.selector() == null);
+        // With lists the mark moves only for a match, because they propose others too.
+        Step instead = load(consumer, progress, lane, sequence, waiting == null);
         if (instead != null) {
             return instead;
         }
         Origin origin = dispatcher.port.origin(subscription.destination(), progress.lane(), sequence, message);
         long group = Groups.of(message.groupId());
-        if (waiting != null && !waiting.isListedFor(group)) {
-            waiting.pass(consumer, lane);
-            return Step.LOOKED;
+        if (waiting != null) {
+            view.of(message, dispatcher.port.logId()).movedFrom(origin);
+            if (!waiting.isCandidate(lists.waiterOf(consumer), group)) {
+                return pass(consumer, progress, lane, group, false);
+            }
         }
-        instead = select(consumer, progress, lane, sequence, origin);
+        instead = select(consumer, progress, lane, sequence, group, origin);
         if (instead != null) {
             return instead;
         }
@@ -297,10 +295,22 @@ final class DispatchStep {
             return Step.LOOKED;
         }
         if (waiting != null) {
-            waiting.pass(consumer, lane);
+            waiting.onTaken(lists.waiterOf(consumer), lane, progress, view);
         }
         deliver(consumer, progress, lane, sequence, group, origin);
         return Step.DELIVERED;
+    }
+
+    /** Leaves the message in view to other consumers. */
+    private Step pass(Consumer consumer, LaneProgress progress, int lane, long group, boolean rejected) {
+        WaitingLists waiting = consumer.usesLists() ? lists.of(consumer) : null;
+        if (waiting != null) {
+            waiting.pass(lists.waiterOf(consumer), lane, progress, group, view, rejected);
+            otherSelectors += waiting.takeEvaluations();
+        } else if (group != Groups.NONE) {
+            lists.attach(consumer);
+        }
+        return Step.LOOKED;
     }
 
     /** Whether reservations alone decide which late messages a consumer skips. */
@@ -353,7 +363,8 @@ final class DispatchStep {
     }
 
     /** Null if the selectors accept the message, otherwise how the step ends. */
-    private @Nullable Step select(Consumer consumer, LaneProgress progress, int lane, long sequence, Origin origin) {
+    private @Nullable Step select(
+            Consumer consumer, LaneProgress progress, int lane, long sequence, long group, Origin origin) {
         Verdict verdict = subscription.hasUnfiltered()
                 ? test(subscription.selector(), consumer, lane, sequence, origin)
                 : Verdict.MATCH;
@@ -366,12 +377,12 @@ final class DispatchStep {
         if (subscription.hasUnfiltered() && expire(progress, lane, sequence)) { // only what the subscription selects
             return Step.LOOKED;
         }
-        if (consumer.selector() == null) {
+        if (!consumer.usesLists()) {
             return null;
         }
         verdict = test(consumer.selector(), consumer, lane, sequence, origin);
         if (verdict == Verdict.NO_MATCH) {
-            Objects.requireNonNull(lists).pass(consumer, lane);
+            return pass(consumer, progress, lane, group, true);
         }
         if (verdict != Verdict.MATCH) {
             return Step.LOOKED;
@@ -422,7 +433,7 @@ final class DispatchStep {
                 if (!passesRuns(consumer) || !reservedRuns.pass(consumer, lane, sequence)) {
                     consumer.skipped(lane, sequence);
                 }
-                return Step.LOOKED;
+                return pass(consumer, progress, lane, group, false);
             }
             otherSelectors += delivery.consumers().all().size() / RESERVATIONS_PER_SELECTOR;
             reserver = timers.reservedFor(consumer, lane, sequence, group != Groups.NONE, other -> {
@@ -444,16 +455,13 @@ final class DispatchStep {
         }
         if (group == Groups.NONE && reserver != null) {
             consumer.skipped(lane, sequence);
-            return Step.LOOKED;
+            return pass(consumer, progress, lane, group, false);
         }
         if (!holdings.mayTake(consumer, group)) {
             if (holdings.isReturning(group) && delivery.consumers().isOnlyOpen(consumer)) {
                 return Step.HELD_UP; // an only consumer sees all groups in send order
             }
-            if (consumer.selection == null) {
-                useLists(consumer);
-            }
-            return Step.LOOKED;
+            return pass(consumer, progress, lane, group, false);
         }
         if (suspects.needsRequest(consumer, lane, sequence)) {
             delivery.recall(consumer);

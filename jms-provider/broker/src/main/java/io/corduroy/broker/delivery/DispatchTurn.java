@@ -16,6 +16,7 @@ final class DispatchTurn {
     private final Consumers consumers;
     private final Holdings holdings;
     private final DispatchTimers timers;
+    private final DispatchLists lists;
     private final DispatchStep steps;
 
     /** Null unless the last turn had an exclusive consumer. */
@@ -36,6 +37,7 @@ final class DispatchTurn {
             SubscriptionDelivery delivery,
             Holdings holdings,
             DispatchTimers timers,
+            DispatchLists lists,
             DispatchStep steps) {
         this.dispatcher = dispatcher;
         this.delivery = delivery;
@@ -43,6 +45,7 @@ final class DispatchTurn {
         this.consumers = delivery.consumers();
         this.holdings = holdings;
         this.timers = timers;
+        this.lists = lists;
         this.steps = steps;
     }
 
@@ -156,10 +159,7 @@ final class DispatchTurn {
     /** Serves the consumers in turn until none can take anything; returns false if that continues in a later turn. */
     private boolean serve(int budget) {
         RoundRobin turns = consumers.turns;
-        if (steps.lists != null) {
-            steps.lists.groups.setExclusive(exclusivity != null);
-            steps.lists.wakeConsumers();
-        }
+        lists.beginTurn(exclusivity == null ? null : exclusivity.active());
         boolean takesTurns = turns.hasPlainConsumer();
         int left = budget;
         for (Consumer consumer = nextInTurn(); consumer != null; consumer = nextInTurn()) {
@@ -183,7 +183,7 @@ final class DispatchTurn {
                 onIdle(consumer);
             } else if (consumer.exhausted) {
                 turns.onHeldUp();
-            } else if (step != Step.FOUND && (step != Step.LOOKED || left == 0 || takesTurns)) {
+            } else if (step != Step.RETRY && (step != Step.LOOKED || left == 0 || takesTurns)) {
                 turns.pass();
             }
         }
@@ -192,11 +192,7 @@ final class DispatchTurn {
 
     private @Nullable Consumer nextInTurn() {
         Consumer next = consumers.turns.next(steps);
-        if (next == null && steps.lists != null) {
-            steps.lists.wakeConsumers();
-            return consumers.turns.next(steps);
-        }
-        return next;
+        return next == null && lists.wakeConsumers() ? consumers.turns.next(steps) : next;
     }
 
     /** Takes the consumer in turn out of this round, unless it can take a message. Returns whether it did. */
@@ -223,9 +219,7 @@ final class DispatchTurn {
     }
 
     private void onIdle(Consumer consumer) {
-        if (steps.lists != null && consumer.selection != null) {
-            steps.lists.onIdle(consumer);
-        }
+        lists.onIdle(consumer);
         consumers.turns.onIdle();
     }
 

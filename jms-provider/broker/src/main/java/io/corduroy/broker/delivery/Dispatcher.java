@@ -8,6 +8,7 @@ import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
+import io.corduroy.broker.waiting.ListMemory;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.PriorityQueue;
@@ -208,9 +209,23 @@ public final class Dispatcher {
         return new ReadAhead(this, waiter);
     }
 
-    /** Notifies the waiter after a read that {@code start} submits, unless one for that position is pending. */
-    public void awaitRead(ReadWaiter waiter, int lane, long position, Runnable start) {
-        reads.await(waiter, lane, position, start);
+    /**
+     * Notifies the waiter after a read that {@code start} submits, unless one from that position is pending.
+     *
+     * @param endPosition the read loads the batches that begin below it
+     */
+    public void awaitRead(ReadWaiter waiter, int lane, long position, long endPosition, Runnable start) {
+        reads.await(waiter, lane, position, endPosition, start);
+    }
+
+    /** Whether a pending read loads a batch. */
+    public boolean isLoading(int lane, long position) {
+        return reads.isLoading(lane, position);
+    }
+
+    /** Notifies the waiter after the pending read of a batch; false if there is none. */
+    public boolean joinRead(ReadWaiter waiter, int lane, long position) {
+        return reads.join(waiter, lane, position);
     }
 
     /** Notifies the waiters of a completed or failed read. */

@@ -2,6 +2,7 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.waiting.WaitingLists;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Groups {
     /** The message has no group. */
-    static final long NONE = 0;
+    static final long NONE = WaitingLists.NO_GROUP;
     /** The message was dispatched in an earlier epoch, and its group is not read yet. */
     static final long UNKNOWN = 1;
 
@@ -97,11 +98,11 @@ final class Groups {
     Consumer takerOf(long group, boolean exclusive) {
         HolderCounts custody = custodies.get(group);
         Consumer holder = custody == null ? null : custody.firstOpenConsumer();
-        Consumer favourite = holder != null || exclusive ? null : owners.of(group ^ salt);
+        Consumer favourite = holder != null ? null : owners.of(group ^ salt);
         if (favourite != null) {
             owners.onFiled(listener);
         }
-        return favourite == null ? holder : favourite;
+        return favourite == null || exclusive ? holder : favourite;
     }
 
     /** Whether a group waits for a redelivery delay, and for no rollback. */

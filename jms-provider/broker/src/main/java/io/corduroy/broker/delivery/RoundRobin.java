@@ -24,7 +24,7 @@ final class RoundRobin {
 
     private static final int WITHOUT_SELECTOR = 4;
 
-    /** Used {@link WaitingLists} when it became idle. */
+    /** Used waiting lists when it became idle. */
     private static final int LISTED = 5;
 
     /** May have to respond to a drain request. */
@@ -95,6 +95,11 @@ final class RoundRobin {
     /** A message may have become available. */
     void onNews() {
         hasNews = true;
+    }
+
+    /** Like {@link #onNews}, during a turn. */
+    void offerToIdle() {
+        sets.addAll(OFFERED, IDLE);
     }
 
     /** Whether a consumer is not going to get a turn before its next event. */
@@ -168,7 +173,7 @@ final class RoundRobin {
 
     void onIdle() {
         sets.put(IDLE, turn, true);
-        sets.put(LISTED, turn, all.get(turn).selection != null);
+        sets.put(LISTED, turn, all.get(turn).usesLists());
         onBusy();
     }
 

@@ -26,14 +26,12 @@ public final class SubscriptionDelivery
     private final Suspects suspects;
     private final DispatchTimers timers;
     private final Redeliveries redeliveries;
+    private final DispatchLists lists;
     private final DispatchStep steps;
     private final DispatchTurn turn;
 
     private boolean awaitsClients;
     private int awaitedOutcomes;
-
-    /** The alarm for unused waiting lists. */
-    private long listsDueMs = Long.MAX_VALUE;
 
     SubscriptionDelivery(Dispatcher dispatcher, Subscription subscription) {
         this.dispatcher = dispatcher;
@@ -43,8 +41,9 @@ public final class SubscriptionDelivery
         this.holdings = new Holdings(dispatcher, subscription, this);
         this.timers = new DispatchTimers(dispatcher, this, holdings, suspects);
         this.redeliveries = new Redeliveries(this, holdings, dispatcher.tuning());
-        this.steps = new DispatchStep(dispatcher, this, holdings, suspects, timers);
-        this.turn = new DispatchTurn(dispatcher, this, holdings, timers, steps);
+        this.lists = new DispatchLists(dispatcher, this, holdings);
+        this.steps = new DispatchStep(dispatcher, this, holdings, suspects, timers, lists);
+        this.turn = new DispatchTurn(dispatcher, this, holdings, timers, lists, steps);
     }
 
     @Override
@@ -66,10 +65,10 @@ public final class SubscriptionDelivery
         consumer.open(this);
         consumers.add(consumer, before);
         if (consumer.selector() != null) {
-            steps.useLists(consumer);
+            lists.attach(consumer);
         }
-        if (before != null && steps.lists != null) {
-            steps.lists.groups.fileAll(); // its groups stick to the new one
+        if (before != null) {
+            lists.onGroupsChanged(); // its groups stick to the new one
         }
 
         redeliveries.onOpened(consumer);
@@ -83,10 +82,7 @@ public final class SubscriptionDelivery
         if (consumer.heldCount() > 0 && holdings.areGroupsUsed()) {
             onFreed(); // other consumers of its session may follow it now
         }
-        if (steps.lists != null) {
-            steps.lists.onClosed(consumer);
-            dropUnusedLists(steps.lists);
-        }
+        lists.onClosed(consumer);
         forgetIfIdle(consumer);
         timers.reviewReserved();
         Consumer last = consumers.onlyOpen();
@@ -96,12 +92,8 @@ public final class SubscriptionDelivery
         turn.onConsumerChanged(consumer);
     }
 
-    private void dropUnusedLists(WaitingLists lists) {
-        long dueMs = lists.dropUnused();
-        if (listsDueMs == Long.MAX_VALUE) {
-            listsDueMs = dueMs;
-            dispatcher.signalAt(dueMs, this);
-        }
+    boolean hasWaitingGroups() {
+        return lists.hasWaitingGroups();
     }
 
     boolean hasCandidate(Consumer consumer, int lane, LaneProgress progress) {
@@ -137,12 +129,12 @@ public final class SubscriptionDelivery
 
     /** The previous epoch ended as planned, so its dispatch marks may be lowered before {@link #onWithheldFreed}. */
     public void expectLowerMarks() {
-        steps.marks.mayBeLowered = true;
+        steps.expectLowerMarks();
     }
 
     /** Whether a message's count includes its latest delivery, because an earlier leader made that. */
     public boolean isCountedByMark(int lane, long sequence) {
-        return steps.marks.hasCounted(lane, sequence);
+        return steps.isCountedByMark(lane, sequence);
     }
 
     @Override
@@ -401,9 +393,7 @@ public final class SubscriptionDelivery
 
     @Override
     public void onSettled(int lane, long sequence) {
-        if (steps.lists != null) {
-            steps.lists.onSettled(lane);
-        }
+        lists.onSettled(lane);
         settle(lane, sequence);
     }
 
@@ -428,16 +418,14 @@ public final class SubscriptionDelivery
 
     @Override
     public void onFreed() {
-        steps.reservedRuns = null;
+        steps.onReservationsChanged();
         consumers.rescanSkipped();
         signal();
     }
 
     @Override
     public void onGroupChanged(long group) {
-        if (steps.lists != null) {
-            steps.lists.groups.onChanged(group);
-        }
+        lists.onGroupChanged(group);
     }
 
     @Override
@@ -447,10 +435,8 @@ public final class SubscriptionDelivery
 
     @Override
     public void onOwnersDropped() {
-        if (steps.lists != null) {
-            steps.lists.groups.fileAll();
-            signal();
-        }
+        lists.onGroupsChanged();
+        signal();
     }
 
     /** Whether another consumer was the exclusive one in the last turn. */
@@ -491,18 +477,16 @@ public final class SubscriptionDelivery
 
     @Override
     public void onAvailable(int lane) {
-        steps.availableLanes |= 1 << lane;
+        steps.onAvailable(lane);
         consumers.turns.onNews();
         turn.enqueue();
     }
 
     @Override
     public void onReturned(int lane, long sequence) {
-        if (steps.lists != null) {
-            steps.lists.onReturned(lane, sequence);
-        }
+        lists.onReturned(lane, sequence);
         settle(lane, sequence);
-        steps.reservedRuns = null;
+        steps.onReservationsChanged();
         consumers.onReturned(lane, sequence);
         onAvailable(lane);
     }
@@ -523,10 +507,7 @@ public final class SubscriptionDelivery
         consumers.all().clear();
         consumers.turns.wakeAll();
         holdings.onDeleted();
-        if (steps.lists != null) {
-            steps.lists.clear();
-            steps.lists = null;
-        }
+        lists.onDeleted();
         dispatcher.groupOwners.onDeleted(this);
     }
 
@@ -550,9 +531,7 @@ public final class SubscriptionDelivery
     /** Releases the messages withheld for clients of the previous epoch. */
     public void onWithheldFreed() {
         awaitsClients = false;
-        steps.marks.mayBeLowered = false;
-        steps.availableLanes = -1;
-        steps.reservedRuns = null;
+        steps.onWithheldFreed();
         consumers.all().forEach(Consumer::rescanAll);
         signal();
     }
@@ -604,10 +583,7 @@ public final class SubscriptionDelivery
 
     void onAlarm(long dueMs) {
         timers.onAlarm(dueMs);
-        if (dueMs == listsDueMs && steps.lists != null) {
-            listsDueMs = Long.MAX_VALUE;
-            dropUnusedLists(steps.lists);
-        }
+        lists.onAlarm(dueMs);
     }
 
     /**

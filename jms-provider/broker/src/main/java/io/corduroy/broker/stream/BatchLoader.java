@@ -9,10 +9,9 @@ import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.RecordBatch;
+import io.corduroy.log.WantedBatches;
 import io.corduroy.protocol.stream.Streams;
 import java.util.ArrayDeque;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +30,7 @@ final class BatchLoader {
     private final int readAheadBytes;
     final LogWindows windows;
 
-    /** The reads in progress: from their position to the position below which they load batches. */
-    private final TreeMap<Long, Long> reading = new TreeMap<>();
+    private int pendingReads;
 
     /** Where the latest sequential reads have begun, by position and by age. */
     private final TreeSet<Long> starts = new TreeSet<>();
@@ -74,8 +72,9 @@ final class BatchLoader {
 
     /** Loads a batch unless a read in progress does. The waiter must check the cache again. */
     void await(long position, Dispatcher.ReadWaiter waiter) {
-        long covering = readCovering(position);
-        dispatcher.awaitRead(waiter, Streams.LANE, covering < 0 ? position : covering, false);
+        if (!dispatcher.joinRead(waiter, Streams.LANE, position)) {
+            dispatcher.awaitRead(waiter, Streams.LANE, position, false);
+        }
     }
 
     /** Starts the reads for about the given number of a stream's bytes from an offset on. */
@@ -88,10 +87,10 @@ final class BatchLoader {
                 batches.hasBatch()
                         && wanted > 0
                         && room > 0
-                        && reading.size() < dispatcher.tuning().get(Threshold.MAX_PENDING_READS);
+                        && pendingReads < dispatcher.tuning().get(Threshold.MAX_PENDING_READS);
                 batches.advance()) {
             RecordBatch loaded = log.peek(batches.position());
-            if (loaded == null && readCovering(batches.position()) < 0) {
+            if (loaded == null && !dispatcher.isLoading(Streams.LANE, batches.position())) {
                 if (sequential) {
                     readOnwards(batches.position());
                 } else {
@@ -106,7 +105,7 @@ final class BatchLoader {
     /** Reads everything from a batch on, but not what the next sequential read has loaded. */
     private void readOnwards(long position) {
         Long next = starts.higher(position);
-        boolean stops = next != null && (reading.containsKey(next) || log.isCached(next));
+        boolean stops = next != null && (dispatcher.isLoading(Streams.LANE, next) || log.isCached(next));
         int bytes = (int) Math.min(readAheadBytes, next != null && stops ? next - position : Long.MAX_VALUE);
         if (starts.add(position)) {
             startsByAge.add(position);
@@ -126,7 +125,10 @@ final class BatchLoader {
             wanted += bytes;
             long last = run.position() - first;
             long next = last + run.gap();
-            if (next == last || next >= readAheadBytes || 3 * wanted < 2 * next || log.isCached(first + next)) {
+            if (next == last
+                    || next >= readAheadBytes
+                    || !WantedBatches.isDense(wanted, next)
+                    || log.isCached(first + next)) {
                 long lastBytes = Math.min(bytes, next == last ? readAheadBytes : Math.min(run.gap(), readAheadBytes));
                 read(first, (int) last + 1, (int) (last + lastBytes));
                 return;
@@ -137,15 +139,11 @@ final class BatchLoader {
 
     private void read(long position, int aheadBytes, int expectedBytes) {
         dispatcher.awaitRead(
-                () -> reading.remove(position),
+                () -> pendingReads--,
                 Streams.LANE,
                 position,
+                position + Math.max(1, aheadBytes),
                 () -> shell.submitRead(LogKind.DURABLE, log.read(position, aheadBytes, expectedBytes)));
-        reading.put(position, position + Math.max(1, aheadBytes));
-    }
-
-    private long readCovering(long position) {
-        Map.Entry<Long, Long> read = reading.floorEntry(position);
-        return read != null && position < read.getValue() ? read.getKey() : -1;
+        pendingReads++;
     }
 }

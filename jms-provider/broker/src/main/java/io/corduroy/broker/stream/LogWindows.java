@@ -1,5 +1,6 @@
 package io.corduroy.broker.stream;
 
+import io.corduroy.log.WantedBatches;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -46,7 +47,7 @@ final class LogWindows {
     /** Whether all readers together have lately wanted much of the log just before a position. */
     boolean isMuchRead(long position) {
         long window = position / windowBytes;
-        return Math.max(servedBytes.getOrDefault(window - 1, 0L), servedBytes.getOrDefault(window - 2, 0L))
-                >= windowBytes * 2 / 3;
+        long served = Math.max(servedBytes.getOrDefault(window - 1, 0L), servedBytes.getOrDefault(window - 2, 0L));
+        return WantedBatches.isDense(served, windowBytes);
     }
 }

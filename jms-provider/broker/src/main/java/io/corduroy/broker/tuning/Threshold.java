@@ -39,6 +39,8 @@ public enum Threshold {
     FEW_SUBSCRIPTIONS(0, 8),
     /** The messages that one commit copies for selective subscriptions. */
     MAX_COPIES(1, 32_768),
+    /** The memory for the headers of such messages until their commit. Further ones are copied only if they are still cached. */
+    KEPT_HEADER_BYTES(0, 2 << 20),
     /** Beyond this, the cache of matching wildcard topics is emptied. */
     CACHED_ROUTES(0, 20_000),
     /** After more deletions, any pattern is assumed to have matched a deleted topic. */
@@ -62,8 +64,10 @@ public enum Threshold {
     DISPATCH_RETRIES(1, 64),
     /** The share of the partition's heap for waiting lists, and again for selector indexes; without room, dispatch scans. */
     LIST_BYTES_PER_MIB(0, 32 << 10),
-    /** A waiting list may have so many entries even if that share is used up. */
+    /** A waiting list may have so many entries, and a consumer so many lists of groups, even if that share is used up. */
     GUARANTEED_LIST_ENTRIES(1, 16),
+    /** A message is listed for so many selectors that accept it. Further ones read it themselves if it is still there. */
+    LISTS_PER_MESSAGE(0, 2),
     /** Waiting lists that are kept for a consumer that may return. */
     MAX_UNUSED_LISTS(0, 256),
     /** A new selector that requires one of more values reads the whole backlog instead of using the index. */

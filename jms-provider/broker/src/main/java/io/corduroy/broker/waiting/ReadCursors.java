@@ -1,12 +1,12 @@
-package io.corduroy.broker.delivery;
+package io.corduroy.broker.waiting;
 
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the selections have read one lane. Most share the front cursor. A new one has its own until it meets another, so that
- * they read each message once from there on.
+ * How far the readers of one lane have got. Most share the front cursor. One that is new or has stayed behind has its own until it
+ * meets another, so that they read each message once from there on.
  */
 final class ReadCursors {
     private final Cursor front = new Cursor(0);
@@ -14,12 +14,28 @@ final class ReadCursors {
     /** By position; all are behind the front. */
     private final TreeMap<Long, Cursor> lagging = new TreeMap<>();
 
-    private boolean helps;
+    private boolean owesHelp;
 
-    /** Its selections have read everything below its position. */
+    /** A selection, or a consumer that searches for its groups. */
+    static class Reader {
+        private Cursor cursor;
+
+        Reader(Cursor cursor) {
+            this.cursor = cursor;
+        }
+
+        final Cursor cursor() {
+            cursor = cursor.current();
+            return cursor;
+        }
+    }
+
+    /** Its readers have read everything below its position. */
     static final class Cursor {
         private long position;
-        private int selections;
+        /** Not maintained for the front cursor. */
+        private int readers;
+
         private boolean shared;
         private @Nullable Cursor mergedInto;
 
@@ -50,21 +66,31 @@ final class ReadCursors {
         front.shared = true;
     }
 
-    /** No selection has read from here on. */
+    /** No reader has read from here on. */
     long end() {
         return front.position;
+    }
+
+    Cursor front() {
+        return front;
+    }
+
+    /** Takes a reader from its cursor, so that it reads from a position on. */
+    void moveBack(Reader reader, long position) {
+        leave(reader.cursor());
+        reader.cursor = share(open(position));
     }
 
     /** A cursor for one selection, which is not shared yet. */
     Cursor open(long position) {
         Cursor cursor = new Cursor(position);
-        cursor.selections = 1;
+        cursor.readers = 1;
         return cursor;
     }
 
-    /** A selection leaves a current cursor. */
+    /** A reader leaves a current cursor. */
     void leave(Cursor cursor) {
-        if (--cursor.selections == 0) {
+        if (--cursor.readers == 0) {
             lagging.remove(cursor.position, cursor);
         }
     }
@@ -109,16 +135,22 @@ final class ReadCursors {
     }
 
     private static void merge(Cursor cursor, Cursor into) {
-        into.selections += cursor.selections;
+        into.readers += cursor.readers;
         cursor.mergedInto = into;
     }
 
+    /** A consumer has read a message that its selector rejects. */
+    void onRejected() {
+        owesHelp = true;
+    }
+
     /**
-     * The cursor to move for a consumer. One that lags gives every second step to the last one, so that many new selectors soon
-     * read together, and none waits for another.
+     * The cursor to move for a consumer. After a rejected message, one that lags gives a step to the last one, so that many new
+     * selectors soon read together, and none waits for another.
      */
     Cursor toMove(Cursor own) {
-        helps = !helps;
+        boolean helps = owesHelp;
+        owesHelp = false;
         return helps && own.shared && own != front ? lagging.firstEntry().getValue() : own;
     }
 }

@@ -1,21 +1,21 @@
-package io.corduroy.broker.delivery;
+package io.corduroy.broker.waiting;
 
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
 
 /** The heap for one kind of a partition's dispatch caches. */
-final class ListMemory {
+public final class ListMemory {
     final Tuning tuning;
     private long limitBytes;
     private long usedBytes;
 
     /** @param memoryBytes the partition's heap budget */
-    ListMemory(long memoryBytes, Tuning tuning) {
+    public ListMemory(long memoryBytes, Tuning tuning) {
         this.tuning = tuning;
         resize(memoryBytes);
     }
 
-    void resize(long memoryBytes) {
+    public void resize(long memoryBytes) {
         limitBytes = (long) (memoryBytes / 1_048_576.0 * tuning.get(Threshold.LIST_BYTES_PER_MIB));
     }
 
@@ -28,7 +28,7 @@ final class ListMemory {
         return usedBytes >= limitBytes;
     }
 
-    long usedBytes() {
+    public long usedBytes() {
         return usedBytes;
     }
 }

@@ -1,4 +1,4 @@
-package io.corduroy.broker.delivery;
+package io.corduroy.broker.waiting;
 
 import io.corduroy.broker.tuning.Threshold;
 import java.util.Arrays;
@@ -47,9 +47,7 @@ final class WaitingList {
         }
         boolean atFront = before < end - start - before;
         if (atFront ? start == 0 : end == entries.length) {
-            if (end - start >= memory.tuning.get(Threshold.GUARANTEED_LIST_ENTRIES)
-                    && memory.isFull()
-                    && capacity() > entries.length) {
+            if (!hasRoom() && capacity() > entries.length) {
                 searchFrom = sequence;
                 end = start + before;
                 return;
@@ -62,6 +60,11 @@ final class WaitingList {
             System.arraycopy(entries, start + before, entries, start + before + 1, end++ - start - before);
         }
         entries[start + before] = sequence;
+    }
+
+    /** Whether {@link #add} is certain to keep the list exact. */
+    boolean hasRoom() {
+        return end - start < memory.tuning.get(Threshold.GUARANTEED_LIST_ENTRIES) || !memory.isFull();
     }
 
     /** Leaves room at both ends. */
@@ -105,11 +108,9 @@ final class WaitingList {
         return true;
     }
 
-    /** Everything from this sequence on is going to be added, so it need not be searched. Returns whether it would have been. */
-    boolean expect(long sequence) {
-        boolean ends = searchFrom != NONE && searchFrom >= sequence;
-        searchFrom = ends ? NONE : searchFrom;
-        return ends;
+    /** Everything from this sequence on is going to be added, so it need not be searched. */
+    void expect(long sequence) {
+        searchFrom = searchFrom >= sequence ? NONE : searchFrom;
     }
 
     /** Empties the list, and releases its memory. */

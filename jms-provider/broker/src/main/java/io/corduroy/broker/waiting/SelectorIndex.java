@@ -1,4 +1,4 @@
-package io.corduroy.broker.delivery;
+package io.corduroy.broker.waiting;
 
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.tuning.Threshold;

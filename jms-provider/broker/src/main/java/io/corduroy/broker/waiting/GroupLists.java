@@ -1,0 +1,401 @@
+package io.corduroy.broker.waiting;
+
+import static io.corduroy.broker.waiting.WaitingList.NONE;
+
+import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.tuning.Threshold;
+import io.corduroy.broker.waiting.GroupList.Shelf;
+import io.corduroy.broker.waiting.ReadCursors.Cursor;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lists of one lane's message groups. A group moves to another consumer by filing its list there. The filing only narrows the
+ * search: {@link Waiter#mayTry} decides.
+ *
+ * <p>A consumer has one cursor with which it searches for what all its lists are missing. Without memory it therefore passes each
+ * message once, as it would without lists, and consumers whose cursors meet search together.
+ */
+final class GroupLists {
+    /** Without its entries. */
+    private static final int LIST_BYTES = 200;
+
+    /** Hears of a list that is not for one consumer. */
+    interface Listener {
+        /** Any consumer may take a free list, and only those that follow its holders any other. */
+        void onUnbound(boolean free);
+    }
+
+    /** The lists that only one consumer may take. */
+    static final class Taker extends ReadCursors.Reader {
+        private final Waiter waiter;
+        private final Shelf shelf = new Shelf();
+
+        /** How many groups rely on its cursor. Without any, that is the front cursor. */
+        private int searchedGroups;
+
+        private boolean hasLagged;
+
+        private Taker(Waiter waiter, Cursor cursor) {
+            super(cursor);
+            this.waiter = waiter;
+        }
+    }
+
+    private final ListOwner owner;
+    private final ListMemory memory;
+    private final ReadCursors cursors;
+    private final Listener listener;
+
+    private NumberMap<GroupList> byGroup = new NumberMap<>();
+
+    /** The groups that need no list, because the cursor of their taker has yet to pass all their messages. */
+    private NumberMap<Taker> omitted = new NumberMap<>();
+
+    /** For look-ups only. */
+    private final Map<Waiter, Taker> takers = new HashMap<>();
+
+    private final Shelf free = new Shelf();
+
+    /** The groups that a transaction or a closed consumer holds. */
+    private final Shelf held = new Shelf();
+
+    /** Takes the groups that are not free, unless another open consumer holds them. */
+    private @Nullable Waiter exclusive;
+
+    GroupLists(ListOwner owner, ListMemory memory, ReadCursors cursors, Listener listener) {
+        this.owner = owner;
+        this.memory = memory;
+        this.cursors = cursors;
+        this.listener = listener;
+    }
+
+    // Finding
+
+    boolean isEmpty() {
+        return byGroup.isEmpty() && omitted.isEmpty();
+    }
+
+    /** Whether a group's messages belong in its list. */
+    boolean isBound(long group) {
+        GroupList list = byGroup.get(group);
+        return (list == null ? omitted.get(group) != null : !isFree(list)) || !owner.isFree(group);
+    }
+
+    boolean isFree(GroupList list) {
+        return list.filedIn == free;
+    }
+
+    boolean hasFree() {
+        return !free.lists.isEmpty();
+    }
+
+    /** The consumer's own cursor if that is behind another one, otherwise the other. */
+    Cursor earlier(Waiter waiter, Cursor other) {
+        Taker taker = isEmpty() ? null : takers.get(waiter);
+        return taker != null && taker.cursor().position() < other.position() ? taker.cursor() : other;
+    }
+
+    /** The list with the lowest message below a sequence that a consumer may take; null if there is none. */
+    @Nullable
+    GroupList first(Waiter waiter, long below) {
+        if (byGroup.isEmpty()) {
+            return null;
+        }
+        Taker taker = takers.get(waiter);
+        GroupList found = taker == null ? null : first(taker.shelf, waiter, below, null);
+        return first(held, waiter, below, first(free, waiter, below, found));
+    }
+
+    private static @Nullable GroupList first(Shelf shelf, Waiter waiter, long below, @Nullable GroupList soFar) {
+        GroupList found = soFar;
+        long lowest = found == null ? below : found.next(waiter);
+        for (GroupList each : shelf.lists) {
+            if (each.head >= lowest) {
+                break;
+            } else if (each.next(waiter) < lowest && waiter.mayTry(each.group)) {
+                found = each;
+                lowest = each.next(waiter);
+            }
+        }
+        return found;
+    }
+
+    // Adding
+
+    /** Adds a message that comes from another list. */
+    void add(long group, long sequence) {
+        if (!omit(group, sequence, null)) {
+            GroupList list = listOf(group);
+            add(list, sequence);
+            file(list);
+        }
+    }
+
+    private void add(GroupList list, long sequence) {
+        if (sequence < list.unlistedFrom && !list.tryAdd(sequence)) {
+            endSearch(list);
+            list.unlistedFrom = sequence;
+        }
+    }
+
+    /**
+     * Adds a message that a cursor has passed.
+     *
+     * @param from where the cursor was before
+     * @param reader the consumer that has read for itself, if any
+     * @param rejected whether its selector rejects the message
+     */
+    void onRead(long group, long sequence, long from, Cursor moved, @Nullable Waiter reader, boolean rejected) {
+        if (omit(group, sequence, reader)) {
+            return;
+        }
+        GroupList list = listOf(group);
+        Taker taker = list.taker;
+        if (sequence < list.unlistedFrom) {
+            add(list, sequence);
+        } else if (taker != null && taker.cursor() == moved) {
+            if (from <= list.unlistedFrom) {
+                beginSearch(list, taker);
+            }
+            if (list.searched && sequence >= list.passedTo(taker.waiter) && !list.tryAdd(sequence)) {
+                if (taker.waiter != reader) {
+                    stayBehind(taker, sequence);
+                } else if (!rejected) { // it has to go on, for its other groups
+                    endSearchAt(list, sequence);
+                }
+            }
+        }
+        if (rejected) {
+            list.passTo(Objects.requireNonNull(reader), sequence + 1);
+        }
+        file(list);
+    }
+
+    /** A message of a group is available again. Call it before the message is added anywhere. */
+    void onReturned(long group, long sequence) {
+        GroupList list = byGroup.get(group);
+        if (list != null) {
+            endSearch(list);
+            list.unpass(sequence);
+            file(list);
+        }
+    }
+
+    /** Leaves a message to the search of its group's taker, if that is going to pass it or there is no room for a list. */
+    private boolean omit(long group, long sequence, @Nullable Waiter reader) {
+        Taker taker = byGroup.get(group) == null ? takerOf(group) : null;
+        if (taker == null || taker.waiter == reader) {
+            return false;
+        }
+        boolean isOmitted = omitted.get(group) != null;
+        boolean isPassed = taker.cursor().position() > sequence;
+        boolean hasRoom =
+                !memory.isFull() || taker.shelf.lists.size() < memory.tuning.get(Threshold.GUARANTEED_LIST_ENTRIES);
+        if (hasRoom && (isPassed || !isOmitted)) {
+            return false;
+        }
+        if (!isOmitted) {
+            omitted.put(group, taker);
+            taker.searchedGroups++;
+        }
+        if (isPassed) {
+            stayBehind(taker, sequence);
+        }
+        return true;
+    }
+
+    /** Creates the list if necessary; then it has to be filed. */
+    private GroupList listOf(long group) {
+        GroupList list = byGroup.get(group);
+        if (list != null) {
+            return list;
+        }
+        list = new GroupList(group, memory);
+        byGroup.put(group, list);
+        memory.use(LIST_BYTES);
+        Taker taker = omitted.remove(group);
+        if (taker != null) {
+            omitted = omitted.isEmpty() ? new NumberMap<>() : omitted;
+            list.unlistedFrom = taker.cursor().position();
+            list.searched = true;
+            list.taker = taker;
+            list.filedIn = taker.shelf;
+        }
+        return list;
+    }
+
+    // Searching for unlisted messages
+
+    /** The taker of a list has reached a sequence from which on messages are missing. */
+    void search(GroupList list, Taker taker, long from) {
+        beginSearch(list, taker);
+        if (from < taker.cursor().position()) {
+            stayBehind(taker, from);
+        }
+        file(list);
+    }
+
+    private static void beginSearch(GroupList list, Taker taker) {
+        taker.searchedGroups += list.searched ? 0 : 1;
+        list.searched = true;
+    }
+
+    private void stayBehind(Taker taker, long from) {
+        cursors.moveBack(taker, from);
+        taker.hasLagged = true;
+        taker.waiter.wakeIfIdle();
+        owner.schedule();
+    }
+
+    private void endSearch(GroupList list) {
+        if (list.searched) {
+            endSearchAt(list, Objects.requireNonNull(list.taker).cursor().position());
+        }
+    }
+
+    /** The list has all that the search has found below a sequence, unless the taker has rejected some of it. */
+    private void endSearchAt(GroupList list, long sequence) {
+        if (!list.isPassed()) {
+            list.unlistedFrom = sequence >= cursors.end() ? NONE : Math.max(list.unlistedFrom, sequence);
+        }
+        list.searched = false;
+        Taker taker = Objects.requireNonNull(list.taker);
+        if (--taker.searchedGroups == 0) {
+            cursors.moveBack(taker, cursors.end());
+        }
+    }
+
+    /** A consumer has found nothing, so its search has ended. */
+    void onIdle(Waiter waiter) {
+        Taker taker = takers.get(waiter);
+        if (taker != null && taker.hasLagged) {
+            taker.hasLagged = false;
+            cursors.moveToFront(taker.cursor());
+            List.copyOf(taker.shelf.lists).forEach(this::file);
+        }
+    }
+
+    // Filing
+
+    /** Files a list by its present taker and head, or deletes it if it is empty. Call it after each change. */
+    void file(GroupList list) {
+        Taker taker = takerOf(list.group);
+        Shelf shelf = taker != null ? taker.shelf : unboundShelfOf(list.group);
+        if (shelf != list.filedIn) {
+            endSearch(list);
+            list.forgetPassed();
+        } else if (taker != null && !list.isPassed() && taker.cursor().position() >= cursors.end()) {
+            endSearch(list);
+        }
+        if (taker != null && list.searched && !list.isPassed() && list.messages.next(0) == NONE) {
+            omitted.put(list.group, taker);
+            list.searched = false;
+            list.unlistedFrom = NONE;
+        }
+        if (list.isEmpty()) {
+            delete(list);
+            return;
+        }
+        long head = list.next(taker == null ? null : taker.waiter);
+        if (shelf != list.filedIn || head != list.head) {
+            unfile(list);
+            list.taker = taker;
+            list.filedIn = shelf;
+            list.head = head;
+            if (shelf != null) {
+                shelf.lists.add(list);
+            }
+        }
+        if (shelf != null && head != NONE) {
+            if (taker == null) {
+                listener.onUnbound(shelf == free);
+            } else {
+                taker.waiter.wakeIfIdle();
+            }
+            owner.schedule();
+        }
+    }
+
+    private @Nullable Shelf unboundShelfOf(long group) {
+        return owner.isDelayed(group) ? null : owner.isFree(group) ? free : held;
+    }
+
+    private @Nullable Taker takerOf(long group) {
+        if (owner.isDelayed(group)) {
+            return null;
+        }
+        Waiter only = owner.takerOf(group, exclusive != null);
+        Waiter waiter = only == null && exclusive != null && !owner.isFree(group) ? exclusive : only;
+        return waiter == null ? null : takers.computeIfAbsent(waiter, same -> new Taker(same, cursors.front()));
+    }
+
+    private static void unfile(GroupList list) {
+        if (list.filedIn != null) {
+            list.filedIn.lists.remove(list);
+        }
+    }
+
+    /** A group's holders or its consumer have changed. */
+    void onChanged(long group) {
+        Taker searching = omitted.get(group);
+        boolean endsSearch = searching != null
+                && (searching != takerOf(group) || searching.cursor().position() >= cursors.end());
+        if (endsSearch || byGroup.get(group) != null) {
+            file(listOf(group));
+        }
+    }
+
+    private void reviewOmitted() {
+        for (long group : omitted.sortedKeys()) {
+            onChanged(group);
+        }
+    }
+
+    void onClosed(Waiter waiter) {
+        Taker taker = takers.remove(waiter);
+        if (taker != null) {
+            List.copyOf(taker.shelf.lists).forEach(this::file);
+            if (taker.searchedGroups > 0) {
+                reviewOmitted();
+            }
+        }
+    }
+
+    void setExclusive(@Nullable Waiter waiter) {
+        exclusive = waiter;
+        fileAll();
+    }
+
+    void fileAll() {
+        all().forEach(this::file);
+        reviewOmitted();
+    }
+
+    /** Releases all memory. */
+    void clear() {
+        all().forEach(this::delete);
+        for (long group : omitted.sortedKeys()) {
+            delete(listOf(group));
+        }
+    }
+
+    private List<GroupList> all() {
+        List<GroupList> all = new ArrayList<>(byGroup.size());
+        byGroup.forEach(all::add);
+        return all;
+    }
+
+    private void delete(GroupList list) {
+        endSearch(list);
+        unfile(list);
+        list.messages.clear();
+        memory.use(-LIST_BYTES);
+        byGroup.remove(list.group);
+        byGroup = byGroup.isEmpty() ? new NumberMap<>() : byGroup; // it does not shrink by itself
+    }
+}
