@@ -583,6 +583,11 @@ public final class PartitionLog {
         return tail.admission();
     }
 
+    /** The prepared space above the reserve; negative if the reserve is in use. */
+    public long usableBytes() {
+        return tail.usableBytes();
+    }
+
     /** Whether {@link Admission#RESERVE_ONLY} is due to a lack of space, and not to another I/O error. */
     public boolean isOutOfSpace() {
         return space.isOutOfSpace();

@@ -117,6 +117,8 @@ class ClusterLevelTest {
                 .containsExactly(50, 91);
         assertThat(IntStream.range(1, 128).filter(type -> ClusterLevel.ofRecord(type) == ClusterLevel.L7))
                 .containsExactly(51);
+        assertThat(IntStream.range(1, 128).filter(type -> ClusterLevel.ofRecord(type) == ClusterLevel.L8))
+                .containsExactly(52);
         assertThat(ClusterLevel.ofRecord(127)).isGreaterThan(ClusterLevel.NEWEST);
         assertThat(ClusterLevel.ofSetting("partitions")).isEqualTo(ClusterLevel.L1);
         assertThat(ClusterLevel.ofSetting("paused")).isEqualTo(ClusterLevel.L2);

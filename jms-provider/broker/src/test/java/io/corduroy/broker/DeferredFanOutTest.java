@@ -343,6 +343,41 @@ class DeferredFanOutTest {
     }
 
     @Test
+    void aSubscriberDoesNotReadTheWholeTransactionOfItsMessage() {
+        int shops = 200;
+        int rounds = 10;
+        LogConfig log = CostRun.LOG.withCacheBytes(320 << 10, 256 << 10);
+        Rig rig = new Rig(new TestPartition(BrokerConfig.defaults(), log, 1), false, shops, i -> "shop = " + i);
+        for (int round = 0; round < rounds; round++) {
+            for (int shop = 0; shop < shops; shop++) {
+                rig.client.tell(rig.draft(shop)
+                        .message(new MessageFields().property("shop", shop).text("x".repeat(1_000)))
+                        .transaction(2L * round + 1)
+                        .frame());
+            }
+            rig.client.done(rig.client.commit(2L * round + 1, shops, 0));
+        }
+        assertThat(Objects.requireNonNull(rig.state().destination(rig.topic)).subscriptions())
+                .noneMatch(Subscription::hasUnfiltered);
+        long before = rig.partition.disk.readBytes();
+
+        rig.client.subscribe(shops, rig.topic, Rig.spec(3), "shop = 3");
+
+        assertThat(rig.client.takeTexts()).hasSize(rounds).containsOnly("x".repeat(1_000));
+        assertThat(rig.partition.disk.readBytes() - before).isLessThan(2L * rounds * log.maxBatchBytes());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COMMIT_LATER", "XA_TWO_PHASES", "DELAY"})
+    void atClusterLevel7TheWholeMessageIsCopied(Way way) {
+        Rig rig = Rig.withShops(7, false, 5 * SHOPS);
+
+        assertThat(rig.publish(way)).isLessThan(5L * SHOPS * MESSAGES);
+        assertThat(rig.depth()).isEqualTo(MESSAGES);
+        rig.partition.assertRebuilt();
+    }
+
+    @Test
     void belowClusterLevel7ACommitEntersEverySubscription() {
         Rig rig = Rig.withShops(6, false, 5 * SHOPS);
 

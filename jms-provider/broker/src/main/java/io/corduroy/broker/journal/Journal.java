@@ -421,7 +421,10 @@ public final class Journal {
         long base = to.baseTimestampFor(wallClockMs, bound);
         ByteBuffer head = write.messageHead(send, transaction, repeated, hasDuplicateId, base);
         int headBytes = head.remaining();
-        to.append(wallClockMs, head, send.message(), durability);
+        int index = to.append(wallClockMs, head, send.message(), durability);
+        if (transaction != 0 && to == log) {
+            copies.onSent(send, transaction, RelocatedRecord.address(log.appendPosition(), index), head, base);
+        }
         return headBytes;
     }
 

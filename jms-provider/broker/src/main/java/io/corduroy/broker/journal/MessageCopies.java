@@ -1,7 +1,9 @@
 package io.corduroy.broker.journal;
 
+import io.corduroy.broker.journal.KeptHeaders.Header;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.record.Feature;
+import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.state.Destination;
@@ -11,14 +13,19 @@ import io.corduroy.log.Admission;
 import io.corduroy.log.LogFullException;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.frame.ClientFrame.Send;
+import io.corduroy.protocol.message.EncodedMessage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Relocates messages into the log batch of the commit or DUE record that is appended next. Replicas evaluate selectors only on the
- * batch that they are applying, so any other message enters every subscription of its topic. Leaving one out is therefore costly, but
- * correct. See {@code decisions/0045-selector-sweep.md}.
+ * Copies messages into the log batch of the commit or DUE record that is appended next. Replicas evaluate selectors only on the batch
+ * that they are applying, so any other message enters every subscription of its topic. Leaving one out is therefore costly, but
+ * correct. From cluster level 8 only the header is copied, and consumers read the message where it is. See
+ * {@code decisions/0045-selector-sweep.md}.
  */
 public final class MessageCopies {
     /** A subscription that takes a message unread and discards it costs about as much as copying this many bytes. */
@@ -33,14 +40,17 @@ public final class MessageCopies {
     private final PartitionState state;
     private final Journal journal;
     private final List<Copy> copies = new ArrayList<>();
+    private final KeptHeaders kept;
     private int copiedBytes;
 
-    private record Copy(int holder, long owner, int part, long item, ByteBuffer record, long baseTimestampMs) {}
+    private record Copy(
+            int holder, long owner, int part, long item, long address, ByteBuffer record, long baseTimestampMs) {}
 
     MessageCopies(PartitionLog log, PartitionState state, Journal journal) {
         this.log = log;
         this.state = state;
         this.journal = journal;
+        this.kept = new KeptHeaders(state.tuning().get(Threshold.KEPT_HEADER_BYTES));
     }
 
     /** Whether a message for a destination is worth a copy, and the disk has room for one. */
@@ -49,9 +59,18 @@ public final class MessageCopies {
                 && Feature.SELECTOR_LOOKUP.isAt(journal.level())
                 && state.routes().isSelective(destination)
                 && recordBytes <= BYTES_PER_SUBSCRIPTION * state.routes().subscriptionCount(destination)
-                && log.admission() == Admission.OPEN
+                && hasRoom()
                 && !journal.isFull(LogKind.DURABLE)
                 && !journal.isWaitingForSpace();
+    }
+
+    /** Headers are small, so a log that is only busy takes them. Without them, it would get more work. */
+    private boolean hasRoom() {
+        Admission admission = log.admission();
+        return admission == Admission.OPEN
+                || (admission == Admission.BUSY
+                        && Feature.HEADER_COPIES.isAt(journal.level())
+                        && log.usableBytes() > copiedBytes);
     }
 
     /** The position of the batch that holds the last record, if a commit would still fit into it; otherwise −1. */
@@ -60,10 +79,40 @@ public final class MessageCopies {
         return bytes > 0 && bytes + DECISION_BYTES <= log.config().maxBatchBytes() ? log.sealedPosition() : -1;
     }
 
-    /** Copies the wanted sends of some transactions, as far as they are applied and cached. */
+    /** A transaction's message was appended with this record head. */
+    void onSent(Send send, long transaction, long address, ByteBuffer head, long baseTimestampMs) {
+        Destination destination = state.destination(send.destinationId());
+        ByteBuffer message = send.message();
+        if (destination != null
+                && send.deliveryDelayMs() == 0
+                && Feature.HEADER_COPIES.isAt(journal.level())
+                && isWanted(destination, message.remaining())) {
+            ByteBuffer header =
+                    message.slice(message.position(), EncodedMessage.of(message).headerBytes());
+            ByteBuffer record = ByteBuffer.allocate(head.remaining() + header.remaining());
+            kept.add(
+                    transaction,
+                    address,
+                    new Header(record.put(head.duplicate()).put(header).flip(), baseTimestampMs));
+        }
+    }
+
+    /** Copies the wanted sends of some transactions, as far as they are applied, and kept or cached. */
     public void appendForCommit(long... transactions) {
         for (long transaction : transactions) {
-            state.holders().visitUndelayedSends(transaction, this::isWanted, this::add);
+            Map<Long, Header> headers = kept.take(transaction);
+            state.holders()
+                    .visitUndelayedSends(
+                            transaction,
+                            this::isWanted,
+                            (holder, owner, part, item, position, index) -> add(
+                                    holder,
+                                    owner,
+                                    part,
+                                    item,
+                                    position,
+                                    index,
+                                    headers.get(RelocatedRecord.address(position, index))));
         }
         append();
     }
@@ -76,22 +125,42 @@ public final class MessageCopies {
                 message.lane(),
                 message.address(),
                 message.position(),
-                message.recordIndex());
+                message.recordIndex(),
+                null);
         append();
     }
 
-    private void add(int holder, long owner, int part, long item, long position, int recordIndex) {
-        RecordBatch batch = log.cached(position);
-        if (batch == null || copies.size() == state.tuning().get(Threshold.MAX_COPIES)) {
+    private void add(
+            int holder, long owner, int part, long item, long position, int recordIndex, @Nullable Header known) {
+        Header found = known == null ? fromCache(position, recordIndex) : known;
+        if (found == null || copies.size() == state.tuning().get(Threshold.MAX_COPIES)) {
             return;
+        }
+        int bytes = FRAMING_BYTES + found.record().remaining();
+        if (copiedBytes + bytes + DECISION_BYTES <= log.config().maxRecordBytes()) {
+            long address = RelocatedRecord.address(position, recordIndex);
+            copies.add(new Copy(holder, owner, part, item, address, found.record(), found.baseTimestampMs()));
+            copiedBytes += bytes;
+        }
+    }
+
+    /** Below cluster level 8, the result includes the body. */
+    private @Nullable Header fromCache(long position, int recordIndex) {
+        RecordBatch batch = log.cached(position);
+        if (batch == null) {
+            return null;
         }
         ByteBuffer record = batch.record(recordIndex);
         long baseMs = batch.baseTimestampMs() + RelocatedRecord.skipHead(record);
-        int bytes = FRAMING_BYTES + record.remaining();
-        if (copiedBytes + bytes + DECISION_BYTES <= log.config().maxRecordBytes()) {
-            copies.add(new Copy(holder, owner, part, item, record, baseMs));
-            copiedBytes += bytes;
-        }
+        return new Header(Feature.HEADER_COPIES.isAt(journal.level()) ? withoutBody(record) : record, baseMs);
+    }
+
+    private static ByteBuffer withoutBody(ByteBuffer record) {
+        MessageRecord read = new MessageRecord();
+        read.read(record.duplicate(), 0);
+        int bodyBytes =
+                read.message().remaining() - EncodedMessage.of(read.message()).headerBytes();
+        return record.slice(record.position(), record.remaining() - bodyBytes);
     }
 
     private void append() {
@@ -101,14 +170,19 @@ public final class MessageCopies {
         try {
             journal.reserve(copies.size() + 1, copiedBytes + DECISION_BYTES);
             for (Copy each : copies) {
-                journal.appendRelocated(
-                        LogKind.DURABLE,
-                        each.holder,
-                        each.owner,
-                        each.part,
-                        each.item,
-                        each.record,
-                        each.baseTimestampMs);
+                if (Feature.HEADER_COPIES.isAt(journal.level())) {
+                    journal.appendLingering(
+                            journal.write.headerCopied(each.address, each.baseTimestampMs, each.record));
+                } else {
+                    journal.appendRelocated(
+                            LogKind.DURABLE,
+                            each.holder,
+                            each.owner,
+                            each.part,
+                            each.item,
+                            each.record,
+                            each.baseTimestampMs);
+                }
             }
         } catch (LogFullException e) {
             // The messages stay where they are.

@@ -49,6 +49,7 @@ public final class ClusterLevel {
             case RecordType.GROUP_MEMBERS -> L5;
             case RecordType.DELAYED_CHANGED, RecordType.SPLIT -> L6;
             case RecordType.SELECTOR_CHANGED -> L7;
+            case RecordType.HEADER_COPIED -> L8;
             default -> type < RecordType.LEVEL_RAISED ? L1 : NEWEST + 1;
         };
     }

@@ -63,6 +63,7 @@ public enum Feature {
     LARGE_KAFKA_BATCHES(7, "storing a Kafka batch compressed that expands to more than 2 MiB"),
     SETTING_SOURCES(7, "unsetting a setting, or applying changed rules,"),
     BYTE_TOTALS(8, "the size of a backlog in a checkpoint"),
+    HEADER_COPIES(8, "copying only a message's header for selectors"),
     AUDITED_CHECKPOINTS(8, "trusting that release 0.7.0 has not read a checkpoint");
 
     private final int since;

@@ -135,5 +135,9 @@ public final class RecordType {
     /** Makes a copy of a log one of several partitions. */
     public static final int SPLIT = 91;
 
+    // Cluster level 8
+    /** Shows an earlier message to the selectors that a later record of the same batch evaluates. */
+    public static final int HEADER_COPIED = 52;
+
     private RecordType() {}
 }

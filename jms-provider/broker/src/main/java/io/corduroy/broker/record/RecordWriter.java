@@ -436,6 +436,19 @@ public final class RecordWriter {
         return out.flip();
     }
 
+    /**
+     * Shows a message to the selectors of a later record in the same batch.
+     *
+     * @param address see {@link RelocatedRecord#address}
+     * @param header the MESSAGE record up to the message's body
+     */
+    public ByteBuffer headerCopied(long address, long baseTimestampMs, ByteBuffer header) {
+        ByteBuffer out = room(1 + 2 * Varints.MAX_BYTES + header.remaining()).put((byte) RecordType.HEADER_COPIED);
+        Varints.put(out, address);
+        Varints.putZigzag(out, baseTimestampMs);
+        return out.put(header.duplicate()).flip();
+    }
+
     private ByteBuffer ranges(int type, int subscription, long number, List<LaneRange> ranges) {
         ByteBuffer out = room(1 + 3 * Varints.MAX_BYTES + ranges.size() * 3 * Varints.MAX_BYTES);
         out.put((byte) type);

@@ -60,6 +60,7 @@
  * 43 EPOCH_ENDING          - (the leader shuts down or transfers leadership)
  * 50 DELAYED_CHANGED       queue:v  action:v  [kind:v name:s]  count:v  { lane:v  dueDelta:z  itemDelta:z } (level 6; see DelayedChange)
  * 51 SELECTOR_CHANGED      subscription:v  selector:s (level 7)
+ * 52 HEADER_COPIED         address:v  baseTimestamp:z  a MESSAGE record without the message's body (level 8)
  * 60 ACCESS_POLICY         version:v  text:s (replaces the whole policy)
  * 61 CLIENT_OWNER          instance:8 8  user:s
  * 62 SUBSCRIPTION_OWNER    clientId:s  name:s  user:s (of a durable subscription, unless it has one)

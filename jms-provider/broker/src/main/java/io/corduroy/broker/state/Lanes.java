@@ -6,6 +6,8 @@ import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.KafkaBatchRecord;
 import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.record.RelocatedRecord;
+import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
@@ -14,6 +16,7 @@ import io.corduroy.protocol.stream.Streams;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 import io.corduroy.selector.SelectorTable;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,6 +65,9 @@ final class Lanes {
     /** The batch of the durable log that is being applied: the only one that every replica has in memory. */
     private @Nullable RecordBatch applying;
 
+    /** The headers that this batch has copied, by the address of their message. Null if there are none. */
+    private @Nullable NumberMap<ByteBuffer> copiedHeaders;
+
     /** The cached batches of the transient log, by position. */
     LongFunction<@Nullable RecordBatch> transientBatches = position -> null;
 
@@ -95,6 +101,12 @@ final class Lanes {
 
     void onApplied() {
         applying = null;
+        copiedHeaders = null;
+    }
+
+    void applyHeaderCopied(ByteBuffer record) {
+        copiedHeaders = copiedHeaders == null ? new NumberMap<>() : copiedHeaders;
+        copiedHeaders.put(Varints.get(record), record.slice());
     }
 
     long appliedMs() {
@@ -188,10 +200,17 @@ final class Lanes {
     /** Leaves out a forwarded message, because only the sweep shows its origin to selectors. */
     private @Nullable MessageRecord readIfAtHand(int lane, long position, int index) {
         RecordBatch batch = isTransient(lane) ? transientBatches.apply(position) : applying;
-        if (!routes.looksUp || batch == null || batch.position() != position || KafkaBatchRecord.isIn(batch)) {
+        ByteBuffer copy = isTransient(lane) || copiedHeaders == null
+                ? null
+                : copiedHeaders.get(RelocatedRecord.address(position, index));
+        if (copy != null) {
+            ByteBuffer header = copy.duplicate();
+            reread.read(header, Varints.getZigzag(header));
+        } else if (routes.looksUp && batch != null && batch.position() == position && !KafkaBatchRecord.isIn(batch)) {
+            reread.read(batch.record(index), batch.baseTimestampMs());
+        } else {
             return null;
         }
-        reread.read(batch.record(index), batch.baseTimestampMs());
         return reread.origin().isElsewhere() ? null : reread;
     }
 

@@ -251,6 +251,7 @@ public final class PartitionState {
             case RecordType.DELIVERY_COUNTED -> consumption.applyDeliveryCounted(record);
             case RecordType.RESTED -> consumption.applyRedeliveryDue(record);
             case RecordType.DUE -> release(false, Varints.get(record), Varints.getInt(record));
+            case RecordType.HEADER_COPIED -> lanes.applyHeaderCopied(record);
             case RecordType.DELAYED_CHANGED -> delayed.applyRecord(record);
             case RecordType.MOVED -> consumption.applyMoved(record);
             case RecordType.REMOVED -> consumption.applyRemoved(record);

@@ -126,6 +126,7 @@ class RecordGoldenTest {
         Origin ofStream = new Origin("topic://a", "COMMAND" + MessageRecord.IN_STREAM_ORDER, origin.identity());
         Send inOrder = new Send(1, 7, 300, 5, 0, true, false, 9, 5, 0, 0, "", 0, ofStream, ByteBuffer.allocate(0));
         add("MESSAGE head in stream order", write.messageHead(inOrder, 0, false, false, 0));
+        add("HEADER_COPIED", write.headerCopied(300, 5, ByteBuffer.wrap(new byte[] {1, 2, 3})));
 
         assertThat(written).containsExactlyEntriesOf(golden());
     }

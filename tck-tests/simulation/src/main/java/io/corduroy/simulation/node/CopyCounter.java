@@ -20,7 +20,8 @@ final class CopyCounter {
         RecordBatch batch = log.peek(Math.max(seenPosition, log.appliedPosition()));
         while (batch != null && batch.endPosition() <= log.sealedPosition()) {
             for (int i = 1; i < batch.recordCount(); i++) {
-                if (typeOf(batch.record(i - 1)) == RecordType.RELOCATED) {
+                int before = typeOf(batch.record(i - 1));
+                if (before == RecordType.RELOCATED || before == RecordType.HEADER_COPIED) {
                     count(typeOf(batch.record(i)));
                 }
             }
