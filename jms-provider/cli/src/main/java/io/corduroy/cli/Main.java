@@ -80,9 +80,7 @@ public final class Main implements Runnable {
     public static void main(String[] arguments) {
         // The only way to limit the sockets of the metrics port. It is global, so an embedded broker cannot set it.
         System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "32");
-        // Nodes move to new addresses, and the JVM would keep an old one for 30 s. networkaddress.cache.ttl overrides
-        // it.
-        System.getProperties().putIfAbsent("sun.net.inetaddr.ttl", "2");
+        DnsCache.shorten();
         System.exit(execute(arguments));
     }
 
