@@ -16,8 +16,9 @@
         <!-- The newest lines that run on Java 17. -->
         <spring.version>6.2.19</spring.version>
         <reactor-netty.version>1.2.18</reactor-netty.version>
-        <camel.version>4.18.2</camel.version>
         <pooled-jms.version>3.2.6</pooled-jms.version>
+        <!-- Its sjms components do not recover from a call of their ExceptionListener. -->
+        <camel.version>4.17.0</camel.version>
         <!-- What others depend on is theirs: they do not agree on a logger's version. -->
         <enforcer.skip>true</enforcer.skip>
         <maven.install.skip>true</maven.install.skip>
@@ -71,6 +72,12 @@
         <dependency>
             <groupId>org.apache.camel</groupId>
             <artifactId>camel-jms</artifactId>
+            <version>${camel.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.camel</groupId>
+            <artifactId>camel-sjms2</artifactId>
             <version>${camel.version}</version>
             <scope>test</scope>
         </dependency>

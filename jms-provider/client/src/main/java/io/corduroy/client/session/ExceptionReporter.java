@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExceptionReporter {
     private static final Log LOG = Log.of(ExceptionReporter.class);
+    private static final String CAMEL_SJMS = "org.apache.camel.component.sjms.";
 
     /** Has one thread while exceptions wait, and none otherwise, so it needs no shutdown. */
     private final Executor calls;
@@ -41,12 +42,15 @@ final class ExceptionReporter {
 
     /**
      * Like {@link #report}, but dropped if the connection is closed first. Spring responds to every call by replacing its
-     * current connection, so a second notice of one outage would close the replacement.
+     * current connection, so a second notice of one outage would close the replacement. Camel's sjms components get no notice,
+     * because they end their route for good when the connection that they are told about still works.
      */
     void reportWhileOpen(JMSException notice) {
         execute(() -> {
             ExceptionListener current = listener;
-            if (current != null && !closed.getAsBoolean()) {
+            if (current != null
+                    && !closed.getAsBoolean()
+                    && !current.getClass().getName().startsWith(CAMEL_SJMS)) {
                 current.onException(notice);
             }
         });
