@@ -12,6 +12,8 @@ import java.util.random.RandomGenerator;
  */
 public abstract sealed class ConnectionEngine permits ClientEngine {
 
+    private static final int SHORTEST_FREEZE_MS = 1_000;
+
     private final Links links;
     private final FrameDispatcher reader;
     final Uplink uplink;
@@ -25,6 +27,7 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
     final Acknowledgments acknowledgments;
     final Releases releases;
     final Consumers consumers;
+    private long lastTurnMs;
 
     ConnectionEngine(EngineConfig config, EngineOutbox outbox, RandomGenerator random) {
         links = new Links(config, outbox);
@@ -85,6 +88,22 @@ public abstract sealed class ConnectionEngine permits ClientEngine {
     /** Fails the connection and all its requests, after a call to the engine was cut short. Sends nothing but Bye. */
     public void abort(String why) {
         life.abort(why);
+    }
+
+    /**
+     * Reports that commands or events follow. Heartbeats cause such a turn regularly, so a longer pause means that the process was
+     * frozen, and the broker may have closed the links and forgotten the client. The outcome of a send that is written to such a link
+     * would be unknown, so each idle producer is opened again before its next send.
+     *
+     * @param wallClockMs unlike the monotonic clock, it also runs while the machine is suspended
+     */
+    public void onTurnStart(long wallClockMs) {
+        if (wallClockMs - lastTurnMs > Math.max(SHORTEST_FREEZE_MS, links.heartbeatMs() * 3L / 2)) {
+            for (SessionState session : registry.sessions()) {
+                session.producers.values().forEach(producer -> producer.doubted |= producer.isIdle());
+            }
+        }
+        lastTurnMs = wallClockMs;
     }
 
     /** Sends the batched acknowledgments. Call it when there is no more work for now. */

@@ -47,6 +47,8 @@ final class Links {
     private static final int WRONG_NODE_MS = 2_000;
     /** How long the first link waits for the check that the client identifier is free. */
     private static final int CLIENT_ID_CHECK_MS = 3_000;
+    /** Interval between attempts at the other addresses while a node does not respond to the first link. */
+    static final int PROBE_MS = 1_000;
     /** Minimum time to wait for a partition's first leader. */
     private static final int ELECTION_MS = 10_000;
 
@@ -79,6 +81,8 @@ final class Links {
     private long latestMs;
     private int nextAddress;
     private long askAnotherAtMs;
+    private long probeAtMs = NEVER;
+    private int heartbeatMs;
     private long uplinkWakeAtMs = NEVER;
     private long ownWakeAtMs = NEVER;
 
@@ -107,6 +111,12 @@ final class Links {
     Links(EngineConfig config, EngineOutbox outbox) {
         this.config = config;
         this.outbox = outbox;
+        heartbeatMs = config.heartbeatMs();
+    }
+
+    /** The longest time between two frames on a healthy link. */
+    int heartbeatMs() {
+        return heartbeatMs;
     }
 
     void share(SeenHistories seen) {
@@ -120,6 +130,24 @@ final class Links {
         closeAll("reconnecting");
         uplink = uplinkNumber;
         first = open(address, UNKNOWN_NODE);
+    }
+
+    /**
+     * From this time on, tries the other addresses beside the first link, until some node accepts the client. A hung node must not
+     * keep the client from nodes that have returned, because their grace period runs.
+     */
+    void probeFrom(long timeMs) {
+        probeAtMs = timeMs;
+        wake();
+    }
+
+    private void probe() {
+        probeAtMs = latestMs + PROBE_MS;
+        for (String address : config.addresses()) {
+            if (links.values().stream().noneMatch(link -> link.address.equals(address))) {
+                open(address, UNKNOWN_NODE);
+            }
+        }
     }
 
     private NodeLink open(String address, int node) {
@@ -209,6 +237,7 @@ final class Links {
         tried.clear();
         heldWelcome = null;
         ownWakeAtMs = NEVER;
+        probeAtMs = NEVER;
     }
 
     void wakeAt(long timeMs) {
@@ -217,7 +246,7 @@ final class Links {
     }
 
     private void wake() {
-        outbox.wakeAt(Math.min(uplinkWakeAtMs, ownWakeAtMs));
+        outbox.wakeAt(Math.min(Math.min(uplinkWakeAtMs, ownWakeAtMs), probeAtMs));
     }
 
     /** Marks a partition as fully resumed. */
@@ -285,6 +314,14 @@ final class Links {
     }
 
     private List<ServerFrame> onWelcome(NodeLink link, Welcome welcome) {
+        if (probeAtMs != NEVER) {
+            probeAtMs = NEVER;
+            first = link;
+            links.values().stream()
+                    .filter(other -> other != link)
+                    .toList()
+                    .forEach(other -> closeLink(other, "another node has responded"));
+        }
         int site = link == first ? 0 : welcome.image().compareSite(image);
         if (site != 0) { // node IDs and image versions of two sites cannot be compared
             String why = "the addresses lead to two sites, of which one has taken over from the other";
@@ -293,6 +330,7 @@ final class Links {
         }
         link.open = true;
         link.version = welcome.version();
+        heartbeatMs = welcome.heartbeatMs() == 0 ? heartbeatMs : welcome.heartbeatMs();
         link.node = welcome.node();
         nodes.put(link.address, new Reached(link.node, latestMs));
         tried.remove(link.node);
@@ -479,6 +517,9 @@ final class Links {
     Optional<String> onTimer(long nowMs) {
         latestMs = nowMs;
         uplinkWakeAtMs = nowMs < uplinkWakeAtMs ? uplinkWakeAtMs : NEVER;
+        if (nowMs >= probeAtMs) {
+            probe();
+        }
         if (nowMs < ownWakeAtMs) {
             wake();
             return Optional.empty();

@@ -33,6 +33,9 @@ abstract sealed class Outgoing permits PendingSend, PendingChunk {
         return false;
     }
 
+    /** Its frame has left the engine. */
+    void onTransmitted() {}
+
     void onConfirmed() {
         done = true;
     }

@@ -56,6 +56,11 @@ final class PendingSend extends Outgoing {
     }
 
     @Override
+    void onTransmitted() {
+        transaction.ifPresent(tx -> tx.part(request.partition()).begun = true);
+    }
+
+    @Override
     public void onConfirmed() {
         if (!isDone() && isTransient()) {
             transaction.ifPresent(tx -> tx.part(request.partition()).transientSends++);

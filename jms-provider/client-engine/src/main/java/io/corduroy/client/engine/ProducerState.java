@@ -33,6 +33,10 @@ final class ProducerState {
     final int partition;
     State state = State.CLOSED;
     boolean hasSent;
+
+    /** Whether the broker may have forgotten it while it was idle. Its next send then waits until it has been opened again. */
+    boolean doubted;
+
     private ProducerIdentity identity = UNKNOWN;
     private boolean everOpen;
     private final ArrayDeque<Outgoing> waiting = new ArrayDeque<>();
@@ -87,6 +91,7 @@ final class ProducerState {
         }
         identity = waiters;
         everOpen = true;
+        doubted = false;
         state = State.OPEN;
         return changed;
     }
@@ -150,6 +155,7 @@ final class ProducerState {
                 completeInOrder();
             } else if (live && isOpen() && next.isReady() && !next.equals(blocked) && unconfirmed.size() < allowance) {
                 uplink.send(next.frame(identity.number()));
+                next.onTransmitted();
                 transientChunkSequence = next.isTransient() && next instanceof PendingChunk ? next.sequence() : 0;
                 unconfirmed.add(waiting.remove());
             } else {

@@ -315,7 +315,7 @@ final class ResourceOpener {
     // Producers
 
     void open(ProducerState producer) {
-        if (producer.state == ProducerState.State.CLOSED) {
+        if (producer.state == ProducerState.State.CLOSED || (producer.doubted && producer.isOpen())) {
             producer.state = ProducerState.State.OPENING;
             if (attached(producer.partition)) {
                 resumption.openProducer(producer, () -> pumpAll(producer.partition));

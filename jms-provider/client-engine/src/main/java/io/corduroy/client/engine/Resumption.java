@@ -165,7 +165,7 @@ final class Resumption {
         attachment.onClientExpired();
         for (SessionState session : registry.sessions()) {
             session.openTransactions().stream()
-                    .filter(tx -> tx.hasPart(partition))
+                    .filter(tx -> tx.hasBegunOn(partition))
                     .forEach(tx -> tx.setRollbackOnly(ROLLED_BACK));
         }
         attachment

@@ -27,6 +27,9 @@ final class TransactionState {
         /** Whether the broker owns this part: on rollback it releases the acknowledged messages itself. */
         boolean ownedByBroker;
 
+        /** Whether it is more than sends that still wait in the client, and so ends when the broker forgets the client. */
+        boolean begun;
+
         Part(int partition) {
             this.partition = partition;
         }
@@ -59,6 +62,11 @@ final class TransactionState {
         return parts.containsKey(partition);
     }
 
+    boolean hasBegunOn(int partition) {
+        Part part = parts.get(partition);
+        return part != null && part.begun;
+    }
+
     /** Makes a partition the one that commits first; by default it is the lowest. */
     void decideAt(int partition) {
         coordinator = partition;
@@ -74,7 +82,9 @@ final class TransactionState {
     }
 
     void onAcknowledged(ConsumerState consumer, List<LaneRange> ranges, long count) {
-        part(consumer.partition()).acknowledgments += count;
+        Part part = part(consumer.partition());
+        part.acknowledgments += count;
+        part.begun = true;
         acknowledged.add(new Acknowledged(consumer, ranges));
     }
 

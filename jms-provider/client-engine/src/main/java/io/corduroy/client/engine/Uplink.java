@@ -25,7 +25,8 @@ import java.util.random.RandomGenerator;
  * </pre>
  *
  * Addresses are tried in order, with a backoff after each failed round. If there are several, an unresponsive one is
- * skipped: its host may be up and its process stopped. Reconnecting ends at the timeout or on a permanent rejection.
+ * skipped: its host may be up and its process stopped. A reconnect waits longer for it in each round, but
+ * {@linkplain Links#probeFrom tries the others} meanwhile. Reconnecting ends at the timeout or on a permanent rejection.
  * The first connection fails once all addresses have been tried, unless one has reported a running election or was
  * skipped. A skipped node may have just started, and gets two more rounds.
  */
@@ -324,6 +325,9 @@ final class Uplink {
         retryAtMs = Long.MAX_VALUE;
         wake();
         links.connect(link, config.addresses().get(nextAddress));
+        if (everReady && rounds > 0 && !loginPending && config.addresses().size() > 1) {
+            links.probeFrom(nowMs + Links.PROBE_MS);
+        }
     }
 
     private void wake() {

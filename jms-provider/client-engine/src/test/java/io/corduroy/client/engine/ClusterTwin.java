@@ -49,6 +49,7 @@ final class ClusterTwin implements EngineOutbox {
 
     private final TreeMap<Integer, Integer> nodeOfLink = new TreeMap<>();
     private final Set<Integer> dead = new HashSet<>();
+    private final Set<Integer> hung = new HashSet<>();
     private final Map<Integer, Port> ports = new HashMap<>();
     private final Deque<Runnable> underWay = new ArrayDeque<>();
     private long wakeAtMs = Long.MAX_VALUE;
@@ -135,6 +136,16 @@ final class ClusterTwin implements EngineOutbox {
         tellAllNodes();
     }
 
+    /** A dead node accepts sockets again, but says nothing. */
+    void hang(int node) {
+        dead.remove(node);
+        hung.add(node);
+    }
+
+    void revive(int node) {
+        dead.remove(node);
+    }
+
     private void tellAllNodes() {
         version++;
         nodeOfLink.keySet().forEach(link -> say(link, new Image(image())));
@@ -207,7 +218,7 @@ final class ClusterTwin implements EngineOutbox {
         }
         underWay.add(() -> {
             beforeFrame.run();
-            if (nodeOfLink.containsKey(link)) {
+            if (nodeOfLink.containsKey(link) && !hung.contains(node)) {
                 hear(link, node, frame);
             }
         });
@@ -215,7 +226,7 @@ final class ClusterTwin implements EngineOutbox {
 
     private void say(int link, ServerFrame frame) {
         underWay.add(() -> {
-            if (nodeOfLink.containsKey(link)) {
+            if (nodeOfLink.containsKey(link) && !hung.contains(nodeOfLink.get(link))) {
                 engine.onFrame(link, frame, nowMs);
             }
         });

@@ -117,7 +117,7 @@ public final class ConnectionCore implements EngineOutbox {
         this.loop = shared.loop();
         this.observer = observer;
         this.engine = new ClientEngine(config, this, new SplittableRandom());
-        this.executor = new EngineExecutor(shared, engine, this::onTurnEnd);
+        this.executor = new EngineExecutor(shared, engine, this::onTurnStart, this::onTurnEnd);
         this.afterTurn = executor::afterTurn;
         this.links = new EngineLinks(connector, loop, pacing, engine, executor, status, tokens);
         shared.watch.add(this);
@@ -462,6 +462,12 @@ public final class ConnectionCore implements EngineOutbox {
     /** Runs an action when the redelivery notices for a partition have been written to the socket, or dropped. */
     public void whenNoticesWritten(int partition, Runnable action) {
         links.acknowledgmentWrites.awaitWrite(partition, action);
+    }
+
+    private void onTurnStart() {
+        if (connector.isRemote()) {
+            engine.onTurnStart(connector.wallClockMs());
+        }
     }
 
     private void onTurnEnd() {

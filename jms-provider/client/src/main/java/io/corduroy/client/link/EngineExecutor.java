@@ -34,6 +34,7 @@ final class EngineExecutor {
     private final ClientLoop shared;
     private final Loop loop;
     private final ClientEngine engine;
+    private final Runnable onTurnStart;
     private final Consumer<ClientEngine> onTurnEnd;
     private final ConcurrentLinkedQueue<Consumer<ClientEngine>> commands = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean drainAsked = new AtomicBoolean();
@@ -54,8 +55,9 @@ final class EngineExecutor {
 
     private List<Runnable> afterTurn = new ArrayList<>(); // guarded by the lock
 
-    /** @param onTurnEnd runs after each burst of commands and events, with the lock held */
-    EngineExecutor(ClientLoop shared, ClientEngine engine, Runnable onTurnEnd) {
+    /** The actions run before and after each burst of commands and events, with the lock held. */
+    EngineExecutor(ClientLoop shared, ClientEngine engine, Runnable onTurnStart, Runnable onTurnEnd) {
+        this.onTurnStart = onTurnStart;
         this.shared = shared;
         this.loop = shared.loop();
         this.engine = engine;
@@ -166,6 +168,7 @@ final class EngineExecutor {
             if (drainAsked.get()) {
                 return false;
             }
+            startTurn();
             while (error == null && hasDeferred()) {
                 run(commands.remove());
             }
@@ -223,11 +226,20 @@ final class EngineExecutor {
                 loop.atEndOfTurn(endTurn);
                 lock.lock();
                 heldByLoop = true;
+                startTurn();
             } catch (Error e) {
                 onError(e);
             }
         }
         return error == null;
+    }
+
+    private void startTurn() {
+        try {
+            onTurnStart.run();
+        } catch (Error e) {
+            onError(e);
+        }
     }
 
     private void endTurn() {
@@ -248,6 +260,9 @@ final class EngineExecutor {
     }
 
     private void drain() {
+        if (lock.isHeldByCurrentThread()) {
+            startTurn(); // the process may have been frozen within this turn
+        }
         enter();
         drainAsked.set(false);
         Consumer<ClientEngine> command;

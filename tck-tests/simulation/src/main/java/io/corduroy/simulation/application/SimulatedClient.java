@@ -58,6 +58,7 @@ public final class SimulatedClient {
     private final List<SimulatedSession> sessions = new ArrayList<>();
     private final TreeMap<Integer, Inbox> inboxes = new TreeMap<>();
     private final TreeMap<Integer, SimulatedLink.Side> sides = new TreeMap<>();
+    private final Freezer freezer;
     private @Nullable ScheduledEvent alarm;
     private boolean turnScheduled;
     private boolean open;
@@ -93,6 +94,7 @@ public final class SimulatedClient {
         this.replyAddresses = replyAddresses;
         chance = world.chance(name);
         impatience = world.chance(name + " impatience");
+        freezer = new Freezer(world, name, sides);
         interruptions = new InterruptionCheck(world, name);
         engine = new ClientEngine(
                 config, new Outbox(), world.chance(name + " jitter").generator());
@@ -113,6 +115,10 @@ public final class SimulatedClient {
                             if (stops.oneIn(4) && world.has(Ingredient.CONNECTION_STOPS)) {
                                 stopLater(stops);
                             }
+                            Chance freezes = world.chance(name + " freezes");
+                            if (freezes.oneIn(4) && world.has(Ingredient.FROZEN_CLIENTS)) {
+                                freezeLater(freezes);
+                            }
                             sessions.forEach(SimulatedSession::begin);
                         },
                         this::onEnd)));
@@ -130,6 +136,26 @@ public final class SimulatedClient {
             world.after(durationUs, () -> {
                 call(engine::start);
                 stopLater(stops);
+            });
+        });
+    }
+
+    /** Freezes the process between two turns now and then, for a second or for up to five minutes. */
+    private void freezeLater(Chance freezes) {
+        world.after(freezes.between(1L, LONGEST_RUN_US), () -> {
+            if (gone || calm) {
+                return;
+            }
+            if (turnScheduled) {
+                freezeLater(freezes);
+                return;
+            }
+            boolean idle = engine.isSettled();
+            ledger.totals().count(idle ? "idle clients frozen" : "busy clients frozen");
+            freezer.freeze(idle);
+            world.after(1_000_000 * freezes.between(1L, freezes.pick(List.of(2L, 20L, 300L))), () -> {
+                freezer.thaw();
+                freezeLater(freezes);
             });
         });
     }
@@ -173,6 +199,7 @@ public final class SimulatedClient {
 
     /** Closes the connection, even during an operation. */
     public void close() {
+        freezer.thaw();
         world.note("closes", name, name.hashCode());
         call(engine::close);
         gone = true;
@@ -182,6 +209,7 @@ public final class SimulatedClient {
     /** From now on sessions finish what they have begun, send nothing more, and only consume. */
     public void calmDown() {
         calm = true;
+        freezer.thaw();
         if (open) {
             call(engine::start);
         }
@@ -199,8 +227,11 @@ public final class SimulatedClient {
 
     /** Calls into the engine, unless the process is gone, and ends the turn a little later. */
     void call(Runnable action) {
-        if (gone) {
+        if (gone || freezer.holdsCall(() -> call(action))) {
             return;
+        }
+        if (!turnScheduled) {
+            engine.onTurnStart(world.nowMs());
         }
         action.run();
         if (!turnScheduled) {
@@ -235,6 +266,9 @@ public final class SimulatedClient {
             ledger.totals().count("runs of sends");
         } else if (frame instanceof ClientFrame.ExceedLimit) {
             ledger.totals().count("sends stored beyond a limit");
+        }
+        if (frame instanceof ClientFrame.Send || frame instanceof ClientFrame.SendRun) {
+            freezer.onSend(link);
         }
         sideOf(link).send(frame);
     }
@@ -460,7 +494,7 @@ public final class SimulatedClient {
 
         @Override
         public void onOpened() {
-            call(() -> engine.onLinkOpened(link));
+            freezer.onLinkEvent(() -> call(() -> engine.onLinkOpened(link)));
         }
 
         @Override
@@ -485,9 +519,11 @@ public final class SimulatedClient {
 
         @Override
         public void onClosed(String why) {
-            runs.flush();
-            sides.remove(link);
-            call(() -> engine.onLinkClosed(link, why, world.nowMs()));
+            freezer.onLinkEvent(() -> {
+                runs.flush();
+                sides.remove(link);
+                call(() -> engine.onLinkClosed(link, why, world.nowMs()));
+            });
         }
 
         @Override

@@ -28,7 +28,8 @@ public enum Ingredient {
 
     CRASHES,
     BROKEN_LINKS,
-    APPLICATION_DEATHS;
+    APPLICATION_DEATHS,
+    FROZEN_CLIENTS;
 
     /** A run without faults proves less, so these are left out half as often. */
     private static final Set<Ingredient> FAULTS = EnumSet.of(CRASHES, BROKEN_LINKS, APPLICATION_DEATHS);
