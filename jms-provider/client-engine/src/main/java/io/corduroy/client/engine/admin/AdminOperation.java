@@ -160,15 +160,15 @@ public final class AdminOperation {
                         "a deletion by idle time requires cluster level 3; upgrade all nodes, then run \"corduroy cluster upgrade\""));
         atomically(
                 name,
-                true,
+                Attempt.Lock.CHANGE,
                 attempt -> atomic.accept(new AtomicChanges(attempt, request, timer), name),
                 request.text(AdminArgument.IF_IDLE).isPresent() ? refuse : unrecorded);
     }
 
     /** Only a server can have an operation recorded, and only from cluster level 3. */
-    private void atomically(DestinationName name, boolean exclusive, Consumer<Attempt> work, Runnable unrecorded) {
+    private void atomically(DestinationName name, Attempt.Lock lock, Consumer<Attempt> work, Runnable unrecorded) {
         if (onServer) {
-            new Attempt.Order(steps, name, exclusive, work, unrecorded).start();
+            new Attempt.Order(steps, name, lock, work, unrecorded).start();
         } else {
             unrecorded.run();
         }
@@ -185,7 +185,7 @@ public final class AdminOperation {
         boolean forks = request.verb() == AdminVerb.QUEUE_FORK;
         atomically(
                 forks ? queue(request.required(AdminArgument.FORK_NAME)) : name,
-                forks,
+                Attempt.Lock.changeIf(forks),
                 attempt -> attempt.steps()
                         .locateSubscription(
                                 name,
@@ -363,9 +363,11 @@ public final class AdminOperation {
         List<Recipient> sources = from.shares().stream()
                 .filter(each -> reaches.test(each.partition()))
                 .toList();
-        // The steps of an atomic operation run side by side, and each would take the same room.
+        // The steps of an atomic operation run side by side, and each would take the same room. So would another move.
+        Consumer<Steps> inTurn = outcome -> removeInTurn(outcome.removing(request), request, sources, List.of());
         Runnable move = to.isLimited()
-                ? () -> removeInTurn(steps.removing(request), request, sources, List.of())
+                ? () -> atomically(
+                        to.name(), Attempt.Lock.ROOM, turn -> inTurn.accept(turn.once()), () -> inTurn.accept(steps))
                 : () -> remove(request, from.name(), sources);
         if (to.others().isEmpty()) {
             move.run();
@@ -385,7 +387,10 @@ public final class AdminOperation {
         }
         long limit = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
         atomically(
-                queue, false, attempt -> new AtomicChanges(attempt, request, timer).remove(shares, limit), unrecorded);
+                queue,
+                Attempt.Lock.NONE,
+                attempt -> new AtomicChanges(attempt, request, timer).remove(shares, limit),
+                unrecorded);
     }
 
     /** Takes messages from one share after the other, up to the limit. */

@@ -36,14 +36,34 @@ final class Attempt {
 
     private String id = "";
 
+    /** Which other operations on its destination an operation waits for. The home keeps the locks. */
+    enum Lock {
+        NONE,
+        /** Other changes of the destination. The wait is limited. */
+        CHANGE,
+        /** Other moves into the destination, which would take the same room. It waits as long as they run. */
+        ROOM;
+
+        static Lock changeIf(boolean exclusive) {
+            return exclusive ? CHANGE : NONE;
+        }
+
+        String nameFor(DestinationName subject) {
+            return switch (this) {
+                case NONE -> "";
+                case CHANGE -> subject.toString();
+                case ROOM -> "the room in " + subject;
+            };
+        }
+    }
+
     /**
      * The operation to attempt.
      *
      * @param steps gets the outcome
-     * @param exclusive whether it waits for other exclusive operations on the destination
      * @param unrecorded does the work if the home is below cluster level 3
      */
-    record Order(Steps steps, DestinationName subject, boolean exclusive, Consumer<Attempt> work, Runnable unrecorded) {
+    record Order(Steps steps, DestinationName subject, Lock lock, Consumer<Attempt> work, Runnable unrecorded) {
         void start() {
             new Attempt(this, 1).begin();
         }
@@ -74,7 +94,7 @@ final class Attempt {
         call(
                 home,
                 OperationCall.BEGIN,
-                Map.of(OperationCall.LOCK, order.exclusive() ? order.subject().toString() : ""),
+                Map.of(OperationCall.LOCK, order.lock().nameFor(order.subject())),
                 Completion.of(
                         rows -> {
                             id = rows.get(0).getOrDefault(OperationCall.ID, "");
@@ -85,6 +105,8 @@ final class Attempt {
                             if (failure.code() == ErrorCode.UNSUPPORTED_VERSION
                                     || failure.code() == ErrorCode.INVALID_ARGUMENT) {
                                 order.unrecorded().run();
+                            } else if (failure.code() == ErrorCode.IN_USE && order.lock() == Lock.ROOM) {
+                                begin();
                             } else {
                                 repeatOrFail(failure);
                             }
@@ -96,7 +118,7 @@ final class Attempt {
         return new Steps(engine, Completion.of(this::finish, failure -> giveUp(() -> repeatOrFail(failure))));
     }
 
-    /** For a change that needs no decision, because a single record makes it. It is not repeated. */
+    /** For a change that needs no decision, because a single record makes it or it is not atomic. It is not repeated. */
     Steps once() {
         return new Steps(engine, Completion.of(this::finish, failure -> giveUp(() -> fail(failure))));
     }

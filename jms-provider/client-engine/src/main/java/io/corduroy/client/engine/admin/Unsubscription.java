@@ -83,7 +83,8 @@ record Unsubscription(Steps steps, AdminRequest request, int asker, String ticke
     }
 
     private void order(Steps outcome, boolean exclusive, Consumer<Attempt> work) {
-        new Attempt.Order(outcome, topic(), exclusive, work, () -> refuseAsStray(outcome)).start();
+        new Attempt.Order(outcome, topic(), Attempt.Lock.changeIf(exclusive), work, () -> refuseAsStray(outcome))
+                .start();
     }
 
     /** The asker then deletes only its own shares. */
