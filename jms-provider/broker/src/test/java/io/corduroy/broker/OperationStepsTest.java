@@ -180,6 +180,19 @@ class OperationStepsTest {
     }
 
     @Test
+    void aBatchThatHasWaitedInVainForAPreparedDeletionIsToBeRepeatedLikeASend() {
+        StreamAppender appender = new StreamAppender(partition);
+        Map<String, String> step = new HashMap<>(STEP);
+        step.putAll(Map.of("name", "news", OperationCall.HOME, "2"));
+        service.ask(service.admin("topic.delete", step), ServerFrame.Rows.class);
+        appender.client.tell(appender.batch(-1, 0, 0, List.of("late")));
+
+        partition.advance(20_000);
+
+        assertThat(appender.client.take(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.RESOURCE_EXHAUSTED);
+    }
+
+    @Test
     void aWaitingSendIsRejectedIfTheDeletionIsCommitted() {
         long producer = application.producer(1);
         prepared("queue.delete", Map.of());

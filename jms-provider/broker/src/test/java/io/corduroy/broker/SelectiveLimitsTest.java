@@ -12,6 +12,7 @@ import io.corduroy.protocol.message.MessageBatch;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.protocol.routing.Binding;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -39,7 +40,8 @@ class SelectiveLimitsTest {
         DELAYED,
         LARGE,
         KAFKA_BATCH,
-        TO_BINDINGS
+        TO_BINDINGS,
+        TO_A_PATTERN
     }
 
     /** A topic with a subscription or binding for each device. */
@@ -48,6 +50,10 @@ class SelectiveLimitsTest {
         final TestClient client = TestClient.attached(partition);
         final long producer = client.producer(1);
         final int topic;
+
+        /** The topic, or the pattern, that has the subscriptions. */
+        private final DestinationName subscribed;
+
         private final Way way;
         private long transaction = -1;
 
@@ -59,6 +65,10 @@ class SelectiveLimitsTest {
                     getClass().getClassLoader(), new Class<?>[] {Forwarder.class}, (proxy, method, arguments) -> null));
             client.done(client.admin("topic.create", Map.of("name", "news", "stream", "" + (way == Way.KAFKA_BATCH))));
             topic = client.open(TestClient.NEWS);
+            subscribed = way == Way.TO_A_PATTERN
+                    ? new DestinationName(DestinationName.Kind.TOPIC, TopicPattern.PREFIX + "#")
+                    : TestClient.NEWS;
+            int subscribedId = client.open(subscribed);
             if (way != Way.TO_BINDINGS) {
                 alter("subscription-limits", "durable=" + limit + ":" + policy);
             }
@@ -68,7 +78,7 @@ class SelectiveLimitsTest {
                 } else {
                     SubscriptionSpec spec =
                             new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "s" + i, false);
-                    client.done(client.consumer(i, 1, topic, spec, "device = " + i, 0, List.of()));
+                    client.done(client.consumer(i, 1, subscribedId, spec, "device = " + i, 0, List.of()));
                     client.closeConsumer(i, List.of());
                 }
             }
@@ -82,7 +92,7 @@ class SelectiveLimitsTest {
         }
 
         void alter(String setting, String value) {
-            client.done(client.admin("topic.alter", Map.of("name", "news", setting, value)));
+            client.done(client.admin("topic.alter", Map.of("name", subscribed.name(), setting, value)));
         }
 
         /** Sends messages without waiting for a response in between. */
@@ -97,7 +107,7 @@ class SelectiveLimitsTest {
                 }
                 client.tell(
                         switch (way) {
-                            case PERSISTENT, TO_BINDINGS -> draft.frame();
+                            case PERSISTENT, TO_BINDINGS, TO_A_PATTERN -> draft.frame();
                             case NON_PERSISTENT -> draft.persistent(false).frame();
                             case TRANSACTED -> draft.transaction(transaction).frame();
                             case DELAYED -> draft.deliveryDelayMs(10).frame();
@@ -134,7 +144,7 @@ class SelectiveLimitsTest {
         long depth(int device) {
             return way == Way.TO_BINDINGS
                     ? partition.depth(client.open(new DestinationName(DestinationName.Kind.QUEUE, "q" + device)))
-                    : Objects.requireNonNull(partition.engine.state().destination(topic))
+                    : Objects.requireNonNull(partition.engine.state().destination(subscribed))
                             .subscriptions()
                             .get(device)
                             .depth();
@@ -165,7 +175,7 @@ class SelectiveLimitsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PERSISTENT", "NON_PERSISTENT", "LARGE", "KAFKA_BATCH"})
+    @EnumSource(names = {"PERSISTENT", "NON_PERSISTENT", "LARGE", "KAFKA_BATCH", "TO_A_PATTERN"})
     void messagesOnTheirWayToOneSubscriptionFillItExactly(Way way) {
         for (int devices : List.of(3, DEVICES)) {
             Fleet fleet = new Fleet(way, devices, LIMIT, "reject");
@@ -179,7 +189,7 @@ class SelectiveLimitsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PERSISTENT", "NON_PERSISTENT", "LARGE", "KAFKA_BATCH"})
+    @EnumSource(names = {"PERSISTENT", "NON_PERSISTENT", "LARGE", "KAFKA_BATCH", "TO_A_PATTERN"})
     void messagesThatNoSelectorAcceptsDoNotFillTheTopic(Way way) {
         Fleet fleet = new Fleet(way, DEVICES, 1_000, "drop-oldest");
         fleet.alter("max-messages", "" + LIMIT);

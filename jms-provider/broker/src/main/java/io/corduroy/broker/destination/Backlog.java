@@ -75,7 +75,7 @@ public record Backlog(DestinationName name, DestinationSettings settings, Load l
 
     private Overflow full(Arrival arrival, String metrics) {
         return new Overflow(
-                name + " is full: " + metrics + "; consume some, or raise the limit",
+                () -> name + " is full: " + metrics + "; consume some, or raise the limit",
                 arrival.atLimit(settings.overflow()) == Arrival.AtLimit.WAITS,
                 null,
                 settings.maxBytes() > 0 ? load.bytes() : 0,

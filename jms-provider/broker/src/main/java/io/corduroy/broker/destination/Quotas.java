@@ -188,7 +188,7 @@ public final class Quotas {
         }
         Overflow full = backlog.plus(arriving).overflow(request.arrival, request.bytes);
         if (full != null) {
-            return full.withDetail(destination.describeSlowestSubscription(Subscription::depth));
+            return full.withDetail(() -> destination.describeSlowestSubscription(Subscription::depth));
         }
         return isBeingCounted(destination) && request.arrival == Arrival.SEND
                 ? Overflow.untilKnown(destination.name())

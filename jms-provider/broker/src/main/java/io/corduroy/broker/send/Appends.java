@@ -3,7 +3,6 @@ package io.corduroy.broker.send;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.TrafficTable;
 import io.corduroy.broker.destination.Arrival;
-import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.Overflow;
 import io.corduroy.broker.destination.Quotas;
 import io.corduroy.broker.journal.Journal;
@@ -41,7 +40,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -58,11 +56,13 @@ final class Appends {
     /** A transaction with fewer ranges in a stream partition may use the reserve of the memory limit. */
     private static final int FEW_RANGES = 100;
 
+    /** Has a status of its own in the response. */
+    private static final Refusal KEY_MISSING = new Refusal(ErrorCode.INVALID_ARGUMENT, "a message has no key");
+
     private final int partition;
-    private final PartitionSettings config;
     private final PartitionState state;
     private final Journal journal;
-    private final Deletions deletions;
+    private final SendChecks checks;
     private final Quotas quotas;
     private final MemoryLimits limits;
     private final TrafficTable traffic;
@@ -71,6 +71,12 @@ final class Appends {
     private final ArrayDeque<Request> unapplied = new ArrayDeque<>();
 
     private record Request(AttachedClient.LinkSide link, long id, Destination stream, long appendTimeMs) {}
+
+    private record BatchOffer(
+            @Nullable Refusal problem,
+            int longestBytes,
+            boolean isFromOutbox,
+            @Nullable Refusal missingKey) implements SendChecks.Offer {}
 
     /** What a pass over a batch's messages found. */
     private static final class Contents {
@@ -117,13 +123,13 @@ final class Appends {
         }
     }
 
-    Appends(PartitionContext context, Deletions deletions, Quotas quotas, MemoryLimits limits, TrafficTable traffic) {
+    Appends(PartitionContext context, SendChecks checks, Quotas quotas, MemoryLimits limits, TrafficTable traffic) {
         this.traffic = traffic;
         this.partition = context.partition();
-        this.config = context.config();
+        PartitionSettings config = context.config();
         this.state = context.state();
         this.journal = context.journal();
-        this.deletions = deletions;
+        this.checks = checks;
         this.quotas = quotas;
         this.limits = limits;
         long fitting = config.memoryBytes() / 32 / ProducerStates.STATE_BYTES;
@@ -134,7 +140,7 @@ final class Appends {
 
     void onAppend(AttachedClient client, Append append) {
         Destination stream = state.destination(append.destinationId());
-        if (stream == null || stream.isOnlyLayoutOn(partition) || !deletions.admit(stream)) {
+        if (stream == null || stream.isOnlyLayoutOn(partition)) {
             client.link.failed(
                     append.requestId(), ErrorCode.DESTINATION_UNKNOWN, "the topic does not exist or was deleted");
             return;
@@ -157,13 +163,16 @@ final class Appends {
                 AccessState.ownerOf(client.info.user()),
                 Feature.PACKED_KAFKA_STATE.isAt(journal.level()) && append.producerId() >= 0 ? maxProducerBytes : 0);
         boolean whole = keepsWhole(stream, append, contents);
-        Refusal refusal = check(client, stream, batch, contents, whole);
+        Refusal refusal = checks.refusal(
+                client,
+                stream,
+                new BatchOffer(
+                        problemOf(stream, batch, contents, whole),
+                        contents.longestBytes,
+                        false,
+                        contents.lacksKey ? KEY_MISSING : null));
         if (refusal != null) {
             refuse(request, batch, refusal);
-            return;
-        }
-        if (contents.lacksKey && stream.settings().compacts()) {
-            refuse(request, batch, () -> respond(request, AppendStatus.KEY_MISSING, -1));
             return;
         }
         long maxProducedBytes = configs.maxBatchBytesOr(append.defaultMaxBytes());
@@ -182,13 +191,12 @@ final class Appends {
             return;
         }
         Recipients recipients = new BatchRecipients(state, stream, each -> forEachMessage(request, append, each));
-        String full = admit(
-                stream,
-                batch,
-                recipients,
-                whole ? append.kafkaBatch().orElseThrow().remaining() : append.messageBytes());
+        int size = whole ? append.kafkaBatch().orElseThrow().remaining() : append.messageBytes();
+        Overflow overflow =
+                quotas.overflow(stream, new Quotas.Request(Arrival.IMMEDIATE_SEND, size, Load.NONE, recipients));
+        Refusal full = checks.noRoom(LogKind.DURABLE, overflow, () -> admitToMemory(stream, batch));
         if (full != null) {
-            refuse(request, batch, new Refusal(ErrorCode.RESOURCE_EXHAUSTED, full));
+            refuse(request, batch, full);
             return;
         }
         try {
@@ -243,12 +251,7 @@ final class Appends {
         return contents;
     }
 
-    private @Nullable Refusal check(
-            AttachedClient client, Destination stream, BatchRecord batch, Contents contents, boolean whole) {
-        Optional<String> denial = client.access.sendDenial(state, stream, journal.nowMs());
-        if (denial.isPresent()) {
-            return new Refusal(ErrorCode.NOT_AUTHORIZED, denial.get());
-        }
+    private @Nullable Refusal problemOf(Destination stream, BatchRecord batch, Contents contents, boolean whole) {
         if (!stream.settings().stream()) {
             return new Refusal(ErrorCode.DESTINATION_CONFLICT, stream.name() + " is not a stream");
         }
@@ -267,12 +270,6 @@ final class Appends {
         if (batch.transactional() && !Feature.KAFKA_TRANSACTIONS.isAt(journal.level())) {
             return new Refusal(ErrorCode.UNSUPPORTED_VERSION, Feature.KAFKA_TRANSACTIONS.required());
         }
-        long longest = Math.min(config.maxMessageBytes(), config.maxBodyBytes());
-        if (contents.longestBytes > longest) {
-            return new Refusal(
-                    ErrorCode.MESSAGE_TOO_LARGE,
-                    "a message has " + contents.longestBytes + " bytes, the limit is " + longest);
-        }
         if (batch.count() > MessageBatch.MAX_MESSAGES || (!whole && !fitsAsMessages(contents))) {
             return new Refusal(
                     ErrorCode.MESSAGE_TOO_LARGE,
@@ -282,17 +279,12 @@ final class Appends {
         return null;
     }
 
-    /** Returns why there is no room for a batch, or null after charging it. */
-    private @Nullable String admit(Destination stream, BatchRecord batch, Recipients recipients, int bytes) {
-        if (journal.isFull(LogKind.DURABLE)) {
-            return Sends.DISK_FULL;
-        }
+    /** Charges the memory limits, or says which is reached. */
+    private @Nullable String admitToMemory(Destination stream, BatchRecord batch) {
         if (!state.batches().producers().hasRoomFor(stream.name(), batch, journal.wallClockMs())) {
             return tooManyProducers();
         }
-        Overflow full =
-                quotas.overflow(stream, new Quotas.Request(Arrival.IMMEDIATE_SEND, bytes, Load.NONE, recipients));
-        String refusal = full != null ? full.text() : admitRange(stream, batch);
+        String refusal = admitRange(stream, batch);
         return refusal != null ? refusal : limits.admitBatch(stream, Streams.LANE, batch.count());
     }
 
@@ -390,7 +382,13 @@ final class Appends {
     }
 
     private void refuse(Request request, BatchRecord batch, Refusal refusal) {
-        refuse(request, batch, () -> request.link.failed(request.id, refusal.code(), refusal.text()));
+        if (refusal.code() == ErrorCode.DESTINATION_UNKNOWN) {
+            request.link.failed(request.id, refusal.code(), refusal.text());
+        } else if (refusal.equals(KEY_MISSING)) {
+            refuse(request, batch, () -> respond(request, AppendStatus.KEY_MISSING, -1));
+        } else {
+            refuse(request, batch, () -> request.link.failed(request.id, refusal.code(), refusal.text()));
+        }
     }
 
     /** A retry of a stored batch is confirmed despite the rejection; the first attempt may still be unapplied. */

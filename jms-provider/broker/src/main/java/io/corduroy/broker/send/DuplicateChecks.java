@@ -57,7 +57,7 @@ final class DuplicateChecks {
 
     private boolean isOrdered(Send send, @Nullable Destination destination) {
         return destination != null
-                && Sends.isStored(send, destination)
+                && LogChoice.isStored(send, destination)
                 && (destination.isQueue() || state.routes().any(destination, Destination::keepsPersistentMessages));
     }
 }

@@ -81,7 +81,7 @@ public final class LargeSends {
         int next = body == null ? 0 : body.chunks;
         long before = body == null ? 0 : body.bytes;
         if (journal.isFull(command.persistent() ? LogKind.DURABLE : LogKind.TRANSIENT)) {
-            return new Refusal(ErrorCode.RESOURCE_EXHAUSTED, Sends.DISK_FULL);
+            return SendChecks.DISK_FULL;
         }
         if (body != null && (body.sequence != command.sequence() || body.persistent != command.persistent())) {
             return new Refusal(

@@ -9,19 +9,15 @@ import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.Overflow;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.destination.Quotas;
-import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.journal.PartitionContext;
 import io.corduroy.broker.limit.MemoryLimits;
 import io.corduroy.broker.port.LogKind;
-import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.Feature;
-import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Load;
 import io.corduroy.broker.state.NumberMap;
-import io.corduroy.broker.state.OperationState;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.broker.state.Recipients;
@@ -31,7 +27,6 @@ import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.log.Durability;
 import io.corduroy.log.LogFullException;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenProducer;
@@ -40,9 +35,6 @@ import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.ForeignHeader;
-import io.corduroy.protocol.message.MessageKey;
-import io.corduroy.protocol.routing.TopicPattern;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,21 +43,18 @@ import org.slf4j.LoggerFactory;
 public final class Sends {
     private static final Logger LOG = LoggerFactory.getLogger(Sends.class);
     private static final String REFUSED_BEFORE = "the first attempt of this send was rejected";
-    static final String DISK_FULL =
-            "the disk of the broker is full: consume messages, free space, or add a disk (without a data directory, raise"
-                    + " node.memory); consumers are not affected. If it has space, the server's log names another I/O error";
 
     private final int partition;
-    private final PartitionSettings config;
     private final PartitionState state;
     private final Journal journal;
-    private final Deletions deletions;
-    private final Placement placement;
     private final Transactions transactions;
     private final Quotas quotas;
     private final MemoryLimits limits;
     private final NumberMap<ProducerProgress> producers = new NumberMap<>();
     private final Confirmations confirmations;
+    private final SendChecks checks;
+    private final SendRules rules;
+    private final LogChoice logs;
     private final LargeSends large;
     private final Appends appends;
     private final DuplicateChecks duplicates;
@@ -85,20 +74,20 @@ public final class Sends {
             MemoryLimits limits) {
         this.limits = limits;
         this.partition = context.partition();
-        this.config = context.config();
         this.state = context.state();
         this.journal = context.journal();
-        this.deletions = deletions;
-        this.placement = placement;
         this.transactions = transactions;
         this.quotas = quotas;
         this.blocked = new BlockedProducers(journal, quotas);
         this.traffic = clients.traffic();
-        this.appends = new Appends(context, deletions, quotas, limits, traffic);
+        this.checks = new SendChecks(context, deletions);
+        this.appends = new Appends(context, checks, quotas, limits, traffic);
         this.duplicates = new DuplicateChecks(state);
         this.duplicateIds = new DuplicateIdLimit(partition, state, journal, limits);
         this.patternGroups = new PatternGroups(partition, state, journal);
-        this.large = new LargeSends(partition, config, journal, clients, limits);
+        this.large = new LargeSends(partition, context.config(), journal, clients, limits);
+        this.rules = new SendRules(journal, placement, large);
+        this.logs = new LogChoice(state, journal, patternGroups);
         this.confirmations = new Confirmations((progress, first, last) -> {
             AttachedClient client = clients.find(progress.producer.client().instance());
             if (client != null) {
@@ -255,9 +244,11 @@ public final class Sends {
         long decidedBefore = progress.highestDecided;
         progress.highestDecided = Math.max(decidedBefore, send.sequence());
         large.onSend(progress, send);
-        Refusal refusal = refusal(client, progress, send, kind, destination);
+        Refusal refusal = destination == null
+                ? null
+                : checks.refusal(client, destination, rules.offerOf(client, progress, send, kind, destination));
         if (refusal != null || destination == null) {
-            Refusal why = refusal == null ? unknown(send) : refusal;
+            Refusal why = refusal == null ? SendChecks.unknown(send.destinationId()) : refusal;
             refuse(client, progress, send, why.code(), why.text());
             return;
         }
@@ -278,8 +269,10 @@ public final class Sends {
             }
             overflow = null; // sends after this one are stored, so the client must not take them for skipped
         }
-        Refusal full = noRoom(client, progress, send, kind, destination, overflow, hasDuplicateId);
-        if (full != null && !(send.fireAndForget() && fitsIntoReserve(progress, send, destination, hasDuplicateId))) {
+        LogKind log = logs.logFor(progress, send, destination);
+        Refusal full = checks.noRoom(
+                log, overflow, () -> admitToMemory(client, progress, send, kind, destination, log, hasDuplicateId));
+        if (full != null && !(send.fireAndForget() && fitsIntoReserve(send, destination, log, hasDuplicateId))) {
             refuse(client, progress, send, full.code(), full.text());
             return;
         }
@@ -379,7 +372,8 @@ public final class Sends {
         boolean listened = repeated
                 ? state.routes().any(destination, Destination::hasDurableSubscription)
                 : state.routes().any(destination, each -> !each.subscriptions().isEmpty());
-        boolean retained = isStored(send, destination) && destination.settings().retains();
+        boolean retained =
+                LogChoice.isStored(send, destination) && destination.settings().retains();
         // Relaying a send that began before the topic moved would put it behind its session's later ones.
         boolean overtaken = destination.hasMoved()
                 && Feature.RELAY.isAt(journal.level())
@@ -392,7 +386,7 @@ public final class Sends {
         }
         repeated |= overtaken; // a transaction must store all its sends; there, this flag keeps one from the relay
         long bytes = large.bytesOf(progress, send);
-        LogKind log = logFor(progress, send, destination);
+        LogKind log = logs.logFor(progress, send, destination);
         Durability durability = log == LogKind.DURABLE ? quotas.durabilityOf(destination) : Durability.WRITTEN;
         if (log == LogKind.DURABLE) {
             bytes += journal.appendMessage(send, transaction, repeated, hasDuplicateId, durability);
@@ -443,38 +437,6 @@ public final class Sends {
         }
     }
 
-    /**
-     * Selects the log. A persistent message uses the durable log if its destination keeps persistent messages, if it
-     * has chunks, or if its session's earlier messages may still be there. So does one in a transaction, which must
-     * survive or fail as a whole, and a grouped message that a pattern collects from several topics, because the two
-     * logs have no common order.
-     */
-    private LogKind logFor(ProducerProgress progress, Send send, Destination destination) {
-        boolean durable = isStored(send, destination)
-                && (destination.isQueue()
-                        || state.routes().any(destination, Destination::keepsPersistentMessages)
-                        || send.pieces() > 0
-                        || send.transaction() != 0
-                        || patternGroups.includes(send, destination)
-                        || staysInLog(progress, destination, send.transaction()));
-        return durable ? LogKind.DURABLE : LogKind.TRANSIENT;
-    }
-
-    /**
-     * A session's messages to one topic keep their order (Jakarta Messaging 3.1, 6.2.9), but the two logs have no
-     * common order. The session therefore stays on the durable log until none of its messages can be left there.
-     */
-    private boolean staysInLog(ProducerProgress progress, Destination topic, long transaction) {
-        if (!progress.hasUsedLogFor(topic.id())) {
-            return progress.continuesSession && state.routes().any(topic, Destination::hasMessagesInLog);
-        }
-        if (transaction != 0 || !journal.isAllApplied() || state.routes().any(topic, Destination::hasMessagesInLog)) {
-            return true;
-        }
-        progress.usesLogNoMoreFor(topic.id());
-        return false;
-    }
-
     private void onRepeated(AttachedClient client, ProducerProgress progress, Send send) {
         boolean skipped = DuplicateChecks.wasSkipped(progress, send);
         ErrorCode refusal = progress.refusalOf(send.sequence());
@@ -486,93 +448,15 @@ public final class Sends {
         journal.whenApplied(() -> confirmations.add(progress, send.sequence()));
     }
 
-    /** A stream stores NON_PERSISTENT messages too, because their offsets must survive a restart. */
-    static boolean isStored(Send send, Destination destination) {
-        return send.persistent() || destination.settings().stream();
-    }
-
-    private @Nullable Refusal refusal(
-            AttachedClient client,
-            ProducerProgress progress,
-            Send send,
-            SendKind kind,
-            @Nullable Destination destination) {
-        if (destination != null && state.operations().blocks(destination.name())) {
-            return new Refusal(ErrorCode.RESOURCE_EXHAUSTED, destination.name() + OperationState.BLOCKED);
-        }
-        if (destination == null || !deletions.admit(destination)) {
-            return unknown(send);
-        }
-        if (Feature.LAYOUTS.isAt(journal.level())
-                && kind != SendKind.RELAYED
-                && !destination.hasMovedDuring(client.client())
-                && placement.isMisrouted(destination, send.groupId(), client.link.protocolVersion())) {
-            return new Refusal(
-                    ErrorCode.DESTINATION_UNKNOWN, destination.name() + " has a new partition count; send again");
-        }
-        if (destination.name().isOutbox() || (kind.isFromOutbox() && !client.instance.isInternal())) {
-            return new Refusal(ErrorCode.NOT_AUTHORIZED, "only the server can forward messages or fill an outbox");
-        }
-        if (TopicPattern.isWildcardTopic(destination.name())) {
-            return new Refusal(ErrorCode.INVALID_ARGUMENT, WildcardTopics.RESERVED);
-        }
-        Optional<String> denial = client.access.sendDenial(state, destination, journal.nowMs());
-        if (denial.isPresent()) {
-            return new Refusal(ErrorCode.NOT_AUTHORIZED, denial.get());
-        }
-        if (kind.isFromOutbox() && !Feature.FORWARDING.isAt(journal.level())) {
-            return new Refusal(ErrorCode.UNSUPPORTED_VERSION, Feature.FORWARDING.required());
-        }
-        int bytes = send.message().remaining() + 3 * send.groupId().length() + MessageRecord.originBound(send);
-        // A forwarded message has grown by its origin; rejecting it would block its outbox for good.
-        long longest = kind.isFromOutbox()
-                ? Math.max(config.maxMessageBytes(), journal.maxRecordBytes() - PartitionSettings.RECORD_HEAD_BYTES)
-                : Math.min(config.maxMessageBytes(), config.maxBodyBytes());
-        if (send.pieces() > 0 && destination.settings().stream()) {
-            return new Refusal(
-                    ErrorCode.MESSAGE_TOO_LARGE,
-                    destination.name()
-                            + " is a stream and accepts no large messages, which are sent in chunks; send a smaller body");
-        }
-        if (destination.settings().compacts()
-                && MessageKey.of(EncodedMessage.of(send.message())).isEmpty()) {
-            return new Refusal(
-                    ErrorCode.INVALID_ARGUMENT,
-                    destination.name() + " is compacted and accepts only messages with a key; set JMSXGroupID");
-        }
-        if (bytes > longest) {
-            String text = "the message has " + bytes + " bytes, the limit is " + longest;
-            return new Refusal(ErrorCode.MESSAGE_TOO_LARGE, text);
-        }
-        if (send.priority() < 0 || send.priority() > 9 || send.timeToLiveMs() < 0 || send.deliveryDelayMs() < 0) {
-            String text = "priority " + send.priority() + " must be 0 to 9; time to live " + send.timeToLiveMs()
-                    + " and delivery delay " + send.deliveryDelayMs() + " must be 0 or more";
-            return new Refusal(ErrorCode.INVALID_ARGUMENT, text);
-        }
-        String impostor =
-                client.instance.isInternal() ? null : SenderCheck.validationError(client.info, send.message());
-        if (impostor != null) {
-            return new Refusal(ErrorCode.INVALID_ARGUMENT, impostor);
-        }
-        String missing = send.pieces() == 0 ? null : large.missing(progress, send);
-        return missing == null ? null : new Refusal(ErrorCode.INVALID_ARGUMENT, missing);
-    }
-
-    private @Nullable Refusal noRoom(
+    /** Charges the memory limits, or says which is reached. */
+    private @Nullable String admitToMemory(
             AttachedClient client,
             ProducerProgress progress,
             Send send,
             SendKind kind,
             Destination destination,
-            @Nullable Overflow overflow,
+            LogKind log,
             boolean hasDuplicateId) {
-        LogKind log = logFor(progress, send, destination);
-        if (journal.isFull(log)) {
-            return new Refusal(ErrorCode.RESOURCE_EXHAUSTED, DISK_FULL);
-        }
-        if (overflow != null) {
-            return new Refusal(ErrorCode.RESOURCE_EXHAUSTED, overflow.text());
-        }
         // A relayed message waits for memory only if subscribers can free some.
         if (kind == SendKind.FORWARDED
                 || (kind == SendKind.RELAYED && !state.routes().any(destination, each -> each.waitingCount() > 0))) {
@@ -581,38 +465,23 @@ public final class Sends {
         TransactionDraft draft = send.transaction() == 0
                 ? null
                 : transactions.find(client, client.session(progress.producer.session()), send.transaction());
-        String text = limits.admitSend(
+        return limits.admitSend(
                 send,
                 destination,
-                laneOf(send, destination, log),
+                LogChoice.laneOf(send, destination, log),
                 draft == null ? 0 : draft.sends,
                 hasDuplicateId,
                 false);
-        return text == null ? null : new Refusal(ErrorCode.RESOURCE_EXHAUSTED, text);
     }
 
     /** Whether a message can be stored beyond its destination's limits, in the memory reserve and in preallocated log space. */
-    private boolean fitsIntoReserve(
-            ProducerProgress progress, Send send, Destination destination, boolean hasDuplicateId) {
-        LogKind log = logFor(progress, send, destination);
+    private boolean fitsIntoReserve(Send send, Destination destination, LogKind log, boolean hasDuplicateId) {
         return !send.persistent()
                 && send.transaction() == 0
                 && journal.hasPreallocatedRoom(log, send.message().remaining())
-                && limits.admitSend(send, destination, laneOf(send, destination, log), 0, hasDuplicateId, true) == null;
-    }
-
-    private static int laneOf(Send send, Destination destination, LogKind log) {
-        int lane = destination.durableLane(send.priority());
-        if (log == LogKind.TRANSIENT) {
-            lane += send.persistent() ? LaneRange.FIRST_PERSISTENT_FOR_NOBODY : LaneRange.FIRST_VOLATILE;
-        }
-        return lane;
-    }
-
-    private static Refusal unknown(Send send) {
-        return new Refusal(
-                ErrorCode.DESTINATION_UNKNOWN,
-                "destination " + send.destinationId() + " does not exist or was deleted");
+                && limits.admitSend(
+                                send, destination, LogChoice.laneOf(send, destination, log), 0, hasDuplicateId, true)
+                        == null;
     }
 
     private void reject(AttachedClient client, Send send, ErrorCode code, String text) {

@@ -104,7 +104,7 @@ public final class AppendedBatches {
         if (record.hasGroups()) {
             stream.onGroup();
         }
-        state.lanes.enqueueKafkaBatch(stream, position, record, undecided);
+        state.lanes.enqueuer.enqueueKafkaBatch(stream, position, record, undecided);
     }
 
     /** Applies a KAFKA_BATCH_RELOCATED record with the batch that follows it, and returns the number of its messages. */
@@ -134,9 +134,9 @@ public final class AppendedBatches {
             stream.onGroup();
         }
         if (undecided) {
-            state.lanes.enqueueUndecided(stream, records.position(), index, message);
+            state.lanes.enqueuer.enqueueUndecided(stream, records.position(), index, message);
         } else {
-            state.lanes.enqueue(stream, Streams.LANE, records.position(), index, null, message);
+            state.lanes.enqueuer.enqueue(stream, Streams.LANE, records.position(), index, null, message);
         }
     }
 }

@@ -156,7 +156,7 @@ public final class DelayedMessages {
         switch (action) {
             case DELETE -> {}
             case DELIVER -> {
-                state.lanes.enqueue(from, message);
+                state.lanes.enqueuer.enqueue(from, message);
                 state.schedules.whenDue.accept(from, message);
             }
             case MOVE -> move(from, message, target);
@@ -170,7 +170,7 @@ public final class DelayedMessages {
             target.onGroup();
         }
         if (target.name().isOutbox()) {
-            state.lanes.enqueue(target, message);
+            state.lanes.enqueuer.enqueue(target, message);
             Objects.requireNonNull(target.laneIfPresent(message.lane())).setMoveReasonOfLast(Origins.STILL_DELAYED);
             return;
         }

@@ -19,11 +19,7 @@ import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.SubscriptionLimits;
 import io.corduroy.protocol.routing.VirtualQueue;
 import io.corduroy.protocol.stream.Streams;
-import io.corduroy.selector.SelectorTable;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +33,7 @@ public final class Destination implements LaneOwner {
     private final DestinationName name;
     private final long owner;
     private final @Nullable Lane[] lanes = new Lane[LaneRange.LANES];
-    private final List<Subscription> subscriptions = new ArrayList<>(1);
+    final SubscriptionTable table;
     private final Traffic traffic = new Traffic();
     private final LaneMemory laneMemory;
     private DestinationSettings settings;
@@ -60,17 +56,6 @@ public final class Destination implements LaneOwner {
     private long discardingCount;
     private long discardingBytes;
     private int blockedProducerCount;
-    private int bindingCount;
-    private int durableCount;
-
-    /** Exclusive upper bound of the subscriptions' slots. */
-    private int slotCount;
-
-    /** Null for a queue, whose only subscription has slot 0. */
-    private final @Nullable BitSet usedSlots;
-
-    /** Null until a subscription has a selector. */
-    private @Nullable SelectorTable<Subscription> bySelector;
 
     private long usedMs;
     private boolean idleCandidate;
@@ -88,7 +73,7 @@ public final class Destination implements LaneOwner {
         this.owner = owner;
         this.settings = settings;
         this.laneMemory = laneMemory;
-        this.usedSlots = name.kind().isQueue() ? null : new BitSet();
+        this.table = new SubscriptionTable(name.kind().isQueue());
         alter(settings);
     }
 
@@ -181,7 +166,7 @@ public final class Destination implements LaneOwner {
     public String describeSlowestSubscription(ToLongFunction<Subscription> backlog) {
         Subscription slowest = null;
         long most = 0;
-        for (Subscription each : isQueue() ? List.<Subscription>of() : subscriptions) {
+        for (Subscription each : isQueue() ? List.<Subscription>of() : table.all) {
             long depth = backlog.applyAsLong(each);
             if (depth > most) {
                 slowest = each;
@@ -301,7 +286,7 @@ public final class Destination implements LaneOwner {
 
     /** The progress of all subscriptions in a lane that exists. */
     public List<LaneProgress> progressIn(int lane) {
-        return subscriptions.stream()
+        return table.all.stream()
                 .map(each -> Objects.requireNonNull(each.lane(lane)))
                 .toList();
     }
@@ -458,12 +443,12 @@ public final class Destination implements LaneOwner {
 
     /** Durable and non-durable subscriptions, in creation order. */
     public List<Subscription> subscriptions() {
-        return subscriptions;
+        return table.all;
     }
 
     /** Whether a subscription has a {@link Subscription#boundQueue}. */
     public boolean hasBindings() {
-        return bindingCount > 0;
+        return table.bindingCount > 0;
     }
 
     /** Whether this queue may hold messages that bindings have moved here. */
@@ -474,7 +459,7 @@ public final class Destination implements LaneOwner {
 
     /** The number of subscriptions without the {@link #relay}. */
     public int subscriptionCount() {
-        return subscriptions.size() - (relay == null ? 0 : 1);
+        return table.all.size() - (relay == null ? 0 : 1);
     }
 
     /** The subscription that passes messages to this topic's entry on another partition; see {@link RelayDirection}. */
@@ -503,7 +488,7 @@ public final class Destination implements LaneOwner {
     }
 
     public boolean hasDurableSubscription() {
-        return durableCount > 0;
+        return table.durableCount > 0;
     }
 
     /** Whether any subscription, durable or not, needs a message in the durable log. */
@@ -533,7 +518,7 @@ public final class Destination implements LaneOwner {
             }
             lane.countBytes(byteCounting());
             lanes[number] = lane;
-            for (Subscription each : subscriptions) {
+            for (Subscription each : table.all) {
                 each.addLane(number, new LaneProgress(lane, each.slot(), 0));
             }
         }
@@ -555,60 +540,18 @@ public final class Destination implements LaneOwner {
         }
     }
 
-    /** Builds {@link #bySelector} anew. */
-    void indexSelectors() {
-        SelectorTable<Subscription> table =
-                new SelectorTable<>(Subscription::selector, Comparator.comparingInt(Subscription::id));
-        subscriptions.forEach(table::add);
-        bySelector = table;
-    }
-
-    @Nullable
-    SelectorTable<Subscription> bySelector() {
-        return bySelector;
-    }
-
-    /** How many subscriptions a send visits at most, if it looks them up. */
-    int fanOut() {
-        return bySelector == null ? subscriptions.size() : bySelector.mostVisited();
-    }
-
     /** The subscriptions that the selector index cannot rule out, which include all that have no selector. */
     public List<Subscription> unindexed() {
-        return bySelector == null ? subscriptions : bySelector.unindexed();
-    }
-
-    void onSlotUsed(int slot) {
-        slotCount = Math.max(slotCount, slot + 1);
-        if (usedSlots != null) {
-            usedSlots.set(slot);
-        }
-    }
-
-    void onSlotFreed(int slot) {
-        if (usedSlots != null) {
-            usedSlots.clear(slot);
-        }
+        return table.unindexed();
     }
 
     @Override
     public int slotCount() {
-        return slotCount;
-    }
-
-    int freeSlot() {
-        return usedSlots == null ? subscriptions.size() : usedSlots.nextClearBit(0);
+        return table.slotCount;
     }
 
     void remove(Subscription subscription) {
-        if (subscriptions.remove(subscription)) {
-            onSlotFreed(subscription.slot());
-            bindingCount -= subscription.boundQueue() == null ? 0 : 1;
-            durableCount -= subscription.isDurable() ? 1 : 0;
-            if (bySelector != null) {
-                bySelector.remove(subscription);
-            }
-        }
+        table.remove(subscription);
         if (subscription.isRelay()) {
             relay = null;
             relayHome = false;
@@ -618,15 +561,7 @@ public final class Destination implements LaneOwner {
 
     /** Adds a subscription that starts at the end of each lane. */
     void add(Subscription subscription) {
-        subscriptions.add(subscription);
-        durableCount += subscription.isDurable() ? 1 : 0;
-        onSlotUsed(subscription.slot());
-        if (bySelector != null) {
-            bySelector.add(subscription);
-        } else if (subscription.selector() != null) {
-            indexSelectors();
-        }
-        bindingCount += subscription.boundQueue() == null ? 0 : 1;
+        table.add(subscription);
         boolean fromHome = RelayDirection.FROM_HOME.matches(subscription);
         if (fromHome || RelayDirection.TO_HOME.matches(subscription)) {
             relay = subscription;

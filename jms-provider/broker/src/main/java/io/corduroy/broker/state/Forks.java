@@ -37,7 +37,7 @@ final class Forks {
         long position = lane.positionOf(sequence);
         int index = lane.recordIndexOf(sequence);
         long recordBytes = lane.lengthOf(sequence) - state.largeMessages(false).bodyBytesAt(position, index);
-        state.lanes.enqueueStored(
+        state.lanes.enqueuer.enqueueStored(
                 target, number, position, index, (int) Math.max(0, recordBytes), lane.expirationOf(sequence), null);
         if (lane.moveReasonOf(sequence) != 0) {
             target.lane(number, 0).setMoveReasonOfLast(lane.moveReasonOf(sequence));
@@ -73,7 +73,7 @@ final class Forks {
         targets.forEach(target -> {
             if (!target.isDeleted()
                     && !message.concerns(target.subscriptions().get(0).id())) {
-                state.lanes.enqueue(target, message);
+                state.lanes.enqueuer.enqueue(target, message);
                 inheritGroups(source, target);
                 onDue(target, message);
             }

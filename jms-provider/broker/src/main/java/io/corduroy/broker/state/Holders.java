@@ -225,7 +225,7 @@ public final class Holders {
         LargeMessages large = lanes.largeMessages(true);
         large.bindCopied(message.producer(), message.sequence(), batch.position(), index);
         Destination target = Objects.requireNonNull(destinations.get(head.owner()));
-        lanes.enqueueStored(target, head.part(), batch.position(), index, 0, 0, null);
+        lanes.enqueuer.enqueueStored(target, head.part(), batch.position(), index, 0, 0, null);
         Objects.requireNonNull(target.laneIfPresent(head.part())).setMoveReasonOfLast(1 + (int) head.item());
     }
 }

@@ -143,7 +143,7 @@ final class MessageApplier {
             return;
         }
         if (dueMs() == 0) {
-            lanes.enqueue(destination, lane, position, index, sender, message);
+            lanes.enqueuer.enqueue(destination, lane, position, index, sender, message);
         } else {
             schedules.add(
                     destination,

@@ -27,7 +27,7 @@ record Moves(Lanes lanes) {
                     .large()
                     .bodyBytesAt(progress.lane().positionOf(s), progress.lane().recordIndexOf(s));
             long recordBytes = lengthAt(target, from, range.lane(), s) - bodyBytes;
-            lanes.enqueueStored(
+            lanes.enqueuer.enqueueStored(
                     target,
                     range.lane(),
                     progress.lane().positionOf(s),

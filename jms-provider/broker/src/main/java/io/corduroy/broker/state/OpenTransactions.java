@@ -119,7 +119,7 @@ final class OpenTransactions {
 
     private void enqueueAll(Transaction transaction, Transaction.Sends sends) {
         for (int i = 0; i < sends.count; i++) {
-            int end = lanes.enqueuePlain(destinations.get(sends.destinations[i]), sends, i);
+            int end = lanes.enqueuer.enqueuePlain(destinations.get(sends.destinations[i]), sends, i);
             if (end > i) {
                 i = end - 1;
                 continue;
@@ -138,7 +138,7 @@ final class OpenTransactions {
                         destinations.nextSubscription,
                         destinations.nextVolatileSubscription());
             } else if (destination != null) {
-                lanes.enqueueStored(
+                lanes.enqueuer.enqueueStored(
                         destination,
                         sends.lanes[i],
                         sends.positions[i],

@@ -1,13 +1,9 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.LaneMemory;
-import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.record.MalformedRecordException;
-import io.corduroy.broker.record.RecordType;
-import io.corduroy.broker.record.RelocatedRecord;
-import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.log.RecordBatch;
@@ -27,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The state machine of one log partition. Only {@link #apply} changes durable state, on the leader, on followers and in
  * recovery. {@link #applyTransient} and {@link #volatileChanges} change leader-only state, which checkpoints omit.
  *
- * <p>This class only routes each record to the part that applies it.
+ * <p>This class only holds the parts; {@link RecordRouter} gives each its records.
  */
 public final class PartitionState {
     /**
@@ -51,7 +47,7 @@ public final class PartitionState {
     private final SettlementApplier consumption;
     private final VolatileChanges volatileChanges;
     private final Holders holders;
-    private final RelocatedRecord relocated = new RelocatedRecord();
+    private final RecordRouter records;
 
     long logId;
     long epoch;
@@ -102,6 +98,7 @@ public final class PartitionState {
         preparations = transactions.preparations;
         arrivals = new MessageApplier(lanes, schedules, attachments, destinations, transactions, duplicates);
         consumption = new SettlementApplier(lanes, destinations, transactions);
+        records = new RecordRouter(this, arrivals, consumption);
         volatileChanges = new VolatileChanges(lanes, destinations, consumption);
         holders = new Holders(lanes, schedules, destinations, transactions);
         traceIndex = new TraceIndex(laneMemory.allowedBytes(), laneMemory.tuning());
@@ -122,7 +119,7 @@ public final class PartitionState {
 
     /** Lets selectors see the cached messages of the transient log when those are committed or become due. */
     public void readTransientFrom(LongFunction<@Nullable RecordBatch> cached) {
-        lanes.transientBatches = cached;
+        lanes.enqueuer.transientBatches = cached;
     }
 
     public Tuning tuning() {
@@ -152,28 +149,7 @@ public final class PartitionState {
      * @throws IllegalStateException if a record is invalid; the partition must then stop
      */
     public void apply(RecordBatch batch) {
-        lanes.onApplying(batch);
-        traceIndex.onBatch(batch.position());
-        joinedProducers.stable.onBatch();
-        for (int i = 0; i < batch.recordCount(); i++) {
-            ByteBuffer record = batch.record(i);
-            try {
-                if (record.hasRemaining() && record.get(0) == RecordType.BATCH_APPENDED) {
-                    i += batches.apply(batch, i, record);
-                } else if (record.hasRemaining() && record.get(0) == RecordType.KAFKA_BATCH_RELOCATED) {
-                    i += batches.applyRelocation(batch, record);
-                } else {
-                    apply(batch, i, record);
-                }
-            } catch (MalformedRecordException e) {
-                throw new IllegalStateException(
-                        "record " + i + " of the batch at position " + batch.position() + ": " + e.getMessage()
-                                + "; the batch's checksum is right, so a later version may have written it",
-                        e);
-            }
-        }
-        lanes.onApplied();
-        digests.onApplied(batch);
+        records.apply(batch);
     }
 
     /** Whether a batch is a membership record, which the replication layer appends instead of the journal. */
@@ -183,153 +159,19 @@ public final class PartitionState {
                 && batch.record(0).get(0) < 0;
     }
 
-    private void apply(RecordBatch batch, int index, ByteBuffer record) {
-        int type = record.hasRemaining() ? record.get(0) : 0;
-        switch (type) { // these read their type themselves
-            case RecordType.MESSAGE -> {
-                arrivals.applyMessage(batch, index, record);
-                traceIndex.onMessage(arrivals.message, logId);
-            }
-            case RecordType.PIECE -> arrivals.applyChunk(false, batch, index, record);
-            case RecordType.RELOCATED -> {
-                relocate(false, batch, index, record);
-                traceIndex.onRelocated(record, logId);
-            }
-            default -> {
-                if (type >= 0) { // negative types are membership records
-                    traceIndex.onRecord(type, record.position(1));
-                    horizons.beforeApply(type, record, batch.baseTimestampMs());
-                    applyBody(type, record);
-                }
-            }
-        }
-    }
-
     /** Applies a record that is in no log, for an offline tool that plans to append it. It must not hold a message. */
     public void preview(ByteBuffer record) {
-        applyBody(record.get(), record);
+        records.applyBody(record.get(), record);
         releaseAllLeftovers();
-    }
-
-    private void applyBody(int type, ByteBuffer record) {
-        switch (type) {
-            case RecordType.PARTITION_CREATED -> logId = record.getLong();
-            case RecordType.EPOCH_STARTED -> applyEpochStarted(Varints.get(record));
-            case RecordType.LEVEL_RAISED -> applyLevelRaised(Varints.getInt(record));
-            case RecordType.RESTORED -> applyRestored(Varints.get(record));
-            case RecordType.SPLIT -> split.apply(record);
-            case RecordType.MIRROR_POSITION -> mirrors.applyPosition(record);
-            case RecordType.FENCE_CHANGED -> mirrors.applyFenceChanged(record);
-            case RecordType.PROMOTED -> mirrors.applyPromoted();
-            case RecordType.CLIENT_ATTACHED ->
-                attachments.applyClientAttached(record, dispatchHistory, allowsPromises());
-            case RecordType.CLIENT_DETACHED -> applyClientDetached(Varints.get(record));
-            case RecordType.PRODUCER_OPENED -> attachments.applyProducerOpened(record, allowsPromises());
-            case RecordType.SESSION_CLOSED -> attachments.applySessionClosed(record);
-            case RecordType.DESTINATION_CREATED -> destinations.applyCreated(record);
-            case RecordType.DESTINATION_ALTERED -> destinations.applyAltered(record);
-            case RecordType.DESTINATION_DELETED -> destinations.applyDeleted(Varints.get(record));
-            case RecordType.DESTINATION_REPLACED -> destinations.applyReplaced(record);
-            case RecordType.MOVABLE_TOPIC_CREATED -> movableTopics.applyCreated(record);
-            case RecordType.TOPIC_FIXED -> movableTopics.applyFixed(Varints.getInt(record));
-            case RecordType.TOPIC_GATHERED -> movableTopics.applyGathered(Varints.getInt(record));
-            case RecordType.SUBSCRIPTION_CREATED -> destinations.applySubscriptionCreated(record);
-            case RecordType.SUBSCRIPTION_DELETED -> destinations.applySubscriptionDeleted(Varints.get(record));
-            case RecordType.SELECTOR_CHANGED -> destinations.applySelectorChanged(record);
-            case RecordType.DISPATCH_MARK -> consumption.applyDispatchMark(record);
-            case RecordType.CONSUMER_REGISTERED -> dispatchHistory.applyRegistered(record);
-            case RecordType.CONSUMER_UNREGISTERED -> dispatchHistory.applyUnregistered(record);
-            case RecordType.DISPATCH_MARK_LOWERED -> dispatchHistory.applyMark(record, LaneProgress::lowerDispatchMark);
-            case RecordType.REDELIVERY_MARK_LOWERED ->
-                dispatchHistory.applyMark(record, LaneProgress::lowerRedeliveredBelow);
-            case RecordType.EPOCH_ENDING -> dispatchHistory.setEpochEnding(true);
-            case RecordType.ACCESS_POLICY -> access.applyPolicy(record);
-            case RecordType.CLIENT_OWNER -> access.applyClientOwner(record);
-            case RecordType.SUBSCRIPTION_OWNER -> access.applySubscriptionOwner(record);
-            case RecordType.ACKNOWLEDGED -> consumption.applyAcknowledged(record);
-            case RecordType.RELEASED -> consumption.applyReleased(record);
-            case RecordType.DELIVERY_COUNTED -> consumption.applyDeliveryCounted(record);
-            case RecordType.RESTED -> consumption.applyRedeliveryDue(record);
-            case RecordType.DUE -> release(false, Varints.get(record), Varints.getInt(record));
-            case RecordType.HEADER_COPIED -> lanes.applyHeaderCopied(record);
-            case RecordType.DELAYED_CHANGED -> delayed.applyRecord(record);
-            case RecordType.MOVED -> consumption.applyMoved(record);
-            case RecordType.REMOVED -> consumption.applyRemoved(record);
-            case RecordType.TRANSACTION_BEGUN -> transactions.applyBegun(record);
-            case RecordType.TRANSACTION_PREPARED -> preparations.applyPrepared(record);
-            case RecordType.TRANSACTION_COMMITTED -> transactions.applyCommitted(Varints.get(record));
-            case RecordType.TRANSACTION_ABORTED -> transactions.applyAborted(Varints.get(record));
-            case RecordType.TRANSACTIONS_FORGOTTEN -> preparations.applyForgotten(record);
-            case RecordType.TRANSACTION_DENIED -> preparations.applyDenied(record);
-            case RecordType.PIECES_DROPPED -> largeMessages(false).dropOpen(Varints.get(record), Varints.get(record));
-            case RecordType.BRANCH_PREPARED -> preparations.applyBranchPrepared(record, record::hasRemaining);
-            case RecordType.BRANCH_DECIDED -> transactions.applyBranchDecided(record);
-            case RecordType.BRANCH_FORGOTTEN -> preparations.branches().applyForgotten(record);
-            case RecordType.REPLAY_STARTED -> replays.applyStarted(record);
-            case RecordType.REPLAY_ADVANCED -> replays.applyAdvanced(record);
-            case RecordType.SUBSCRIPTION_CREATED_AT -> replays.applySubscriptionCreatedAt(record);
-            case RecordType.GROUP_GENERATION -> groups.applyGeneration(record);
-            case RecordType.GROUP_OFFSETS -> groups.applyOffsets(record);
-            case RecordType.GROUP_OFFSETS_DELETED -> groups.applyOffsetsDeleted(record);
-            case RecordType.GROUP_DELETED -> groups.applyDeleted(record);
-            case RecordType.GROUP_MEMBERS -> groups.applyMembers(record);
-            case RecordType.GROUP_OWNER -> groups.applyOwner(record);
-            case RecordType.DUPLICATE_ID_LIMIT -> duplicates.applyLimit(record);
-            case RecordType.TRANSACTIONAL_ID -> transactionalIds.applyChanged(record);
-            case RecordType.TRANSACTIONAL_ID_FORGOTTEN -> transactionalIds.applyForgotten(record);
-            case RecordType.ABORT_PRESUMED -> {}
-            case RecordType.PRODUCER_JOINED -> joinedProducers.applyJoined(record);
-            case RecordType.PRODUCER_OFFSETS -> joinedProducers.applyOffsets(record);
-            case RecordType.PRODUCER_ENDED -> joinedProducers.applyEnded(record);
-            case RecordType.RANGES_SETTLED -> joinedProducers.stable.settle();
-            case RecordType.OPERATION_DECIDED -> operations.applyDecided(record);
-            case RecordType.OPERATION_ENDED -> operations.applyEnded(record);
-            case RecordType.STEP_PREPARED -> operations.applyPrepared(record);
-            case RecordType.STEP_RELEASED -> operations.applyReleased(record);
-            case RecordType.RETENTION_ADVANCED -> retention.applyLetGo(record);
-            case RecordType.DISCARDED -> retention.applyDiscarded(destination(Varints.get(record)), record);
-            case RecordType.COMPACTED -> destinations.applyCompacted(record);
-            case RecordType.MEASURED -> retention.applyMeasured(record);
-            default -> throw new MalformedRecordException("record type " + type + " is not known");
-        }
     }
 
     /** Applies a batch of the transient log, which holds messages and chunks, new or relocated. */
     public void applyTransient(RecordBatch batch) {
-        lanes.fanOut.onBatch();
-        for (int i = 0; i < batch.recordCount(); i++) {
-            ByteBuffer record = batch.record(i);
-            switch (record.hasRemaining() ? record.get(0) : 0) {
-                case RecordType.RELOCATED -> relocate(true, batch, i, record);
-                case RecordType.SPILLED -> {} // the compactor reads it back by its position
-                case RecordType.PIECE -> arrivals.applyChunk(true, batch, i, record);
-                case RecordType.PIECES_DROPPED -> {
-                    record.position(1);
-                    largeMessages(true).dropOpen(Varints.get(record), Varints.get(record));
-                }
-                default -> arrivals.applyTransientMessage(batch, i, record);
-            }
-        }
+        records.applyTransient(batch);
     }
 
-    private void relocate(boolean transientLog, RecordBatch batch, int index, ByteBuffer record) {
-        relocated.readHead(record);
-        if (transientLog && relocated.holder() == RelocatedRecord.COPY) {
-            holders.applyCopy(relocated, batch, index);
-        } else {
-            holders.relocate(transientLog, relocated, batch.position(), index);
-        }
-    }
-
-    private void release(boolean transientLog, long timeMs, int atMost) {
+    void release(boolean transientLog, long timeMs, int atMost) {
         schedules.release(transientLog, destinations.all, timeMs, atMost);
-    }
-
-    private void applyLevelRaised(int newLevel) {
-        raiseLevel(newLevel);
-        if (Feature.LOG_IDS.isAt(level)) {
-            attachments.onLevel3(logId);
-        }
     }
 
     /** A count of the work of applying: how often a subscription was considered for a message, or settled one. */
@@ -348,7 +190,7 @@ public final class PartitionState {
                     "cluster level " + newLevel + ", this release reads up to " + ClusterLevel.NEWEST);
         }
         level = Math.max(level, newLevel);
-        lanes.view.atLevel(level);
+        lanes.enqueuer.view.atLevel(level);
         lanes.routes.looksUp = Feature.SELECTOR_LOOKUP.isAt(level);
         if (Feature.RESENDS_BY_USER.isAt(level)) {
             duplicates.resends.keepByUser();
@@ -357,40 +199,7 @@ public final class PartitionState {
             lanes.routes.enable();
         }
         if (Feature.FAN_OUT.isAt(level)) {
-            lanes.fanOut.enable();
-        }
-    }
-
-    private void applyEpochStarted(long newEpoch) {
-        epoch = newEpoch;
-        if (allowsPromises()) {
-            attachments.clientNumbers.skipPromised();
-            attachments.producerNumbers.skipPromised();
-        }
-        dispatchHistory.setEpochEnding(false);
-        lanes.onEpochStarted(newEpoch);
-        destinations.onEpochStarted();
-        delayed.onEpochStarted();
-    }
-
-    private void applyRestored(long timeMs) {
-        for (long client : attachments.clients.sortedKeys()) {
-            applyClientDetached(client);
-        }
-        attachments.onRestored(timeMs);
-        groups.onRestored(timeMs);
-        transactionalIds.onRestored(timeMs);
-        joinedProducers.onRestored();
-        dispatchHistory.setEpochEnding(false); // no client will report its unseen deliveries
-    }
-
-    private void applyClientDetached(long number) {
-        Client client = attachments.remove(number);
-        if (client != null) {
-            transactions.onClientGone(client);
-            attachments.removeProducers(client);
-            dispatchHistory.onDetached(client);
-            destinations.deleteOwnedBy(client);
+            lanes.enqueuer.fanOut.enable();
         }
     }
 
@@ -556,7 +365,7 @@ public final class PartitionState {
 
     /** The time of the last batch that was applied; 0 if none has followed the checkpoint. */
     public long appliedMs() {
-        return lanes.appliedMs();
+        return lanes.enqueuer.appliedMs();
     }
 
     public long epoch() {

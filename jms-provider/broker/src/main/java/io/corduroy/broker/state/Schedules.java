@@ -169,7 +169,7 @@ final class Schedules {
             Destination destination = destinations.get(message.destination());
             if (destination != null) {
                 onRemoved(destination, message);
-                lanes.enqueue(destination, message);
+                lanes.enqueuer.enqueue(destination, message);
                 whenDue.accept(destination, message);
             }
             releaseRecord(message);

@@ -40,7 +40,7 @@ public final class SendRecipients implements Recipients {
 
     /** The indexed subscriptions whose required values the message may have. The list is valid until the next look-up. */
     public List<Subscription> lookUp(Destination topic) {
-        SelectorTable<Subscription> table = topic.bySelector();
+        SelectorTable<Subscription> table = topic.table.bySelector();
         return table == null || table.identifiers().isEmpty()
                 ? List.of()
                 : table.lookUp(view().reading(table.identifiers(), state.tuning()));

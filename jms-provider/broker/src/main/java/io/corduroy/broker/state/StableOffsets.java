@@ -78,7 +78,7 @@ final class StableOffsets {
         long end = Math.min(ranges.endOfFirstRange(), first + 1 + budget / cost);
         if (committed) {
             for (long offset = first; offset < end; offset++) {
-                state.lanes.enqueueToWildcards(stream, offset);
+                state.lanes.enqueuer.enqueueToWildcards(stream, offset);
             }
         } else {
             state.lanes.discard(stream, new LaneRange(Streams.LANE, first, end - 1));
@@ -101,7 +101,7 @@ final class StableOffsets {
         Destination stream = state.destination(ranges.stream);
         if (stream != null && stream.stableOffset() == oldFirst) {
             stream.lane(Streams.LANE, 0).withholdFrom(firsts.isEmpty() ? Lane.NEVER : firsts.first());
-            state.lanes.onStable(stream);
+            state.lanes.enqueuer.onStable(stream);
         }
     }
 }

@@ -182,7 +182,7 @@ public final class StateAudit {
                 if (each.selector() != null && progress.get(i).pendingCount() > audit.markedCount(i)) {
                     each.markUnfiltered(number);
                 }
-                state.lanes.onAvailable(each, number);
+                state.lanes.enqueuer.onAvailable(each, number);
             }
             state.transactions.open.forEach(open -> open.forEachAcknowledged(this::takeAgain));
             if (destination.hasUncountedBytes()) {

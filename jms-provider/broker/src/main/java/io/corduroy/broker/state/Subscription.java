@@ -79,7 +79,7 @@ public final class Subscription {
         this.id = id;
         this.destination = destination;
         this.spec = spec;
-        this.slot = destination.freeSlot();
+        this.slot = destination.table.freeSlot();
         this.selectorText = selectorText;
         this.selector = selector;
         this.subscriber = subscriber;
@@ -132,9 +132,9 @@ public final class Subscription {
 
     /** Call it before adding any lane. */
     void restoreSlot(int newSlot) {
-        destination.onSlotFreed(slot);
+        destination.table.onSlotFreed(slot);
         slot = newSlot;
-        destination.onSlotUsed(newSlot);
+        destination.table.onSlotUsed(newSlot);
     }
 
     /** The selector of a topic subscription, or empty. Queue selectors belong to consumers. */
@@ -150,7 +150,7 @@ public final class Subscription {
     void setSelector(String text, @Nullable Selector parsed) {
         selectorText = text;
         selector = parsed;
-        destination.indexSelectors();
+        destination.table.indexSelectors();
     }
 
     public boolean isDurable() {

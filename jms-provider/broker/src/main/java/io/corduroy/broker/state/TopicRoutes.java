@@ -120,7 +120,7 @@ public final class TopicRoutes {
 
     /** How many subscriptions a message visits at most, in a destination and the wildcard topics that match it. */
     public long fanOut(Destination destination) {
-        return looksUp ? sum(destination, Destination::fanOut) : subscriptionCount(destination);
+        return looksUp ? sum(destination, each -> each.table.fanOut()) : subscriptionCount(destination);
     }
 
     /** How many it visits if it cannot be read. */
@@ -132,7 +132,7 @@ public final class TopicRoutes {
     public boolean isSelective(Destination destination) {
         return sum(
                         destination,
-                        each -> each.bySelector() == null
+                        each -> each.table.bySelector() == null
                                 ? 0
                                 : each.subscriptions().size())
                 >= tuning.get(Threshold.MANY_SUBSCRIPTIONS);

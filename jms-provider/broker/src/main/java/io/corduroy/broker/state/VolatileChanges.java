@@ -66,7 +66,7 @@ public final class VolatileChanges {
 
     /** Sets the callback for messages that enter a subscription that may have {@code drop-oldest}. */
     public void watchOverflow(Consumer<Subscription> watcher) {
-        lanes.overflowWatcher = watcher;
+        lanes.enqueuer.overflowWatcher = watcher;
     }
 
     /** Frees the name of a non-durable subscription: new consumers with that name get another subscription. */

@@ -7,10 +7,12 @@
  *
  * <ul>
  *   <li>Clients: ClientTable, Client, Producer, Promises, DispatchHistory, AccessState.
- *   <li>Destinations and routing: Destinations, Destination, Subscription, TopicRoutes, TopicHistory, Traffic.
- *   <li>Storing messages: MessageApplier, Lanes, Schedules, LargeMessages, DuplicateDetector and its DuplicateWindow.
+ *   <li>Destinations and routing: Destinations, Destination, SubscriptionTable, Subscription, TopicRoutes,
+ *       TopicHistory, Traffic.
+ *   <li>Storing messages: MessageApplier, Enqueuer, Lanes, Schedules, LargeMessages, DuplicateDetector and its
+ *       DuplicateWindow.
  *   <li>Consuming them: SettlementApplier, Moves, Origins, VolatileChanges.
- *   <li>Selectors: SelectorView, SelectorProgress, SelectorBudget, FanOutBudget, UnfilteredWatcher.
+ *   <li>Selectors: SelectorView, SelectorProgress, SelectorBudget, FanOutBudget, UnfilteredWatcher, Recipients.
  *   <li>Transactions: OpenTransactions, Transaction, Preparations, Decision, Branches.
  *   <li>Streams: AppendedBatches, StreamIndex, StableOffsets.
  *   <li>Kafka clients: StoredGroups, TransactionalIds and JoinedProducers, which released methods of PartitionState

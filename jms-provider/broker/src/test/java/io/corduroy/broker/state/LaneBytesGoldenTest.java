@@ -35,7 +35,7 @@ class LaneBytesGoldenTest {
     void theItemsAreWrittenAsTheirLevelSays(int level, String items) throws IOException {
         Destination queue = queueAt(level);
         for (int i = 0; i < 2; i++) {
-            state.lanes.enqueueStored(queue, 4, 64, i, 300, 0, null);
+            state.lanes.enqueuer.enqueueStored(queue, 4, 64, i, 300, 0, null);
         }
         StringBuilder written = new StringBuilder();
 

@@ -1,0 +1,104 @@
+package io.corduroy.broker.send;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.destination.Overflow;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.journal.PartitionContext;
+import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.OperationState;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.ErrorCode;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checks that a send and a batch for a stream have in common, in their order: deletion, rights, size and key, and then disk,
+ * limits and memory. Between the two halves, a send is checked for being a duplicate.
+ */
+final class SendChecks {
+    static final Refusal DISK_FULL = new Refusal(
+            ErrorCode.RESOURCE_EXHAUSTED,
+            "the disk of the broker is full: consume messages, free space, or add a disk (without a data directory, raise"
+                    + " node.memory); consumers are not affected. If it has space, the server's log names another I/O error");
+
+    private final PartitionSettings config;
+    private final PartitionState state;
+    private final Journal journal;
+    private final Deletions deletions;
+
+    /** The messages of a send or a batch. */
+    interface Offer {
+        /** What is wrong with it, by the rules of its own kind. */
+        @Nullable
+        Refusal problem();
+
+        int longestBytes();
+
+        /** Whether it comes from another partition's outbox. */
+        boolean isFromOutbox();
+
+        /** The refusal for a destination that needs keys; null if every message has one. */
+        @Nullable
+        Refusal missingKey();
+    }
+
+    SendChecks(PartitionContext context, Deletions deletions) {
+        this.config = context.config();
+        this.state = context.state();
+        this.journal = context.journal();
+        this.deletions = deletions;
+    }
+
+    static Refusal unknown(int destination) {
+        return new Refusal(
+                ErrorCode.DESTINATION_UNKNOWN, "destination " + destination + " does not exist or was deleted");
+    }
+
+    /** Why a destination does not take an offer, however much room it has; null if it does. */
+    @Nullable
+    Refusal refusal(AttachedClient client, Destination destination, Offer offer) {
+        if (state.operations().blocks(destination.name())) {
+            return new Refusal(ErrorCode.RESOURCE_EXHAUSTED, destination.name() + OperationState.BLOCKED);
+        }
+        if (!deletions.admit(destination)) {
+            return unknown(destination.id());
+        }
+        Optional<String> denial = client.access.sendDenial(state, destination, journal.nowMs());
+        if (denial.isPresent()) {
+            return new Refusal(ErrorCode.NOT_AUTHORIZED, denial.get());
+        }
+        Refusal problem = offer.problem();
+        if (problem != null) {
+            return problem;
+        }
+        // A forwarded message has grown by its origin; rejecting it would block its outbox for good.
+        long longest = offer.isFromOutbox()
+                ? Math.max(config.maxMessageBytes(), journal.maxRecordBytes() - PartitionSettings.RECORD_HEAD_BYTES)
+                : Math.min(config.maxMessageBytes(), config.maxBodyBytes());
+        if (offer.longestBytes() > longest) {
+            return new Refusal(
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    "the message has " + offer.longestBytes() + " bytes, the limit is " + longest);
+        }
+        return destination.settings().compacts() ? offer.missingKey() : null;
+    }
+
+    /**
+     * Why there is no room; null if there is.
+     *
+     * @param overflow the limit that is reached, if any
+     * @param memory charges the memory limits, or says which is reached
+     */
+    @Nullable
+    Refusal noRoom(LogKind log, @Nullable Overflow overflow, Supplier<@Nullable String> memory) {
+        if (journal.isFull(log)) {
+            return DISK_FULL;
+        }
+        String text = overflow == null ? memory.get() : overflow.text();
+        return text == null ? null : new Refusal(ErrorCode.RESOURCE_EXHAUSTED, text);
+    }
+}

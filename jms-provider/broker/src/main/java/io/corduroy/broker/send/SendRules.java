@@ -1,0 +1,100 @@
+package io.corduroy.broker.send;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.WildcardTopics;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.record.Feature;
+import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.ClientFrame.Send;
+import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.MessageKey;
+import io.corduroy.protocol.routing.TopicPattern;
+import org.jspecify.annotations.Nullable;
+
+/** The rules for a producer's send, beyond those of {@link SendChecks}. */
+final class SendRules {
+    private final Journal journal;
+    private final Placement placement;
+    private final LargeSends large;
+
+    SendRules(Journal journal, Placement placement, LargeSends large) {
+        this.journal = journal;
+        this.placement = placement;
+        this.large = large;
+    }
+
+    SendChecks.Offer offerOf(
+            AttachedClient client, ProducerProgress progress, Send send, SendKind kind, Destination destination) {
+        return new SendChecks.Offer() {
+            @Override
+            public @Nullable Refusal problem() {
+                Refusal misdirected = ofDestination(client, send, kind, destination);
+                return misdirected == null ? ofMessage(client, progress, send) : misdirected;
+            }
+
+            @Override
+            public int longestBytes() {
+                return send.message().remaining() + 3 * send.groupId().length() + MessageRecord.originBound(send);
+            }
+
+            @Override
+            public boolean isFromOutbox() {
+                return kind.isFromOutbox();
+            }
+
+            @Override
+            public @Nullable Refusal missingKey() {
+                return MessageKey.of(EncodedMessage.of(send.message())).isPresent()
+                        ? null
+                        : new Refusal(
+                                ErrorCode.INVALID_ARGUMENT,
+                                destination.name()
+                                        + " is compacted and accepts only messages with a key; set JMSXGroupID");
+            }
+        };
+    }
+
+    private @Nullable Refusal ofDestination(AttachedClient client, Send send, SendKind kind, Destination destination) {
+        if (Feature.LAYOUTS.isAt(journal.level())
+                && kind != SendKind.RELAYED
+                && !destination.hasMovedDuring(client.client())
+                && placement.isMisrouted(destination, send.groupId(), client.link.protocolVersion())) {
+            return new Refusal(
+                    ErrorCode.DESTINATION_UNKNOWN, destination.name() + " has a new partition count; send again");
+        }
+        if (destination.name().isOutbox() || (kind.isFromOutbox() && !client.instance.isInternal())) {
+            return new Refusal(ErrorCode.NOT_AUTHORIZED, "only the server can forward messages or fill an outbox");
+        }
+        if (TopicPattern.isWildcardTopic(destination.name())) {
+            return new Refusal(ErrorCode.INVALID_ARGUMENT, WildcardTopics.RESERVED);
+        }
+        if (kind.isFromOutbox() && !Feature.FORWARDING.isAt(journal.level())) {
+            return new Refusal(ErrorCode.UNSUPPORTED_VERSION, Feature.FORWARDING.required());
+        }
+        if (send.pieces() > 0 && destination.settings().stream()) {
+            return new Refusal(
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    destination.name()
+                            + " is a stream and accepts no large messages, which are sent in chunks; send a smaller body");
+        }
+        return null;
+    }
+
+    private @Nullable Refusal ofMessage(AttachedClient client, ProducerProgress progress, Send send) {
+        if (send.priority() < 0 || send.priority() > 9 || send.timeToLiveMs() < 0 || send.deliveryDelayMs() < 0) {
+            String text = "priority " + send.priority() + " must be 0 to 9; time to live " + send.timeToLiveMs()
+                    + " and delivery delay " + send.deliveryDelayMs() + " must be 0 or more";
+            return new Refusal(ErrorCode.INVALID_ARGUMENT, text);
+        }
+        String impostor =
+                client.instance.isInternal() ? null : SenderCheck.validationError(client.info, send.message());
+        if (impostor != null) {
+            return new Refusal(ErrorCode.INVALID_ARGUMENT, impostor);
+        }
+        String missing = send.pieces() == 0 ? null : large.missing(progress, send);
+        return missing == null ? null : new Refusal(ErrorCode.INVALID_ARGUMENT, missing);
+    }
+}
