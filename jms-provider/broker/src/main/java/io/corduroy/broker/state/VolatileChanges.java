@@ -65,8 +65,19 @@ public final class VolatileChanges {
     }
 
     /** Sets the callback for messages that enter a subscription that may have {@code drop-oldest}. */
-    public void watchOverflow(Consumer<Subscription> watcher) {
+    public void watchOverflowing(Consumer<Subscription> watcher) {
         lanes.enqueuer.overflowWatcher = watcher;
+    }
+
+    /**
+     * The same by destination.
+     *
+     * @deprecated use {@link #watchOverflowing}
+     */
+    @Deprecated
+    public void watchOverflow(Consumer<Destination> watcher) {
+        Consumer<Subscription> bySubscription = each -> watcher.accept(each.destination());
+        watchOverflowing(bySubscription);
     }
 
     /** Frees the name of a non-durable subscription: new consumers with that name get another subscription. */

@@ -68,7 +68,7 @@ public final class DropOldest {
     boolean run() {
         if (!begun) {
             begun = true;
-            state.volatileChanges().watchOverflow(toCheck::add);
+            state.volatileChanges().watchOverflowing(toCheck::add);
         }
         if (journal.isAltering()) { // the limit may be about to rise
             return false;
