@@ -94,6 +94,10 @@ final class GroupLists {
         return !free.lists.isEmpty();
     }
 
+    boolean hasHeld() {
+        return !held.lists.isEmpty();
+    }
+
     /** The consumer's own cursor if that is behind another one, otherwise the other. */
     Cursor earlier(Waiter waiter, Cursor other) {
         Taker taker = isEmpty() ? null : takers.get(waiter);
@@ -289,8 +293,16 @@ final class GroupLists {
         if (shelf != list.filedIn) {
             endSearch(list);
             list.forgetPassed();
-        } else if (taker != null && !list.isPassed() && taker.cursor().position() >= cursors.end()) {
-            endSearch(list);
+            list.taker = taker;
+        }
+        if (taker != null && list.unlistedFrom != NONE) {
+            long position = taker.cursor().position();
+            if (position <= Math.max(list.unlistedFrom, list.passedTo(taker.waiter))) {
+                beginSearch(list, taker);
+            }
+            if (!list.isPassed() && position >= cursors.end()) {
+                endSearch(list);
+            }
         }
         if (taker != null && list.searched && !list.isPassed() && list.messages.next(0) == NONE) {
             omitted.put(list.group, taker);
@@ -304,7 +316,6 @@ final class GroupLists {
         long head = list.next(taker == null ? null : taker.waiter);
         if (shelf != list.filedIn || head != list.head) {
             unfile(list);
-            list.taker = taker;
             list.filedIn = shelf;
             list.head = head;
             if (shelf != null) {

@@ -62,6 +62,11 @@ final class WaitingList {
         entries[start + before] = sequence;
     }
 
+    /** Whether it names only what was added. */
+    boolean isExact() {
+        return searchFrom == NONE;
+    }
+
     /** Whether {@link #add} is certain to keep the list exact. */
     boolean hasRoom() {
         return end - start < memory.tuning.get(Threshold.GUARANTEED_LIST_ENTRIES) || !memory.isFull();

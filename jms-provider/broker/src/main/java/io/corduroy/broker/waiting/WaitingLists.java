@@ -11,10 +11,8 @@ import io.corduroy.broker.waiting.Selection.InLane;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorTable;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -46,28 +44,16 @@ public final class WaitingLists {
         GROUP
     }
 
-    private final class Reading {
-        final ReadCursors cursors = new ReadCursors();
-        final GroupLists groups = new GroupLists(owner, memory, cursors, WaitingLists.this::onUnbound);
-        /** Available again behind the front cursor, and unread since. */
-        final WaitingList returned = new WaitingList(memory);
-    }
-
     private final ListOwner owner;
     private final ListMemory memory;
     private final SelectorBudget budget;
     private final SelectorIndex index;
     private final Selections selections;
+    private final WakeUps wakeUps;
     private final @Nullable Reading[] lanes = new Reading[LaneRange.LANES];
 
     private @Nullable Waiter exclusive;
     private boolean servesAll;
-
-    /** The selections whose idle consumers may have work. */
-    private final Set<Selection> changed = new LinkedHashSet<>();
-
-    private boolean groupFreed;
-    private boolean heldGroupChanged;
 
     // The result of find
     private long sequence;
@@ -86,6 +72,7 @@ public final class WaitingLists {
         this.budget = budget;
         this.index = new SelectorIndex(indexMemory);
         this.selections = new Selections(memory, index);
+        this.wakeUps = new WakeUps(owner, selections, this::reading);
     }
 
     // Consumers
@@ -117,7 +104,7 @@ public final class WaitingLists {
 
     private void drop(Selection selection) {
         selections.remove(selection);
-        changed.remove(selection);
+        wakeUps.onDropped(selection);
         if (selections.all().isEmpty()) {
             servesAll = false;
             forEachLane(GroupLists::clear);
@@ -229,41 +216,9 @@ public final class WaitingLists {
                 || progress.nextAvailable(reading.cursors.end()) >= 0;
     }
 
-    private void onUnbound(boolean free) {
-        groupFreed |= free;
-        heldGroupChanged |= !free;
-    }
-
     /** Wakes the consumers that have got messages, unless those are taken already. */
     public void wakeConsumers() {
-        if (groupFreed) {
-            groupFreed = false;
-            owner.offerToIdle();
-        }
-        if (heldGroupChanged) {
-            heldGroupChanged = false;
-            selections.all().forEach(each -> each.waiters.forEach(Waiter::wakeIfIdle));
-        }
-        if (!changed.isEmpty()) {
-            for (Selection each : changed) {
-                if (mayHaveWork(each)) {
-                    each.waiters.forEach(Waiter::wakeIfIdle);
-                }
-            }
-            changed.clear();
-        }
-    }
-
-    private boolean mayHaveWork(Selection selection) {
-        for (int lane = 0; lane < LaneRange.LANES; lane++) {
-            InLane place = selection.lanes[lane];
-            if (place != null
-                    && (place.accepted.next(0) != NONE
-                            || place.cursor().position() < reading(lane).cursors.end())) {
-                return true;
-            }
-        }
-        return false;
+        wakeUps.run();
     }
 
     // Finding
@@ -271,7 +226,7 @@ public final class WaitingLists {
     private Reading reading(int lane) {
         Reading reading = lanes[lane];
         if (reading == null) {
-            reading = new Reading();
+            reading = new Reading(owner, memory, wakeUps);
             reading.groups.setExclusive(exclusive);
             lanes[lane] = reading;
             for (Selection each : selections.all()) { // their idle consumers rely on the others' reading
@@ -324,6 +279,8 @@ public final class WaitingLists {
             source = Source.GROUP;
             if (list.isUnlisted(sequence) && beginSearch(list, lane)) {
                 return Next.RETRY;
+            } else if (list.isUnlisted(sequence)) {
+                wakeUps.onScanning(place.selection);
             }
         } else if (sequence >= cursor.position()) { // whatever is listed from here on comes by the cursor too
             return findUnread(reading.cursors, cursor, progress, mayHelp && !memory.isFull());
@@ -417,6 +374,9 @@ public final class WaitingLists {
         GroupLists groups = reading.groups;
         boolean bound = group != NO_GROUP && groups.isBound(group);
         servesAll |= bound;
+        if (source != Source.SELECTION && source != Source.GROUP) {
+            wakeUps.onPassed();
+        }
         switch (source) {
             case CURSOR, HELPED_CURSOR -> {
                 long from = Objects.requireNonNull(foundCursor).position();
@@ -545,7 +505,10 @@ public final class WaitingLists {
 
     private void list(InLane place, int lane, long group) {
         place.accepted.add(sequence);
-        changed.add(place.selection);
+        if (!place.accepted.isExact()) {
+            wakeUps.onScanning(place.selection);
+        }
+        wakeUps.onChanged(place.selection);
         if (group != NO_GROUP && owner.isScannedPast(lane, sequence)) { // it has waited in the list of its group
             for (Waiter each : place.selection.waiters) {
                 if (each.scannedTo(lane) > sequence) {
@@ -558,7 +521,7 @@ public final class WaitingLists {
     /** Leaves the messages from the proposed one on unread for a selection, until one of its own consumers reads on. */
     private void stayBehind(InLane place, int lane) {
         reading(lane).cursors.moveBack(place, sequence);
-        changed.add(place.selection);
+        wakeUps.onChanged(place.selection);
         owner.schedule();
     }
 
