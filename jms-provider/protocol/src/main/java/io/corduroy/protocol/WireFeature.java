@@ -51,6 +51,10 @@ public enum WireFeature {
     LOGIN_PROOFS(5),
     /** A browser can ask for the delayed messages. */
     DELAYED_BROWSING(6),
+    /** The client expects a purge to remove the delayed messages too. */
+    DELAYED_PURGES(6),
+    /** The client knows that the result of a move can say that it stopped at the target's limit. */
+    PARTIAL_MOVES(7),
     /** A client that cannot keep a blocked message has it stored beyond the limit, and waits afterwards. */
     EXCEEDED_LIMITS(7),
     /** The server announces the pauses of a rate limit. A gateway applies that limit itself. */

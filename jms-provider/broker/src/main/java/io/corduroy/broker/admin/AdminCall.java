@@ -1,5 +1,7 @@
 package io.corduroy.broker.admin;
 
+import java.util.Optional;
+import io.corduroy.protocol.PartialMoves;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.VerbRules;
 import io.corduroy.broker.attachment.AttachedClient;
@@ -44,8 +46,13 @@ record AdminCall(
     }
 
     void respond(List<Map<String, String>> rows) {
+        Optional<String> partial = PartialMoves.failureFor(link.protocolVersion(), rows);
+        if (partial.isPresent()) {
+            fail(PartialMoves.CODE, partial.get());
+            return;
+        }
         RowPages.Table table = pages.newTable();
-        rows.stream().filter(this::isVisible).forEach(table::add);
+        PartialMoves.rowsFor(link.protocolVersion(), verb(), rows).stream().filter(this::isVisible).forEach(table::add);
         respond(table);
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.protocol.WireFeature;
 import io.corduroy.broker.attachment.Refused;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
@@ -75,6 +76,7 @@ final class MessageVerbs {
         if (call.verb() != AdminVerb.MESSAGE_PURGE
                 || call.request().flag(AdminArgument.AVAILABLE_ONLY)
                 || call.request().count(AdminArgument.LIMIT).isPresent()
+                || !WireFeature.DELAYED_PURGES.isIn(call.link().protocolVersion())
                 || !Feature.DELAYED_CHANGES.isAt(journal.level())) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.corduroy.server.link;
 
+import io.corduroy.protocol.PartialMoves;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminRequest;
@@ -56,6 +57,7 @@ record AdminFrames(
             if (command.partition() != 0) {
                 arguments.remove(AdminRequest.OWN_TEMPORARY); // the partition checks it
             }
+            OlderClients.keepDelayedMessages(client.protocolVersion(), command.verb(), arguments);
             AdminRequest request = AdminVerb.named(command.verb()).parse(arguments);
             if (command.partition() == 0) {
                 // NOT_LEADER tells the client that the outcome is unknown.
@@ -63,8 +65,8 @@ record AdminFrames(
                         client,
                         request,
                         Completion.of(
-                                rows -> response(command, rows, request.verb().isReadOnly()),
-                                failure -> refuse(
+                                rows -> respond(command, request.verb(), rows),
+failure -> refuse(
                                         command,
                                         failure.kind() == Failure.Kind.REFUSED ? failure.code() : ErrorCode.NOT_LEADER,
                                         failure.text())));
@@ -77,6 +79,14 @@ record AdminFrames(
             refuse(command, ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
         }
         return true;
+    }
+
+    private void respond(ClientFrame.Admin command, AdminVerb verb, List<Map<String, String>> rows) {
+        int version = client.protocolVersion();
+        PartialMoves.failureFor(version, rows)
+                .ifPresentOrElse(
+                        why -> refuse(command, PartialMoves.CODE, why),
+                        () -> response(command, PartialMoves.rowsFor(version, verb, rows), verb.isReadOnly()));
     }
 
     private void response(ClientFrame.Admin command, List<Map<String, String>> rows, boolean readOnly) {

@@ -1,5 +1,8 @@
 package io.corduroy.server.link;
 
+import java.util.Map;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.AdminArgument;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.protocol.WireFeature;
@@ -8,7 +11,7 @@ import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.Link;
 
-/** What a link does differently for clients of protocol versions 1 and 2, and at cluster level 1. */
+/** What a link does differently for clients of older protocol versions, and at cluster level 1. */
 final class OlderClients {
     /** The longest interval that a client's URL can set. */
     private static final int MAX_HEARTBEAT_MS = 3_600_000;
@@ -19,6 +22,15 @@ final class OlderClients {
     static void allowOwnHeartbeat(Link<Frame> link, int version, int heartbeatMs) {
         if (!WireFeature.SERVER_HEARTBEAT.isIn(version)) {
             link.raiseReadIdle(Heartbeat.MISSED_AT_MOST * Math.min(heartbeatMs, MAX_HEARTBEAT_MS));
+        }
+    }
+
+    /** Makes a purge leave the delayed messages, if the client was written when every purge did. */
+    static void keepDelayedMessages(int version, String verb, Map<String, String> arguments) {
+        if (!WireFeature.DELAYED_PURGES.isIn(version)
+                && verb.equals(AdminVerb.MESSAGE_PURGE.key())
+                && !arguments.containsKey(AdminArgument.DELAYED_ONLY.key())) {
+            arguments.putIfAbsent(AdminArgument.AVAILABLE_ONLY.key(), "true");
         }
     }
 
