@@ -1,6 +1,5 @@
 package io.corduroy.compatibility;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
@@ -8,6 +7,7 @@ import io.corduroy.harness.BrokerProcess;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,7 +127,8 @@ final class ReleasedCommandsTest {
             String what = lines.get(i) + " of " + release + ": " + was.command + " became " + is.command;
             Map<String, Long> change = change(after.get(i), is);
             if (is.command.status() != 0 && was.command.status() == 0 && AT_LIMITS.contains(lines.get(i))) {
-                softly.assertThat(change.values().stream().mapToLong(each -> each).sum())
+                softly.assertThat(
+                                change.values().stream().mapToLong(each -> each).sum())
                         .as(what)
                         .isZero();
                 continue;

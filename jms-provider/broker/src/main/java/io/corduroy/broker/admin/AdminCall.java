@@ -1,7 +1,5 @@
 package io.corduroy.broker.admin;
 
-import java.util.Optional;
-import io.corduroy.protocol.PartialMoves;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.VerbRules;
 import io.corduroy.broker.attachment.AttachedClient;
@@ -11,6 +9,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.PartialMoves;
 import io.corduroy.protocol.frame.RowPages;
 import io.corduroy.protocol.routing.NamePattern;
 import io.corduroy.selector.Selector;
@@ -18,6 +17,7 @@ import io.corduroy.selector.SelectorException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -52,7 +52,9 @@ record AdminCall(
             return;
         }
         RowPages.Table table = pages.newTable();
-        PartialMoves.rowsFor(link.protocolVersion(), verb(), rows).stream().filter(this::isVisible).forEach(table::add);
+        PartialMoves.rowsFor(link.protocolVersion(), verb(), rows).stream()
+                .filter(this::isVisible)
+                .forEach(table::add);
         respond(table);
     }
 

@@ -1,6 +1,5 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.protocol.WireFeature;
 import io.corduroy.broker.attachment.Refused;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
@@ -21,6 +20,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.WireFeature;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -218,6 +218,16 @@ public final class Dispatcher {
         reads.await(waiter, lane, position, endPosition, start);
     }
 
+    /**
+     * The same for a read of one batch.
+     *
+     * @deprecated say where the read ends, so that other readers can wait for it
+     */
+    @Deprecated
+    public void awaitRead(ReadWaiter waiter, int lane, long position, Runnable start) {
+        awaitRead(waiter, lane, position, position + 1, start);
+    }
+
     /** Whether a pending read loads a batch. */
     public boolean isLoading(int lane, long position) {
         return reads.isLoading(lane, position);

@@ -1,12 +1,12 @@
 package io.corduroy.server.link;
 
-import io.corduroy.protocol.PartialMoves;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.PartialMoves;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.RowPages;
@@ -66,7 +66,7 @@ record AdminFrames(
                         request,
                         Completion.of(
                                 rows -> respond(command, request.verb(), rows),
-failure -> refuse(
+                                failure -> refuse(
                                         command,
                                         failure.kind() == Failure.Kind.REFUSED ? failure.code() : ErrorCode.NOT_LEADER,
                                         failure.text())));

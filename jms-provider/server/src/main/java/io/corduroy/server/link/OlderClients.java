@@ -1,15 +1,15 @@
 package io.corduroy.server.link;
 
-import java.util.Map;
-import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.AdminArgument;
 import io.corduroy.broker.record.Feature;
 import io.corduroy.broker.state.Producer;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.Link;
+import java.util.Map;
 
 /** What a link does differently for clients of older protocol versions, and at cluster level 1. */
 final class OlderClients {
