@@ -105,6 +105,10 @@ final class PeerAdmission {
             return Optional.of("it belongs to cluster \"" + other.cluster() + "\", this node to \"" + own.cluster()
                     + "\": see cluster.name");
         }
+        if (isSuccessor(other)) { // the peer logs this, and may have the only replica
+            return Optional.of("node " + own.node()
+                    + " has the obsolete data of a former cluster, and stops; keep the data of node " + other.node());
+        }
         if (ClusterImage.hasReplaced(image.id(), other.clusterId())) {
             return Optional.of(
                     "its cluster was replaced after a split or a restore: its data is obsolete; start it with an empty directory");

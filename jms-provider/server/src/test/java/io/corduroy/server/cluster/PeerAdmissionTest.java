@@ -97,6 +97,16 @@ class PeerAdmissionTest {
     }
 
     @Test
+    void neverTellsARestoredNodeToDiscardItsData() {
+        know(new TreeMap<>());
+
+        assertThat(admit("a", hello("ours", 2, 6, 200, ClusterImage.replacementOf(CLUSTER, 7)))
+                        .orElseThrow())
+                .contains("keep the data of node 2")
+                .doesNotContain("empty");
+    }
+
+    @Test
     void neverTellsASplitNodeToDiscardItsData() {
         Hello split = hello("ours", 2, 12, 200, 1L << 40);
         String ofEmptyNode = admit("a", split).orElseThrow();
