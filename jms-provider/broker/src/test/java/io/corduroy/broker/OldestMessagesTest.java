@@ -70,6 +70,17 @@ class OldestMessagesTest {
     }
 
     @Test
+    void doesNotCountADeliveryDelay() {
+        long dueMs = partition.nowMs + 60_000;
+        client.tell(client.draft(producer, queue, "reminder")
+                .deliveryDelayMs(60_000)
+                .frame());
+        partition.advance(62_000);
+
+        assertThat(partition.engine.oldestMessageMs(orders())).hasValue(dueMs);
+    }
+
+    @Test
     void isReadFromTheDiskOnceAndSurvivesRelocation() {
         long firstMs = partition.nowMs;
         client.send(producer, queue, "forgotten");

@@ -3,10 +3,14 @@ package io.corduroy.broker.admin;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Times;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongConsumer;
 
@@ -35,10 +39,18 @@ final class OldestMessageSearch implements Dispatcher.ReadWaiter {
 
     /**
      * A message's arrival time. The sender's timestamp may be missing or wrong, so this uses the base timestamp of the
-     * original batch, which a relocated record preserves.
+     * original batch, which a relocated record preserves. A delayed message arrives when it is due.
      */
     static long arrivalMs(RecordBatch batch, int recordIndex) {
-        return batch.baseTimestampMs() + RelocatedRecord.skipHead(batch.record(recordIndex));
+        ByteBuffer record = batch.record(recordIndex);
+        long storedMs = batch.baseTimestampMs() + RelocatedRecord.skipHead(record);
+        if (record.get(record.position()) != RecordType.MESSAGE) {
+            return storedMs;
+        }
+        MessageRecord message = new MessageRecord();
+        message.read(batch.record(recordIndex), batch.baseTimestampMs());
+        long dueMs = Math.min(message.deliveryTimeMs(), Times.plus(storedMs, message.deliveryDelayMs()));
+        return Math.max(storedMs, dueMs);
     }
 
     /** Reports the time, now or after reads: milliseconds since 1970 by the leader's clock, or {@link #NONE}. */

@@ -166,7 +166,7 @@ final class MetricDefinitions {
             gauge("subscriptions", "Subscriptions; 1 for a queue.", DestinationSnapshot::subscriptions),
             gauge(
                     "oldest.message.age.ms",
-                    "Age of the oldest queued message; 0 for an empty destination and for the sum named others.",
+                    "Age of the oldest queued message, without its delivery delay; 0 for an empty destination and for the sum named others.",
                     DestinationSnapshot::oldestMessageAgeMs),
             gauge(
                     "backlog.bytes",
