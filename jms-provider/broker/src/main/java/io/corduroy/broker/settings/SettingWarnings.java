@@ -58,7 +58,7 @@ public record SettingWarnings(PartitionSettings config, boolean alwaysFsyncs) {
                         "is capped at " + textOf(DestinationSetting.REDELIVERY_MAX_DELAY, settings));
             case REDELIVERY_BACKOFF, REDELIVERY_MAX_DELAY, REDELIVERY_BLOCKING ->
                 when(
-                        settings.redeliveryDelayMs() == 0,
+                        settings.redeliveryDelayMs() == 0 && !keepsDelay(setting, settings),
                         "has no effect without a redelivery-delay, unless a client sets its own");
             case DURABILITY ->
                 when(
@@ -93,6 +93,11 @@ public record SettingWarnings(PartitionSettings config, boolean alwaysFsyncs) {
                     KAFKA_CONFIGS,
                     BOUND -> "";
         };
+    }
+
+    /** A backoff of 1 says that no delay grows, which also holds without a delay. */
+    private static boolean keepsDelay(DestinationSetting setting, DestinationSettings settings) {
+        return setting == DestinationSetting.REDELIVERY_BACKOFF && Double.parseDouble(setting.textIn(settings)) == 1;
     }
 
     private static boolean hasStreamDefault(DestinationSetting setting, DestinationSettings settings) {

@@ -204,11 +204,13 @@ final class ClassicPolicies {
         Target.set(policy, values, "max-deliveries", count < 0 ? "unlimited" : Long.toString(count + 1));
         Target.set(policy, values, "redelivery-delay", (grows ? firstMs : laterMs) + "ms");
         Target.set(policy, values, "redelivery-backoff", grows ? factor : "1");
-        Target.set(
-                policy,
-                values,
-                "redelivery-max-delay",
-                grows && mostMs >= 0 ? Math.max(mostMs, laterMs) + "ms" : "30d");
+        if ((grows ? firstMs : laterMs) > 0) {
+            Target.set(
+                    policy,
+                    values,
+                    "redelivery-max-delay",
+                    grows && mostMs >= 0 ? Math.max(mostMs, laterMs) + "ms" : "30d");
+        }
         if (!grows && firstMs != laterMs) {
             policy.unsupported("the first redelivery waits for redeliveryDelay too");
         }

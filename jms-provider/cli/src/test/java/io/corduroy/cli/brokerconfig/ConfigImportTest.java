@@ -3,6 +3,8 @@ package io.corduroy.cli.brokerconfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.broker.BrokerConfig;
+import io.corduroy.broker.settings.SettingWarnings;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.server.config.NodeConfig;
 import java.io.IOException;
@@ -368,6 +370,27 @@ class ConfigImportTest {
         ConfigImport artemis = artemis(settings("#", "auto-delete-queues=true", "a", "auto-delete-queues=false"));
         assertThat(queue(artemis, "a", "delete-after-idle")).containsExactly("never");
         assertThat(queue(artemis, "b", "delete-after-idle")).containsExactly("30s");
+    }
+
+    @Test
+    void addsNoSettingThatTheServerWarnsOf() throws Exception {
+        List<ConfigImport> results = List.of(artemis("""
+                <security-enabled>false</security-enabled>
+                <address-settings><address-setting match='#'><redelivery-delay>0</redelivery-delay></address-setting></address-settings>"""), classic(""), classic("""
+                <plugins><redeliveryPlugin><redeliveryPolicyMap><redeliveryPolicyMap>
+                  <defaultEntry><redeliveryPolicy initialRedeliveryDelay='0' redeliveryDelay='0'/></defaultEntry>
+                </redeliveryPolicyMap></redeliveryPolicyMap></redeliveryPlugin></plugins>"""));
+        SettingWarnings warnings = new SettingWarnings(BrokerConfig.defaults(), false);
+
+        for (ConfigImport result : results) {
+            for (DestinationName.Kind kind : List.of(DestinationName.Kind.QUEUE, DestinationName.Kind.TOPIC)) {
+                DestinationName name = new DestinationName(kind, "orders");
+                assertThat(warnings.of(
+                                name, NodeConfig.parse("result", yaml(result)).settingsOf(name)))
+                        .as("%s of%n%s", name, yaml(result))
+                        .isEmpty();
+            }
+        }
     }
 
     @Test
