@@ -1,5 +1,6 @@
 package io.corduroy.broker.consume;
 
+import io.corduroy.broker.access.AuditLog;
 import io.corduroy.broker.access.BindingRules;
 import io.corduroy.broker.access.Right;
 import io.corduroy.broker.attachment.AttachedClient;
@@ -129,7 +130,7 @@ public final class Subscriptions {
             if (destination.name().share() == 0 && replace(client, command, consumer, replaced, replacement)) {
                 return;
             }
-            replaced.forEach(this::delete);
+            replaced.forEach(each -> deleteReplaced(client, each));
         }
         Subscription existing = find(client, destination, command, replaced);
         if (extending) {
@@ -239,6 +240,20 @@ public final class Subscriptions {
         });
     }
 
+    /** The application may not have meant to lose the backlog. */
+    private void deleteReplaced(AttachedClient client, Subscription subscription) {
+        AuditLog.record(
+                AuditLog.Outcome.ALLOWED,
+                client.info.user(),
+                "CLIENT " + client.instance,
+                "subscription.replace",
+                describe(subscription.spec()) + " of "
+                        + subscription.destination().name()
+                        + " was opened with another topic, selector or noLocal; its "
+                        + subscription.untaken().count() + " waiting messages on this partition are deleted");
+        delete(subscription);
+    }
+
     private void delete(Subscription subscription) {
         journal.append(journal.write.subscriptionDeleted(subscription.id()));
     }
@@ -260,7 +275,7 @@ public final class Subscriptions {
             List<Subscription> left =
                     replaced.stream().filter(each -> !each.isDeleted()).toList();
             if (left.stream().noneMatch(each -> isActiveElsewhere(client, each))) {
-                left.forEach(this::delete);
+                left.forEach(each -> deleteReplaced(client, each));
             }
             journal.whenApplied(() -> {
                 unregister.run();
