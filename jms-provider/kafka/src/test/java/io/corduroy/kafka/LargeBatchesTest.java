@@ -209,4 +209,45 @@ class LargeBatchesTest extends SharedBroker {
         assertThat(produce("counted", Compression.lz4().build(), tiny(65_534)).baseOffset())
                 .isZero();
     }
+
+    private static Errors errorOf(RawClient client, String topic, MemoryRecords batch) throws IOException {
+        return Errors.forCode(
+                client.send(RawClient.produce(topic, 0, batch), 9).produced().errorCode());
+    }
+
+    /** An older Java producer splits a refused batch only down to batch.size, and so sends the same batch again. */
+    @ParameterizedTest
+    @CsvSource({"65535, 4000000", "200, 1000"})
+    void aBatchThatComesBackUnsplitGetsAnErrorThatEndsTheRetries(int count, String maxBytes) throws Exception {
+        String topic = "unsplit-" + count;
+        create(topic, Map.of("max.message.bytes", maxBytes));
+        MemoryRecords first = MemoryRecords.withRecords(Compression.NONE, tiny(count));
+        MemoryRecords second = MemoryRecords.withRecords(Compression.NONE, tiny(count + 1));
+
+        try (RawClient client = new RawClient(broker.bootstrap())) {
+            for (int round = 1; round <= 10; round++) {
+                Errors expected = round < 10 ? Errors.MESSAGE_TOO_LARGE : Errors.RECORD_LIST_TOO_LARGE;
+                assertThat(errorOf(client, topic, first)).isEqualTo(expected);
+                assertThat(errorOf(client, topic, second)).isEqualTo(expected);
+            }
+        }
+    }
+
+    @Test
+    void equalBatchesAreNoRepetitionIfTheirPartsAreStoredOrTheyHaveOneRecord() throws Exception {
+        create("equal", Map.of("max.message.bytes", "1000"));
+        MemoryRecords whole = MemoryRecords.withRecords(Compression.NONE, tiny(200));
+        MemoryRecords part = MemoryRecords.withRecords(Compression.NONE, tiny(50));
+        MemoryRecords single = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1, new byte[2_000]));
+
+        try (RawClient client = new RawClient(broker.bootstrap())) {
+            for (int round = 0; round < 12; round++) {
+                assertThat(errorOf(client, "equal", whole)).isEqualTo(Errors.MESSAGE_TOO_LARGE);
+                assertThat(errorOf(client, "equal", part)).isEqualTo(Errors.NONE);
+            }
+            for (int round = 0; round < 12; round++) {
+                assertThat(errorOf(client, "equal", single)).isEqualTo(Errors.MESSAGE_TOO_LARGE);
+            }
+        }
+    }
 }

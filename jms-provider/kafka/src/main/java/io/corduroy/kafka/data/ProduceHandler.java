@@ -47,6 +47,7 @@ record ProduceHandler(int maxRequestBytes, int maxExpandedBytes) implements ApiH
         ProduceResponseData response = new ProduceResponseData();
         List<CompletableFuture<PartitionProduceResponse>> results = new ArrayList<>();
         List<TopicProduceResponse> topics = new ArrayList<>();
+        OversizedBatches oversized = call.connection().get(OversizedBatches.class, OversizedBatches::new);
         for (TopicProduceData topic : request.topicData()) {
             String name = topic.name();
             TopicProduceResponse ofTopic = new TopicProduceResponse().setName(name);
@@ -56,15 +57,20 @@ record ProduceHandler(int maxRequestBytes, int maxExpandedBytes) implements ApiH
                 ofTopic.partitionResponses().add(result);
                 int producedBytes =
                         partition.records() == null ? 0 : partition.records().sizeInBytes();
+                OversizedBatches.Sent sent = OversizedBatches.Sent.of(name, partition.index(), partition.records());
                 results.add(conversion
                         .add(partition.records())
                         .thenCompose(batch -> append(call, name, partition.index(), batch, producedBytes))
-                        .handle((appended, failure) -> failure == null
-                                ? report(result, appended)
-                                : reject(
-                                        call,
-                                        result.setRecordErrors(KeylessRecords.in(failure)),
-                                        OpenShares.onFailure(call, name, failure))));
+                        .handle((appended, failure) -> {
+                            if (failure != null) {
+                                ApiError error = oversized.onFailed(sent, OpenShares.onFailure(call, name, failure));
+                                return reject(call, result.setRecordErrors(KeylessRecords.in(failure)), error);
+                            }
+                            if (appended.status() == AppendStatus.STORED) {
+                                oversized.onStored(sent);
+                            }
+                            return report(result, appended);
+                        }));
                 partition.setRecords(MemoryRecords.EMPTY); // the request is kept until its response
             }
         }
