@@ -178,7 +178,7 @@ class ProtocolTest extends SharedBroker {
             assertThat(client.send(RawClient.fetch("limits", 2_500, 0, 0).setMaxBytes(3_500), 11)
                             .fetched())
                     .map(ProtocolTest::offsets)
-                    .containsExactly(List.of(0L, 1L), List.of(0L));
+                    .containsExactly(List.of(0L), List.of(0L, 1L)); // partition 1 has waited, and is read first
             assertThat(client.send(RawClient.fetch("limits", 10, 6, 5, 0), 11).fetched())
                     .map(each -> Errors.forCode(each.errorCode()))
                     .containsExactly(Errors.OFFSET_OUT_OF_RANGE, Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION);

@@ -49,6 +49,7 @@ final class FetchOperation {
     private static final int CROWDED_WAIT_MS = 100;
 
     private final ConnectionState connection;
+    private final FetchTurns turns;
     private final Loop loop;
     private final int minBytes;
     private final ResponseMemory memory;
@@ -73,6 +74,7 @@ final class FetchOperation {
             throw Errors.FETCH_SESSION_ID_NOT_FOUND.exception();
         }
         connection = call.connection();
+        turns = connection.get(FetchTurns.class, FetchTurns::new);
         loop = call.session().loop();
         int maxBytes = Math.max(1, request.maxBytes());
         this.memory = memory;
@@ -102,6 +104,7 @@ final class FetchOperation {
             records.release();
             partitions.forEach(PartitionFetch::release);
         });
+        turns.sort(partitions);
         toRead.addAll(partitions);
         advance();
         return done;
@@ -124,6 +127,7 @@ final class FetchOperation {
         }
         long waitMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - loop.nowNs());
         if (!mayWait || hasEnough() || waitMs <= 0) {
+            turns.onResponse(partitions);
             partitions.forEach(PartitionFetch::finish);
             done.complete(response);
             return;
@@ -141,7 +145,7 @@ final class FetchOperation {
         return records.sizeBytes() >= minBytes || (records.sizeBytes() > 0 && connection.isMemoryLow());
     }
 
-    /** Results are added in the order of the request, which clients rotate so that no partition starves. */
+    /** Results are added in the order of the {@linkplain FetchTurns turns}, so that no partition starves. */
     private void read(PartitionFetch partition) {
         reading++;
         int bytes = nextReadBytes();

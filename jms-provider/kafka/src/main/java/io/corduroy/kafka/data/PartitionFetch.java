@@ -9,6 +9,7 @@ import io.corduroy.server.listener.RequestFailure;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -34,6 +35,7 @@ final class PartitionFetch {
     private final Call call;
     private final ReadAhead ahead;
     private final String topic;
+    private final TopicPartition name;
     private final Uuid topicId;
     private final int maxBytes;
     private final boolean uncommitted;
@@ -58,10 +60,19 @@ final class PartitionFetch {
         this.ahead = ahead;
         this.uncommitted = uncommitted;
         this.topic = topic.topic();
+        this.name = new TopicPartition(topic.topic(), wanted.partition());
         this.topicId = topic.topicId();
         this.maxBytes = Math.max(0, Math.min(wanted.partitionMaxBytes(), MAX_BYTES));
         this.batch = ahead.emptyBatch(wanted.fetchOffset());
         this.result = result.setPartitionIndex(wanted.partition()).setHighWatermark(-1);
+    }
+
+    TopicPartition name() {
+        return name;
+    }
+
+    boolean hasRecords() {
+        return batch.sizeBytes() > 0;
     }
 
     /** Reads what is there now; only the offsets if there is no room. */
