@@ -61,10 +61,10 @@ final class DefinitionsImport extends Action {
     private Definitions read() {
         try {
             if (file.equals("-")) {
-                return DefinitionsReader.read(System.in, "standard input");
+                return DefinitionsReader.read(System.in, "standard input", this::warn);
             }
             try (InputStream in = Files.newInputStream(Path.of(file))) {
-                return DefinitionsReader.read(in, file);
+                return DefinitionsReader.read(in, file, this::warn);
             }
         } catch (InvalidArgumentException e) {
             throw new CommandFailure(ExitCode.USAGE, e.getMessage() + "\nnothing was changed", e);
@@ -73,6 +73,10 @@ final class DefinitionsImport extends Action {
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "cannot read " + file + ": " + e, e);
         }
+    }
+
+    private void warn(String warning) {
+        SpellingWarnings.print(spec.commandLine(), warning);
     }
 
     private static List<Change> plan(AdminConnection connection, Definitions definitions) throws JMSException {

@@ -139,6 +139,7 @@ public final class Main implements Runnable {
     /** A command whose output was lost has not succeeded. */
     private static int runAndCheckOutput(ParseResult parsed) {
         EmptyArguments.check(parsed);
+        SpellingWarnings.check(parsed);
         int status = new CommandLine.RunLast().execute(parsed);
         CommandLine command = parsed.commandSpec().commandLine();
         if (command.getOut().checkError() && status == ExitCode.OK) {

@@ -1,10 +1,8 @@
 package io.corduroy.broker.access;
 
+import io.corduroy.protocol.DestinationSpelling;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.NearestName;
-import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -13,26 +11,21 @@ import java.util.regex.Pattern;
  */
 final class RuleNames {
 
-    private static final List<String> KINDS = List.of("queue", "topic", "temporary");
-    private static final Pattern KIND = Pattern.compile("(?i)(queue|topic|stream|temporary)s?\\s*:");
-
     /** A comma also occurs in one name: in a distinguished name, and before a space as in "Smith, John". */
     private static final Pattern LIST = Pattern.compile(",\\s*+(?:user|group|role):|^(?=[^=]*+$).*,[^ ]");
 
     private RuleNames() {}
 
     static void checkPattern(String pattern) throws InvalidArgumentException {
-        Matcher kind = KIND.matcher(pattern);
-        String prefix = kind.lookingAt() ? kind.group() : "";
+        String prefix = DestinationSpelling.prefixOf(pattern);
         if (!prefix.matches("(?:queue:|topic:|temporary:)?")) {
             throw invalid(
                     "pattern",
                     pattern,
                     "the prefix is queue:, topic: (also for a stream) or temporary:, in lower case");
         }
-        if (prefix.isEmpty() && pattern.contains(":")) {
-            Optional<String> meant =
-                    NearestName.find(pattern.substring(0, pattern.indexOf(':')).strip(), KINDS);
+        if (prefix.isEmpty()) {
+            Optional<String> meant = DestinationSpelling.nearestKind(pattern);
             if (meant.isPresent()) {
                 throw invalid(
                         "pattern",

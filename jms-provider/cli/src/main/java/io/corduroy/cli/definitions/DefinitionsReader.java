@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.DestinationSpelling;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.NearestName;
 import io.corduroy.server.config.ValueType;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Reads and validates a whole definitions file, and reports its mistakes together, each with its line. */
@@ -35,15 +37,17 @@ public final class DefinitionsReader {
 
     private final String source;
     private final JsonParser in;
+    private final Consumer<String> warnings;
     private final List<Definition> entries = new ArrayList<>();
     private final Map<List<String>, Integer> lines = new HashMap<>();
     private final List<String> problems = new ArrayList<>();
     private int problemCount;
     private Optional<Boolean> enforced = Optional.empty();
 
-    private DefinitionsReader(String source, JsonParser in) {
+    private DefinitionsReader(String source, JsonParser in, Consumer<String> warnings) {
         this.source = source;
         this.in = in;
+        this.warnings = warnings;
     }
 
     /**
@@ -53,8 +57,18 @@ public final class DefinitionsReader {
      * @throws InvalidArgumentException with a line per mistake
      */
     public static Definitions read(InputStream input, String source) throws IOException, InvalidArgumentException {
+        return read(input, source, warning -> {});
+    }
+
+    /**
+     * Reads a stream that a person may have written.
+     *
+     * @param warnings gets a line for each name that is valid but probably mistyped
+     */
+    public static Definitions read(InputStream input, String source, Consumer<String> warnings)
+            throws IOException, InvalidArgumentException {
         try (JsonParser parser = JSON.createParser(decode(input, source))) {
-            return new DefinitionsReader(source, parser).readFile();
+            return new DefinitionsReader(source, parser, warnings).readFile();
         } catch (TextLines.InvalidTextException e) {
             throw new InvalidArgumentException(String.valueOf(e.getMessage()));
         }
@@ -155,7 +169,10 @@ public final class DefinitionsReader {
         while (in.nextToken() != JsonToken.END_OBJECT) {
             String key = in.currentName();
             in.nextToken();
-            fields.put(key, key.equals("rights") && in.hasToken(JsonToken.START_ARRAY) ? list(key) : scalar(key));
+            String text = key.equals("rights") && in.hasToken(JsonToken.START_ARRAY) ? list(key) : scalar(key);
+            fields.put(key, text);
+            DestinationSpelling.ofArgument(section.verb, key, text)
+                    .ifPresent(warning -> warnings.accept(source + ":" + line() + ": " + Printable.line(warning)));
         }
         if (problemCount > problemsBefore) {
             return;

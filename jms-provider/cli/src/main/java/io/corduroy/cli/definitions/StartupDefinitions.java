@@ -29,7 +29,7 @@ public final class StartupDefinitions implements StartupImport {
     @Override
     public Changes read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            Definitions definitions = DefinitionsReader.read(in, file.toString());
+            Definitions definitions = DefinitionsReader.read(in, file.toString(), LOG::warn);
             return service -> apply(definitions, (verb, arguments) -> run(service, verb, arguments));
         } catch (InvalidArgumentException e) {
             throw new ConfigException("node.definitions: " + e.getMessage(), e);

@@ -1,6 +1,7 @@
 package io.corduroy.server.config;
 
 import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.DestinationSpelling;
 import io.corduroy.protocol.NearestName;
 import io.corduroy.protocol.SettingTable;
 import java.nio.file.Path;
@@ -127,7 +128,13 @@ final class ConfigFile {
                     isPath,
                     "remove it and set the environment variable " + setting.environmentVariable());
         }
-        return String.join(", ", parts);
+        String text = String.join(", ", parts);
+        DestinationSpelling.ofSetting(setting.name(), text).ifPresent(warning -> warn(node, warning));
+        return text;
+    }
+
+    private void warn(Node where, String warning) {
+        warnings.add(at(where) + ": " + warning);
     }
 
     /**
@@ -177,16 +184,14 @@ final class ConfigFile {
                     throw new ConfigException(at(entry.getValueNode()) + ": match is \"" + text + "\"; allowed: "
                             + DestinationPattern.ALLOWED);
                 }
-                if (pattern.get().hasForeignWildcard()) {
-                    warnings.add(at(entry.getValueNode()) + ": match is \"" + text
-                            + "\", but only * is a wildcard; did you mean \"" + text.replaceAll("[#>]", "*") + "\"?");
-                }
+                pattern.get().warning(MATCH).ifPresent(warning -> warn(entry.getValueNode(), warning));
                 continue;
             }
             Setting<?> setting = Settings.find(Settings.DESTINATION_DEFAULTS + "." + key)
                     .orElseThrow(() -> new ConfigException(at(entry.getKeyNode()) + ": unknown rule key \"" + key + "\""
                             + NearestName.hint(key, ruleKeys())));
             overrides.put(setting, setting.parse(text, at(entry.getValueNode())));
+            DestinationSpelling.ofSetting(key, text).ifPresent(warning -> warn(entry.getValueNode(), warning));
         }
         DestinationPattern found = pattern.orElseThrow(
                 () -> new ConfigException(at(node) + ": a rule needs \"match\": " + DestinationPattern.ALLOWED));

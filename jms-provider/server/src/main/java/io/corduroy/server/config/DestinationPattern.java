@@ -2,6 +2,7 @@ package io.corduroy.server.config;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.DestinationSpelling;
 import io.corduroy.protocol.DestinationType;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.SettingTable;
@@ -9,6 +10,8 @@ import io.corduroy.protocol.routing.NamePattern;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +24,9 @@ public final class DestinationPattern {
             "queue:NAME, topic:NAME or NAME, where * stands for any characters; after words: it is one word, and # any number";
 
     private static final String WORDS = "words:";
+
+    /** Any spelling of {@link #WORDS}, also after the kind. */
+    private static final Pattern TYPED_WORDS = Pattern.compile("(?i)\\s*(queue:|topic:|)words\\s*:");
 
     private final String text;
     private final Optional<Boolean> queues;
@@ -50,9 +56,23 @@ public final class DestinationPattern {
         }
     }
 
-    /** Whether it contains a wildcard of Artemis or ActiveMQ Classic, which is an ordinary character here. */
-    boolean hasForeignWildcard() {
-        return !text.startsWith(WORDS) && (text.contains("#") || text.contains(">"));
+    /** Says why the pattern probably does not match what its author meant. */
+    Optional<String> warning(String key) {
+        Matcher words = TYPED_WORDS.matcher(text);
+        boolean byWords = words.lookingAt();
+        String meant = DestinationSpelling.withKind(byWords ? words.group(1) + text.substring(words.end()) : text);
+        String subject = key + " is \"" + text + "\", but ";
+        if (meant.startsWith("temporary:")) {
+            return Optional.of(subject + "temporary: is no kind in a rule; allowed: " + ALLOWED);
+        }
+        if (text.contains(",")) {
+            return Optional.of(subject + "a rule has one pattern, and the comma is part of it; write a rule for each");
+        }
+        if (!byWords && (text.contains("#") || text.contains(">"))) { // the wildcards of Artemis and ActiveMQ Classic
+            return Optional.of(
+                    subject + "only * is a wildcard; did you mean \"" + meant.replaceAll("[#>]", "*") + "\"?");
+        }
+        return DestinationSpelling.warning(key, text, byWords ? WORDS + meant : meant);
     }
 
     /** Whether the setting has an effect on some kind of destination that the pattern can match. */

@@ -3,6 +3,7 @@ package io.corduroy.server.config;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.DestinationSpelling;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.QueueTemplates;
 import io.corduroy.server.text.TextLines;
@@ -268,6 +269,7 @@ public final class NodeConfig {
     }
 
     private NodeConfig withParsed(Setting<?> setting, String text, String where) {
+        DestinationSpelling.ofSetting(setting.name(), text).ifPresent(warning -> LOG.warn("{}: {}", where, warning));
         return withValue(setting, Secrets.parse(setting, text, where));
     }
 

@@ -48,6 +48,68 @@ class ConfigInputTest {
         assertThat(file.warnings()).singleElement().asString().contains("c.yaml:3:", "only * is a wildcard", "\"b.*\"");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "queue://q, queue:q",
+        "queue: q, queue:q",
+        "Queue:q, queue:q",
+        "QUEUES : q, queue:q",
+        "queu:q, queue:q",
+        "/queue/q, queue:q",
+        "' queue:q', queue:q",
+        "'q ', q",
+        "stream:q, topic:q",
+        "topic://q*, topic:q*",
+        "words:Queue:q, words:queue:q",
+        "Words: queue:q, words:queue:q",
+        "queue:words:q, words:queue:q"
+    })
+    void anotherSpellingOfAKindDrawsAWarningAndMatchesWhatItDid(String typed, String meant) {
+        String yaml = "destinations.rules:\n- max-deliveries: 2\n  match: '" + typed + "'";
+
+        assertThat(ConfigFile.parse("c.yaml", yaml).warnings())
+                .singleElement()
+                .asString()
+                .contains("c.yaml:3:", "did you mean \"" + meant + "\"?");
+        assertThat(parse(yaml).sourcesOf(QUEUE)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"temporary:*, no kind", "'queue:a,queue:b', one pattern"})
+    void aPatternThatOnlyLooksValidDrawsAWarning(String typed, String advice) {
+        assertThat(ConfigFile.parse("c.yaml", "destinations.rules:\n- match: '" + typed + "'")
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains("c.yaml:2:", advice);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*", "queue:a b", "topic:/a/b", "queue:stream:x", "shop:*", "queues.*", "words:topic:a.#"})
+    void aCorrectPatternDrawsNoWarning(String typed) {
+        assertThat(ConfigFile.parse("c.yaml", "destinations.rules:\n- match: '" + typed + "'")
+                        .warnings())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "expiry-queue, none, leave it empty",
+        "dead-letter-queue, Off, leave it empty",
+        "dead-letter-queue, queue://DLQ, did you mean \"DLQ\"?",
+        "expiry-queue, queue:old.{name}, did you mean \"old.{name}\"?"
+    })
+    void aTargetQueueThatIsProbablyNoNameDrawsAWarning(String key, String value, String advice) {
+        String line = key + ": " + value;
+        ConfigFile file = ConfigFile.parse(
+                "c.yaml", "destinations:\n  defaults:\n    " + line + "\n  rules:\n  - match: a\n    " + line);
+
+        assertThat(file.warnings())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("c.yaml:3:", key, advice),
+                        second -> assertThat(second).contains("c.yaml:6:", key, advice));
+    }
+
     @Test
     void aRepeatedKeyInARuleDrawsAWarning() {
         assertThat(ConfigFile.parse("c.yaml", "destinations.rules:\n- match: a\n  match: b")
