@@ -33,7 +33,8 @@ class CamelSubscriberTest {
                 .withAssignment("log.segment-size=8MiB")
                 .withAssignment("listen.address=" + address);
         Node node = Node.start(config);
-        try (CamelContext camel = new DefaultCamelContext()) {
+        CamelContext camel = new DefaultCamelContext();
+        try {
             node.listen();
             Sjms2Component component = new Sjms2Component();
             component.setConnectionFactory(factory);
@@ -51,8 +52,8 @@ class CamelSubscriberTest {
             Delay.forMs(3_000); // Camel begins to recover after a second, and its second attempt ends the route
 
             publishUntilTheRouteHas(received.get() + PRICES);
-            camel.stop();
         } finally {
+            camel.stop();
             node.close();
         }
     }
