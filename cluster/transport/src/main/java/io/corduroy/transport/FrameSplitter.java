@@ -177,6 +177,10 @@ final class FrameSplitter {
         return headerCount > 0 ? "within the length of a frame" : "";
     }
 
+    boolean isWithinFrame() {
+        return gathered != null || headerCount > 0;
+    }
+
     /** Releases all buffers; the cutter cannot be used afterwards. */
     void release() {
         releaseSpent();

@@ -148,6 +148,14 @@ public interface Link<F> {
      */
     void setReadIdle(int silenceMs);
 
+    /**
+     * Whether part of a frame has arrived on this link's socket, with its latest bytes within the given time. That is nearly
+     * always so while the network limits the input.
+     */
+    default boolean isReceivingFrame(long withinMs) {
+        return false;
+    }
+
     /** Raises {@link LinkOptions#readIdleMs()} to at least this, for all links of the socket. Without a meaning in-VM. */
     default void raiseReadIdle(int silenceMs) {}
 

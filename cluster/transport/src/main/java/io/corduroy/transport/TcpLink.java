@@ -227,6 +227,11 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     }
 
     @Override
+    public boolean isReceivingFrame(long withinMs) {
+        return isOpen() && receiver != null && receiver.isReceivingFrame(withinMs); // set once, before it opens
+    }
+
+    @Override
     public void raiseReadIdle(int silenceMs) {
         loop.runOnLoop(() -> {
             if (readIdle.idleMs() != 0 && silenceMs > readIdle.idleMs()) {

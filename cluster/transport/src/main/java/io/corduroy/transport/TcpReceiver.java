@@ -3,6 +3,7 @@ package io.corduroy.transport;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,9 @@ final class TcpReceiver<F> {
     private boolean burst; // frames were delivered since the last onTurnEnd
     private boolean stopped;
     private boolean draining;
+
+    /** When the latest input left a frame incomplete; 0 if it did not. */
+    private volatile long partialInputNs;
 
     TcpReceiver(
             FrameCodec<F> codec,
@@ -94,6 +98,12 @@ final class TcpReceiver<F> {
         }
     }
 
+    /** Any thread. */
+    boolean isReceivingFrame(long withinMs) {
+        long inputNs = partialInputNs;
+        return inputNs != 0 && System.nanoTime() - inputNs < TimeUnit.MILLISECONDS.toNanos(withinMs);
+    }
+
     String halfFrame() {
         return stopped ? "" : splitter.halfFrame();
     }
@@ -111,6 +121,7 @@ final class TcpReceiver<F> {
         handling = true;
         try {
             used = deliver(in);
+            partialInputNs = splitter.isWithinFrame() ? System.nanoTime() : 0;
         } finally {
             handling = false;
             if (used || stopped) {

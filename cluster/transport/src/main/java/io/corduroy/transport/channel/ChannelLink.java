@@ -181,6 +181,12 @@ final class ChannelLink<F> implements Link<F> {
     }
 
     @Override
+    public boolean isReceivingFrame(long withinMs) {
+        Multiplexer<F> on = carrier;
+        return isOpen() && on != null && on.socket().isReceivingFrame(withinMs);
+    }
+
+    @Override
     public void raiseReadIdle(int silenceMs) {
         Multiplexer<F> on = carrier;
         if (on != null) {

@@ -7,9 +7,13 @@ package io.corduroy.client.engine;
  * <p>A share gets an equal part of what the buffer leaves of the prefetch bytes, and keeps it while others fill the buffer. A sole share's
  * leader may exceed the limit by one message. One of several announces the size instead, and gets more room: at most a full part, or else a
  * loan from {@link ByteGrants}. So the buffer stays below twice the prefetch bytes, plus one message.
+ *
+ * <p>A sole share may start with fewer bytes, and then gets half of what the application has taken. So a consumer that is closed after one
+ * message wastes little.
  */
 final class ByteAllowance {
     private final long prefetchBytes;
+    private long firstBytes;
     private long received;
     private long limit = Long.MAX_VALUE;
 
@@ -20,6 +24,7 @@ final class ByteAllowance {
 
     ByteAllowance(long prefetchBytes) {
         this.prefetchBytes = prefetchBytes;
+        this.firstBytes = prefetchBytes;
     }
 
     /** The share opens on a leader that knows no byte limits. */
@@ -30,7 +35,8 @@ final class ByteAllowance {
     }
 
     /** Returns the first limit. */
-    long open(long bufferedBytes, int shares) {
+    long open(long bufferedBytes, int shares, long newFirstBytes) {
+        firstBytes = newFirstBytes;
         needed = 0;
         received = 0;
         limit = partOf(bufferedBytes, shares);
@@ -58,7 +64,8 @@ final class ByteAllowance {
     boolean renew(long bufferedBytes, int shares) {
         long part = partOf(bufferedBytes, shares);
         boolean answers = needed > 0 && !needsLoan(shares);
-        boolean due = hasRoom(bufferedBytes) && (answers || (needed == 0 && part >= 2 * (limit - received)));
+        boolean due =
+                hasRoom(bufferedBytes) && (answers || (needed == 0 && part > 0 && part >= 2 * (limit - received)));
         if (due) {
             limit = Math.max(limit, received + Math.max(part, needed));
             needed = 0;
@@ -104,6 +111,8 @@ final class ByteAllowance {
     }
 
     private long partOf(long bufferedBytes, int shares) {
-        return (Math.max(0, prefetchBytes - bufferedBytes) + shares - 1) / shares;
+        long earned = Math.max(firstBytes, (received - bufferedBytes) / 2);
+        long sizeBytes = shares > 1 ? prefetchBytes : Math.min(prefetchBytes, earned);
+        return (Math.max(0, sizeBytes - bufferedBytes) + shares - 1) / shares;
     }
 }

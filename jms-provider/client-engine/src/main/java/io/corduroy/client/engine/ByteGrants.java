@@ -22,11 +22,14 @@ record ByteGrants(PendingRequests requests, EngineOutbox outbox, IntConsumer onL
             share.bytes.openUnlimited();
             return options;
         }
-        ConsumerOptions limited = options.withByteLimit(share.bytes.open(used(share, 0), share.window.shares()));
         boolean mayHaveSeveral =
                 share.window.isOfSeveral() || share.destination.isStream() || share.destination.isWildcard();
         // Without prefetch, the consumer keeps only the message that it waits for.
-        return mayHaveSeveral && share.spec.prefetch() > 0 ? limited.withStrictByteLimit() : limited;
+        boolean prefetches = share.spec.prefetch() > 0;
+        long firstBytes = prefetches && !mayHaveSeveral ? share.spec.firstBytes() : share.spec.prefetchBytes();
+        ConsumerOptions limited =
+                options.withByteLimit(share.bytes.open(used(share, 0), share.window.shares(), firstBytes));
+        return mayHaveSeveral && prefetches ? limited.withStrictByteLimit() : limited;
     }
 
     void onNeeded(ConsumerState share, int bytes) {

@@ -19,6 +19,7 @@ import java.util.Map;
  * @param prefetchBytes approximate maximum of buffered bytes
  * @param redelivery overrides of the destination's redelivery settings, see
  *     {@link io.corduroy.protocol.frame.ClientFrame.OpenConsumer}
+ * @param firstBytes the smaller limit that applies until the application has taken some bytes, on a single partition
  */
 public record ConsumerSpec(
         int consumerId,
@@ -29,14 +30,39 @@ public record ConsumerSpec(
         Mode mode,
         int prefetch,
         int prefetchBytes,
-        Map<String, String> redelivery) {
+        Map<String, String> redelivery,
+        int firstBytes) {
 
     /** Checks the ranges. */
     public ConsumerSpec {
-        if (consumerId < 1 || sessionId < 1 || prefetch < 0 || prefetchBytes < 1) {
+        if (consumerId < 1 || sessionId < 1 || prefetch < 0 || prefetchBytes < 1 || firstBytes < 1) {
             throw new IllegalArgumentException("consumer " + consumerId + " of session " + sessionId + ", prefetch "
                     + prefetch + " and " + prefetchBytes + " bytes");
         }
+    }
+
+    /** A consumer that may buffer all its bytes from the start. */
+    public ConsumerSpec(
+            int consumerId,
+            int sessionId,
+            DestinationName destination,
+            SubscriptionSpec subscription,
+            String selector,
+            Mode mode,
+            int prefetch,
+            int prefetchBytes,
+            Map<String, String> redelivery) {
+        this(
+                consumerId,
+                sessionId,
+                destination,
+                subscription,
+                selector,
+                mode,
+                prefetch,
+                prefetchBytes,
+                redelivery,
+                prefetchBytes);
     }
 
     /** A consumer that uses the destination's redelivery settings. */
@@ -50,6 +76,21 @@ public record ConsumerSpec(
             int prefetch,
             int prefetchBytes) {
         this(consumerId, sessionId, destination, subscription, selector, mode, prefetch, prefetchBytes, Map.of());
+    }
+
+    /** The same with another first limit. */
+    public ConsumerSpec withFirstBytes(int bytes) {
+        return new ConsumerSpec(
+                consumerId,
+                sessionId,
+                destination,
+                subscription,
+                selector,
+                mode,
+                prefetch,
+                prefetchBytes,
+                redelivery,
+                bytes);
     }
 
     ConsumerOptions options() {

@@ -18,6 +18,7 @@ import java.util.List;
 public final class JmsExceptions {
 
     private static final String CLOSED = "CLOSED";
+    private static final String CLIENT_STORAGE = "CLIENT_STORAGE";
     private static final String CONNECTION_LOST = "CONNECTION_LOST";
     private static final String MESSAGES_MISSED = "MESSAGES_MISSED";
     private static final String OUTCOME_UNKNOWN = "OUTCOME_UNKNOWN";
@@ -51,6 +52,21 @@ public final class JmsExceptions {
     /** Whether an ExceptionListener is told of missed messages, and not of a failure. */
     public static boolean isGap(JMSException exception) {
         return MESSAGES_MISSED.equals(exception.getErrorCode());
+    }
+
+    /** For a received body that this process cannot store. */
+    public static JMSException ofStorage(String text, Throwable cause) {
+        JMSException failure = new ResourceAllocationException(text, CLIENT_STORAGE);
+        failure.initCause(cause);
+        if (cause instanceof Exception linked) {
+            failure.setLinkedException(linked);
+        }
+        return failure;
+    }
+
+    /** Whether the client's own storage has failed. The message is not at fault, and the connection still works. */
+    public static boolean isStorageFailure(Throwable failure) {
+        return failure instanceof JMSException e && CLIENT_STORAGE.equals(e.getErrorCode());
     }
 
     public static JMSException of(Failure failure) {

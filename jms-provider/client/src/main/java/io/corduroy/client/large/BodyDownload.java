@@ -8,6 +8,7 @@ import io.corduroy.client.message.LargeBody;
 import io.corduroy.protocol.ErrorCode;
 import jakarta.jms.JMSException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -17,13 +18,20 @@ import org.jspecify.annotations.Nullable;
 /** The transfer of one large body into memory or a file. It can be suspended and continued, by one thread at a time. */
 public final class BodyDownload {
 
+    /** A body that has found no room is refused for this long. */
+    public static final long RETRY_MS = 5_000;
+
+    static final int MAX_BUFFER_BYTES = Integer.MAX_VALUE - 16;
+
+    private static final BodySpace SPACE = BodySpace.OF_PROCESS;
+
     /** Chunks requested ahead, to avoid a round trip per chunk. */
     private static final int CHUNKS_AHEAD = 4;
 
     private final ConnectionCore core;
     private final Delivery delivery;
-    private final @Nullable ByteBuffer whole;
-    private final @Nullable BodyFile file;
+    private @Nullable ByteBuffer whole;
+    private @Nullable BodyFile file;
     private final ArrayDeque<PendingResponse<ByteBuffer>> pending = new ArrayDeque<>();
     private int nextChunk;
 
@@ -33,11 +41,20 @@ public final class BodyDownload {
         Optional<ByteBuffer> await(PendingResponse<ByteBuffer> chunk) throws JMSException;
     }
 
+    /**
+     * Makes room for the body. This and {@link #proceed} throw a {@linkplain JmsExceptions#isStorageFailure storage failure} if there is none.
+     *
+     * @param toFile whether to prefer a file to the heap
+     */
     public BodyDownload(ConnectionCore core, Delivery delivery, boolean toFile) throws JMSException {
         this.core = core;
         this.delivery = delivery;
-        this.whole = toFile ? null : bufferFor(delivery);
-        this.file = toFile ? newFile() : null;
+        SPACE.requireNotRefused(messageBytes());
+        if (toFile) {
+            openFile();
+        } else {
+            openBuffer();
+        }
     }
 
     /** Whether a fetch failed because the consumer no longer holds the message, or a browsed message is gone. */
@@ -47,30 +64,57 @@ public final class BodyDownload {
     }
 
     /** One buffer holds the message; the body is the last part of the encoding. */
-    private static ByteBuffer bufferFor(Delivery delivery) throws JMSException {
-        long length = delivery.message().remaining() + delivery.bodyBytes();
-        if (length > Integer.MAX_VALUE - 16) {
+    private long messageBytes() {
+        return delivery.message().remaining() + delivery.bodyBytes();
+    }
+
+    private void openBuffer() throws JMSException {
+        if (messageBytes() > MAX_BUFFER_BYTES) {
             throw new JMSException(
                     "a body of " + delivery.bodyBytes() + " bytes does not fit into memory, and only"
                             + " bytes messages can be kept in a file",
                     "MESSAGE_TOO_LARGE");
         }
-        return ByteBuffer.allocate((int) length).put(delivery.message().duplicate());
+        whole = SPACE.newBuffer((int) messageBytes()).put(delivery.message().duplicate());
     }
 
-    /**
-     * The file is unlinked where the system allows it. It is freed when the body becomes unreachable or the process ends, not
-     * when the consumer closes: a message stays readable after that (Jakarta Messaging 3.1, 6.1.8).
-     */
-    private static BodyFile newFile() throws JMSException {
+    private void openFile() throws JMSException {
         try {
-            return BodyFile.create();
+            file = SPACE.newFile(delivery.bodyBytes());
         } catch (IOException e) {
-            throw JmsExceptions.withCause(
-                    new JMSException("a large body cannot be kept in a temporary file in "
-                            + System.getProperty("java.io.tmpdir") + ": " + e.getMessage()),
-                    e);
+            openBufferInstead(e);
         }
+    }
+
+    private void openBufferInstead(IOException why) throws JMSException {
+        whole = SPACE.newBufferInstead(messageBytes(), why)
+                .put(delivery.message().duplicate());
+    }
+
+    private void append(ByteBuffer chunk) throws JMSException {
+        if (file != null) {
+            try {
+                file.append(chunk);
+                return;
+            } catch (IOException e) {
+                moveToHeap(file, e);
+            }
+        }
+        inMemory().put(chunk);
+    }
+
+    private void moveToHeap(BodyFile failed, IOException why) throws JMSException {
+        openBufferInstead(why);
+        ByteBuffer buffer = inMemory();
+        try (InputStream written = failed.open()) {
+            int count = written.readNBytes(
+                    buffer.array(), buffer.arrayOffset() + buffer.position(), (int) failed.lengthBytes());
+            buffer.position(buffer.position() + count);
+        } catch (IOException e) {
+            throw JmsExceptions.ofStorage("the temporary file of a large body cannot be read: " + e, e);
+        }
+        discard();
+        file = null;
     }
 
     /** Whether it belongs to this very delivery; a redelivery of the message is another one. */
@@ -85,7 +129,7 @@ public final class BodyDownload {
             return fetch(wait);
         } catch (IOException e) {
             discard();
-            throw JmsExceptions.withCause(new JMSException("a large body cannot be written: " + e.getMessage()), e);
+            throw JmsExceptions.withCause(new JMSException("a large message is incomplete: " + e.getMessage()), e);
         } catch (JMSException | RuntimeException e) {
             discard();
             throw e;
@@ -102,11 +146,7 @@ public final class BodyDownload {
                 return false;
             }
             pending.remove();
-            if (file != null) {
-                file.append(chunk.get());
-            } else {
-                inMemory().put(chunk.get());
-            }
+            append(chunk.get());
         }
         if (file != null) {
             file.requireLength(delivery.bodyBytes());

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,8 +42,14 @@ final class BodyFile implements LargeBody {
         this.cleanable = CLEANER.register(this, new Cleanup(file, path));
     }
 
-    static BodyFile create() throws IOException {
+    /** The file is unlinked where the system allows it, and freed when the body is unreachable or the process ends. */
+    static BodyFile create(long expectedBytes) throws IOException {
         Path path = Files.createTempFile("corduroy-", ".body");
+        long usableBytes = path.toFile().getUsableSpace();
+        if (usableBytes < expectedBytes && path.toFile().getTotalSpace() > 0) { // some file systems report no sizes
+            Files.delete(path);
+            throw new IOException(path.getParent() + " has only " + usableBytes + " bytes free");
+        }
         BodyFile body = new BodyFile(new RandomAccessFile(path.toFile(), "rw"), path);
         try {
             Files.delete(path); // the bytes stay as long as the file is open
@@ -52,10 +59,10 @@ final class BodyFile implements LargeBody {
         return body;
     }
 
-    /** Appends bytes; only before the first read. */
+    /** Appends bytes; only before the first read. After an exception the body is as it was. */
     void append(ByteBuffer bytes) throws IOException {
         byte[] copy = new byte[bytes.remaining()];
-        bytes.get(copy);
+        bytes.duplicate().get(copy);
         file.write(copy);
         lengthBytes += copy.length;
     }
@@ -71,6 +78,11 @@ final class BodyFile implements LargeBody {
         cleanable.clean();
     }
 
+    /** Does the same, without keeping the body reachable. */
+    Runnable discarder() {
+        return cleanable::clean;
+    }
+
     @Override
     public long lengthBytes() {
         return lengthBytes;
@@ -82,9 +94,13 @@ final class BodyFile implements LargeBody {
     }
 
     private int readAt(long position, byte[] into, int offset, int length) throws IOException {
-        synchronized (file) {
-            file.seek(position);
-            return file.read(into, offset, length);
+        try {
+            synchronized (file) {
+                file.seek(position);
+                return file.read(into, offset, length);
+            }
+        } finally {
+            Reference.reachabilityFence(this);
         }
     }
 

@@ -31,7 +31,7 @@ public final class ClientLoop {
         loop.execute(() -> Log.deferOnThisThread(true));
     }
 
-    Loop loop() {
+    public Loop loop() {
         return loop;
     }
 

@@ -2,8 +2,11 @@ package io.corduroy.client.link;
 
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.transport.Link;
 import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -35,6 +38,8 @@ public final class ConnectionStatus {
 
     /** The end of the latest pause that the rate limit has caused. */
     private volatile long throttledUntilNs = System.nanoTime();
+
+    private final List<Link<?>> links = new CopyOnWriteArrayList<>();
 
     private boolean everConnected;
     private long failures;
@@ -125,6 +130,16 @@ public final class ConnectionStatus {
         if (silent) {
             silent = false;
         }
+    }
+
+    void onLinkInUse(Link<?> link) {
+        links.removeIf(each -> !each.isOpen());
+        links.add(link);
+    }
+
+    /** Whether a response may be queued behind data that is arriving; see {@link Link#isReceivingFrame}. */
+    public boolean isReceivingFrame(long withinMs) {
+        return !inOutage && links.stream().anyMatch(link -> link.isReceivingFrame(withinMs));
     }
 
     /** Whether no frame has arrived since a response was overdue. */

@@ -158,6 +158,7 @@ final class EngineLinks {
         Link<Frame> link = link(number);
         if (link != null) {
             link.raiseFrameLimit();
+            status.onLinkInUse(link);
             heartbeats.onWelcome(link, welcome);
         }
     }

@@ -33,6 +33,8 @@ public final class ConsumerQueue implements DeliveryTarget {
     /** Matches the messages revoked since the last poll. */
     private Predicate<Delivery> revoked = ConsumerQueue::isNothing;
 
+    private Predicate<Delivery> awaited = ConsumerQueue::isNothing;
+
     private Optional<Failure> failure = Optional.empty();
 
     public ConsumerQueue(Object lock) {
@@ -52,6 +54,16 @@ public final class ConsumerQueue implements DeliveryTarget {
         this.lock = lock;
         this.onChange = onChange;
         this.onWakeUp = onWakeUp;
+    }
+
+    /**
+     * A recall leaves the first message if the application is about to take it. On a slow link the recall comes right behind
+     * the message, which would otherwise go from consumer to consumer for ever.
+     *
+     * @param isAwaited runs with the lock held
+     */
+    public void keepAtRecall(Predicate<Delivery> isAwaited) {
+        awaited = isAwaited;
     }
 
     // On the loop
@@ -101,12 +113,15 @@ public final class ConsumerQueue implements DeliveryTarget {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public List<LaneRange> recall(Predicate<Delivery> which) {
         synchronized (lock) {
             recalled = true;
             recallCount++;
+            Delivery head = waiting.peek();
+            boolean keepsHead = head != null && awaited.test(head);
             signal(); // a waiting receiver renews its demand
-            return remove(which);
+            return remove(keepsHead ? which.and(each -> each != head) : which);
         }
     }
 
@@ -167,6 +182,11 @@ public final class ConsumerQueue implements DeliveryTarget {
             bytes += unshown.sizeBytes();
             signal();
         }
+    }
+
+    /** Whether the last polled message was revoked since. */
+    public boolean isRevoked(Delivery polled) {
+        return revoked.test(polled);
     }
 
     /** Removes and returns matching messages, in order. */

@@ -82,6 +82,11 @@ public final class ListenerExecutor {
         }
     }
 
+    /** Whether no listener or callback is running. With the lock held. */
+    public boolean isIdle() {
+        return listening == null && !inCallback;
+    }
+
     // Waiting for listeners
 
     private boolean isListenedElsewhere() {

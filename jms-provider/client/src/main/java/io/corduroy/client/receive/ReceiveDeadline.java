@@ -30,6 +30,7 @@ public final class ReceiveDeadline {
     private final ConnectionStatus status;
     private final long timeoutMs;
     private final long startNs;
+    private long downloadNs;
 
     /**
      * Starts the timeout.
@@ -62,7 +63,18 @@ public final class ReceiveDeadline {
 
     /** Waits for a response that the call needs; empty if the call has to return without it. */
     public <T> Optional<T> await(PendingResponse<T> response) throws JMSException {
-        return isTimed() ? await(response, RESPONSE_MS, () -> false) : Optional.of(response.await());
+        return isTimed() ? await(response, RESPONSE_MS, 0, () -> false) : Optional.of(response.await());
+    }
+
+    /** The same for a chunk. A pause may last as long as the download has, since giving up can waste that time. */
+    public <T> Optional<T> awaitChunk(PendingResponse<T> chunk) throws JMSException {
+        if (!isTimed()) {
+            return Optional.of(chunk.await());
+        }
+        long sinceNs = System.nanoTime();
+        Optional<T> result = await(chunk, RESPONSE_MS, TimeUnit.NANOSECONDS.toMillis(downloadNs), () -> false);
+        downloadNs += System.nanoTime() - sinceNs;
+        return result;
     }
 
     /**
@@ -73,7 +85,7 @@ public final class ReceiveDeadline {
      * @return whether the response came, or is needless
      */
     public boolean awaitPoll(PendingResponse<?> poll, boolean overdue, BooleanSupplier needless) throws JMSException {
-        return await(poll, maxWaitAfterTimeoutMs(overdue), needless).isPresent() || needless.getAsBoolean();
+        return await(poll, maxWaitAfterTimeoutMs(overdue), 0, needless).isPresent() || needless.getAsBoolean();
     }
 
     /**
@@ -98,15 +110,28 @@ public final class ReceiveDeadline {
         return overdue ? OVERDUE_RESPONSE_MS : Math.max(MIN_POLL_MS, RESPONSE_MS - Math.max(0, timeoutMs));
     }
 
-    private <T> Optional<T> await(PendingResponse<T> response, long maxWaitMs, BooleanSupplier needless)
+    /**
+     * Time in which the link delivers data does not count. A caller that gave up then and closed its consumer would discard
+     * that data, and might never receive anything.
+     *
+     * @param leastWaitMs applies even if the broker was silent before
+     */
+    private <T> Optional<T> await(
+            PendingResponse<T> response, long maxWaitMs, long leastWaitMs, BooleanSupplier needless)
             throws JMSException {
         long sinceNs = System.nanoTime();
+        long checkedNs = sinceNs;
         Optional<T> result = response.awaitQuietly(0);
         while (result.isEmpty() && !needless.getAsBoolean()) {
-            if (mustGiveUp(sinceNs, maxWaitMs)) {
+            long nowNs = System.nanoTime();
+            boolean patient = !isInOutage() && !Thread.currentThread().isInterrupted();
+            if (patient && status.isReceivingFrame(RESPONSE_MS)) {
+                sinceNs += nowNs - checkedNs;
+            } else if (mustGiveUp(sinceNs, maxWaitMs) && !(patient && elapsedMs(sinceNs) < leastWaitMs)) {
                 status.onResponseOverdue();
                 break;
             }
+            checkedNs = nowNs;
             result = response.awaitQuietly(CHECK_MS);
         }
         return result;

@@ -76,6 +76,9 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
 
     private boolean sessionEnded;
     private boolean pulled;
+    /** Whether the task has found messages, and may be waiting for a session. */
+    private boolean loading;
+
     private int pauses;
     /** Whether busy groups have ever blocked the whole buffer. The window then does not shrink, so that free groups are found. */
     private boolean searchesGroups;
@@ -101,6 +104,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         this.closeTimeoutMs = options.closeTimeoutMs();
         this.task = new SerialTask(lock, this::hasWork, this::serve, core::onError);
         this.queue = new ConsumerQueue(lock, () -> {}, task::wake);
+        queue.keepAtRecall(head -> !loading && maySend() && groups.isFree(head));
     }
 
     int id() {
@@ -372,9 +376,11 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     /** Whether there are messages to load. If not, asks for more and gives the thread up. */
     private boolean findMessages() {
         synchronized (lock) {
+            loading = false;
             if (!closed) {
                 releaseExpired();
                 if (maySend() && queue.hasAny(groups::isFree)) {
+                    loading = true;
                     return true;
                 }
                 if (maySend() && !queue.isEmpty() && !searchesGroups) {

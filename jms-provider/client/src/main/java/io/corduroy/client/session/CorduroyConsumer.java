@@ -26,11 +26,13 @@ import jakarta.jms.Topic;
 import jakarta.jms.TopicSubscriber;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** A consumer of a queue or of a topic's subscription. */
 public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     private static final long REPORT_MS = 10;
+    private static final long FAILED_RECEIVE_MS = 1_000;
 
     private final CorduroySession session;
     private final ConnectionCore core;
@@ -47,13 +49,15 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     /** Of the running receive; used by its thread only. */
     private Condition receiveCondition = Condition.ANY;
 
-    // Left by a receive that timed out, for the next one
+    // Left by a receive that returned no message, for the next one
     volatile @Nullable PendingResponse<Nothing> overduePoll;
-    private volatile @Nullable BodyDownload suspended;
+    private final AtomicReference<@Nullable BodyDownload> suspended = new AtomicReference<>();
 
     // Guarded by the session's lock
     private @Nullable MessageListener listener;
     boolean ready; // whether the session has it in line for a listener call
+    boolean awaiting; // whether a receive call has yet to take its message
+    private boolean listenerPaused;
     private int taken;
     private long reportedMs = ConnectionCore.nowMs();
     private boolean closed;
@@ -70,6 +74,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
                 deliveries.seen.waitFor(target.subscription().kind().isDurable()
                         && !destination.destinationName().kind().isTemporary());
         this.queue = new ConsumerQueue(deliveries.lock, this::onChange, deliveries.listening::wake);
+        queue.keepAtRecall(any -> deliveries.isAboutToTake(this));
     }
 
     /**
@@ -99,9 +104,31 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         return destination;
     }
 
+    /** Null also while the listener is paused. */
     @Nullable
     MessageListener listener() {
-        return listener;
+        return listenerPaused ? null : listener;
+    }
+
+    /** The session's other consumers continue, and the broker can recall this one's messages. */
+    void pauseListener() {
+        synchronized (deliveries.lock) {
+            listenerPaused = true;
+        }
+    }
+
+    void resumeListener() {
+        synchronized (deliveries.lock) {
+            listenerPaused = false;
+            if (listener == null || queue.isClosed()) {
+                return;
+            }
+            if (prefetch() == 0 && queue.isEmpty()) {
+                core.post(engine -> engine.pull(id));
+            }
+            onChange();
+        }
+        deliveries.listening.wake();
     }
 
     // Counting, with the session's lock held or not: the lock is taken again where it matters
@@ -241,16 +268,21 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
                 return null;
             }
             Message message;
+            BodyDownload body;
             try {
                 RedeliveryNotice.send(core, next);
-                BodyDownload body = downloadOf(next);
-                if (body != null && !body.proceed(deadline::await)) {
-                    suspended = body;
+                body = downloadOf(next);
+                if (body != null && !body.proceed(deadline::awaitChunk)) {
+                    suspended.set(body);
                     deliveries.putBack(this, next);
                     return null;
                 }
                 message = session.messages.messageOf(next, destination, body);
             } catch (JMSException | RuntimeException | Error e) {
+                if (JmsExceptions.isStorageFailure(e)) {
+                    putBackAndPause(next);
+                    throw e;
+                }
                 onTaken();
                 if (BodyDownload.isLost(e)) {
                     continue; // revoked during the download; the broker redelivers it
@@ -258,25 +290,44 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
                 core.release(next, true); // as delivered, so that it is not redelivered forever
                 throw e;
             }
-            if (deliveries.seen.isAutomatic()) {
-                require(condition, message, next);
+            try {
+                if (deliveries.seen.isAutomatic()) {
+                    require(condition, message, next);
+                }
+                deliveries.seen.onReceived(this, next, deadline);
+            } catch (JMSException e) {
+                suspended.set(body); // the message was put back
+                throw e;
             }
-            deliveries.seen.onReceived(this, next, deadline);
             return message;
+        }
+    }
+
+    /** The pause slows an application that retries at once. */
+    private void putBackAndPause(Delivery delivery) {
+        synchronized (deliveries.lock) {
+            deliveries.putBackUnstored(this, delivery);
+            deliveries.gate.awaitWhile(() -> !queue.isClosed(), FAILED_RECEIVE_MS);
         }
     }
 
     /** Continues the suspended download if it is this delivery's; null for an unchunked message. */
     private @Nullable BodyDownload downloadOf(Delivery delivery) throws JMSException {
-        BodyDownload earlier = suspended;
+        BodyDownload earlier = suspended.get() == null ? null : suspended.getAndSet(null);
         if (earlier != null) {
-            suspended = null;
             if (earlier.isOf(delivery)) {
                 return earlier;
             }
             earlier.discard();
         }
         return delivery.pieces() == 0 ? null : session.messages.download(delivery);
+    }
+
+    private void discardSuspended() {
+        BodyDownload unused = suspended.getAndSet(null);
+        if (unused != null) {
+            unused.discard();
+        }
     }
 
     private void require(Condition condition, Message message, Delivery delivery) throws JMSException {
@@ -313,6 +364,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
             unseen = queue.close();
             flush();
         }
+        discardSuspended();
         CloseDeadline deadline = session.newCloseDeadline();
         deliveries.listening.awaitQuiet(deadline);
         deliveries.remove(this);
@@ -334,6 +386,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
                 core.post(engine -> engine.closeConsumer(id, unseen, Completion.ignored()));
             }
         }
+        discardSuspended();
     }
 
     public void unregister() {

@@ -6,6 +6,7 @@ import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.protocol.LaneRange;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.IllegalStateRuntimeException;
+import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Session;
@@ -156,7 +157,16 @@ public final class ServerSessionMessages {
             loaded.from().putBack(List.of(loaded.delivery()));
             throw new IllegalStateRuntimeException(NO_LISTENER);
         }
-        Message message = deliveries.read(loaded.delivery(), loaded.from().destination());
+        Message message;
+        try {
+            message = deliveries.read(loaded.delivery(), loaded.from().destination());
+        } catch (JMSException e) {
+            loaded.from().pause();
+            loaded.from().putBack(unload(loaded.from()));
+            loaded.from().putBack(List.of(loaded.delivery()));
+            deliveries.onStorageFailure(e, loaded.from()::resume);
+            return;
+        }
         if (message == null) {
             deliveries.seen.releaseUnread(loaded.delivery());
             return;

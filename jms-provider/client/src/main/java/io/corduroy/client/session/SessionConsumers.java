@@ -23,6 +23,9 @@ record SessionConsumers(
         ClientOptions options,
         int sessionId) {
 
+    /** Many consumers are opened for one message, and what else they have prefetched is sent again. */
+    private static final int FIRST_BYTES = 128 << 10;
+
     CorduroyConsumer open(@Nullable Destination destination, SubscriptionSpec subscription, @Nullable String selector)
             throws JMSException {
         session.requireOpen();
@@ -41,8 +44,9 @@ record SessionConsumers(
         if (session instanceof XASession) {
             NameResolver.requireSubscription(target, "an XA session");
         }
-        ConsumerSpec spec =
-                target.spec(connection.nextConsumerId(), sessionId, options.prefetchBytes(), options.redelivery());
+        ConsumerSpec spec = target.spec(
+                        connection.nextConsumerId(), sessionId, options.prefetchBytes(), options.redelivery())
+                .withFirstBytes(FIRST_BYTES);
         CorduroyConsumer consumer = new CorduroyConsumer(session, spec.consumerId(), ours, target);
         core.openConsumer(spec, consumer.queue);
         deliveries.add(consumer);

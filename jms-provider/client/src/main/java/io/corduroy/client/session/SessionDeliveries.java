@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -164,7 +165,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         int recalls;
         synchronized (lock) {
             fence.onWork();
-
+            consumer.awaiting = true;
             recalls = consumer.queue.recallCount();
             if (pulls && consumer.queue.isEmpty()) {
                 core.post(engine -> engine.pull(consumer.id()));
@@ -189,10 +190,20 @@ final class SessionDeliveries implements ListenerExecutor.Source {
             }
             return taken;
         } finally {
-            if (pulls && taken == null) {
-                core.post(engine -> engine.endPull(consumer.id()));
+            if (taken == null) {
+                synchronized (lock) {
+                    consumer.awaiting = false;
+                }
+                if (pulls) {
+                    core.post(engine -> engine.endPull(consumer.id()));
+                }
             }
         }
+    }
+
+    /** With the lock held: whether a buffered message of this consumer waits only for a thread to wake up. */
+    boolean isAboutToTake(CorduroyConsumer consumer) {
+        return gate.isOpen() && !fence.isUp() && (consumer.listener() != null ? listening.isIdle() : consumer.awaiting);
     }
 
     /**
@@ -257,6 +268,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                 fence.requireDown();
                 Delivery next = gate.isOpen() ? poll(consumer) : null;
                 if (next != null) {
+                    consumer.awaiting = false;
                     return next;
                 }
                 consumer.flush();
@@ -299,8 +311,21 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         synchronized (lock) {
             if (consumer.queue.isClosed()) {
                 core.release(delivery, false);
+            } else if (consumer.queue.isRevoked(delivery)) {
+                consumer.onTaken(); // or its redelivery might get no credit
             } else {
                 consumer.queue.putBack(delivery);
+            }
+        }
+    }
+
+    /** The same after a storage failure. The broker does not repeat a recall that has missed the message. */
+    void putBackUnstored(CorduroyConsumer consumer, Delivery delivery) {
+        synchronized (lock) {
+            if (consumer.queue.isRecalled() && consumer.queue.isEmpty() && !consumer.queue.isRevoked(delivery)) {
+                core.release(delivery, false);
+            } else {
+                putBack(consumer, delivery);
             }
         }
     }
@@ -363,7 +388,15 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         dueConsumer = null;
         due = null;
         dueListener = null;
-        Message message = read(delivery, consumer.destination());
+        Message message;
+        try {
+            message = read(delivery, consumer.destination());
+        } catch (JMSException e) {
+            consumer.pauseListener();
+            putBackUnstored(consumer, delivery);
+            onStorageFailure(e, consumer::resumeListener);
+            return;
+        }
         if (message != null) {
             if (!callListener(consumer, delivery, message, listener)) {
                 return;
@@ -378,15 +411,20 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     }
 
     /**
-     * Decodes a delivery for a listener. Null if it cannot be read, for example because the disk for a large body is
-     * full. The caller must then release it, or a later acknowledgment or commit would include it unseen.
+     * Decodes a delivery for a listener. Null if it is malformed or was revoked. The caller must then release it, or a later
+     * acknowledgment or commit would include it unseen.
+     *
+     * @throws JMSException if this process cannot store its body; the caller puts it back and pauses
      */
     @Nullable
-    Message read(Delivery delivery, CorduroyDestination destination) {
+    Message read(Delivery delivery, CorduroyDestination destination) throws JMSException {
         try {
             RedeliveryNotice.send(core, delivery);
             return session.messages.messageOf(delivery, destination, null);
         } catch (JMSException | RuntimeException | Error e) {
+            if (JmsExceptions.isStorageFailure(e)) {
+                throw e;
+            }
             if (BodyDownload.isLost(e)) {
                 LOG.debug(
                         "a message of {} was recalled while its body was fetched and will be redelivered", destination);
@@ -394,6 +432,16 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                 LOG.error("a message of {} cannot be read for its listener and is released", destination, e);
             }
             return null;
+        }
+    }
+
+    /** Tells the ExceptionListener, and resumes the paused consumer when another attempt is due. */
+    void onStorageFailure(JMSException why, Runnable resume) {
+        session.connection.exceptions.report(why);
+        try {
+            core.sharedLoop().loop().schedule(BodyDownload.RETRY_MS, resume);
+        } catch (RejectedExecutionException e) {
+            // The connection has closed.
         }
     }
 

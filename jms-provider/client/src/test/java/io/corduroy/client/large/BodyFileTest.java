@@ -16,7 +16,7 @@ class BodyFileTest {
 
     BodyFileTest() throws IOException {
         new Random(1).nextBytes(bytes);
-        body = BodyFile.create();
+        body = BodyFile.create(bytes.length);
         body.append(ByteBuffer.wrap(bytes, 0, 60_000));
         body.append(ByteBuffer.wrap(bytes, 60_000, 40_000));
     }
@@ -44,6 +44,11 @@ class BodyFileTest {
         assertThat(body.open().readAllBytes()).isEqualTo(bytes);
         assertThat(Thread.interrupted()).isTrue();
         assertThat(body.open().readAllBytes()).isEqualTo(bytes);
+    }
+
+    @Test
+    void aBodyThatTheDiskCannotHoldIsRefusedBeforeItsDownload() {
+        assertThatThrownBy(() -> BodyFile.create(Long.MAX_VALUE)).hasMessageContaining("bytes free");
     }
 
     @Test

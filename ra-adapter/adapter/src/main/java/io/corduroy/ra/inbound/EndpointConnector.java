@@ -73,7 +73,9 @@ final class EndpointConnector {
                     deliveries);
             ConnectionConsumer consumer = consume(connection, source, pool);
             connection.setExceptionListener(why -> {
-                if (!JmsExceptions.isGap(why)) { // the client logs a gap; reconnecting would make another
+                if (JmsExceptions.isStorageFailure(why)) { // the client logs it and tries again
+                    deliveries.lastFailure.set(why);
+                } else if (!JmsExceptions.isGap(why)) { // the client logs a gap; reconnecting would make another
                     onLost.accept(connection, why);
                 }
             });

@@ -61,14 +61,15 @@ final class Worker implements ScriptedConnection.Listener {
         connection.consumerId = ID;
         connection.engine.openConsumer(
                 new ConsumerSpec(
-                        ID,
-                        ScriptedConnection.SESSION,
-                        JobQueue.NAME,
-                        SubscriptionSpec.OF_QUEUE,
-                        "",
-                        Mode.SHARED,
-                        plan.prefetch,
-                        plan.prefetchBytes),
+                                ID,
+                                ScriptedConnection.SESSION,
+                                JobQueue.NAME,
+                                SubscriptionSpec.OF_QUEUE,
+                                "",
+                                Mode.SHARED,
+                                plan.prefetch,
+                                plan.prefetchBytes)
+                        .withFirstBytes(plan.prefetchBytes / 32 + 1),
                 orViolated(() -> {}));
     }
 

@@ -1,0 +1,143 @@
+package io.corduroy.client.large;
+
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.transport.Log;
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.lang.ref.PhantomReference;
+import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The temporary files and the heap that this process has for received bodies. Thread-safe.
+ *
+ * <p>A message stays readable as long as it is reachable (Jakarta Messaging 3.1, 6.1.8), so only the garbage collector can free
+ * its file. Files put no pressure on the heap, so this class asks for a collection, as the JDK does for direct buffers.
+ */
+final class BodySpace {
+    static final BodySpace OF_PROCESS = new BodySpace();
+
+    private static final Log LOG = Log.of(BodySpace.class);
+
+    /** Proportional to the heap, like the cost of a collection. */
+    private static final long MAX_UNCOLLECTED_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
+    // Guarded by this
+    private final List<OpenFile> files = new ArrayList<>();
+    private long collectionCount;
+    private boolean warned;
+
+    private volatile @Nullable Refusal refusal;
+
+    /** @param collectionCount the collections before it was opened */
+    private record OpenFile(PhantomReference<BodyFile> body, Runnable discard, long bytes, long collectionCount) {}
+
+    /** An attempt can cost a collection or part of a download, so bodies of this size get none for a while. */
+    private record Refusal(long bytes, Throwable cause, long untilNs) {}
+
+    private BodySpace() {}
+
+    /** Throws if a body of at most this size has just found no room. */
+    void requireNotRefused(long bytes) throws JMSException {
+        Refusal last = refusal;
+        if (last != null && bytes >= last.bytes && last.untilNs - System.nanoTime() > 0) {
+            throw failure(bytes, last.cause);
+        }
+    }
+
+    synchronized BodyFile newFile(long bytes) throws IOException {
+        closeUnreachable();
+        if (uncollectedBytes() > MAX_UNCOLLECTED_BYTES) {
+            collect();
+        }
+        BodyFile file;
+        try {
+            file = BodyFile.create(bytes);
+        } catch (IOException e) {
+            if (files.isEmpty() || fitsHeap(bytes) || !collect()) {
+                throw e;
+            }
+            file = BodyFile.create(bytes);
+        }
+        files.add(new OpenFile(new PhantomReference<>(file, null), file.discarder(), bytes, collectionCount));
+        return file;
+    }
+
+    ByteBuffer newBuffer(int bytes) throws JMSException {
+        try {
+            return ByteBuffer.allocate(bytes);
+        } catch (OutOfMemoryError e) {
+            throw refuse(bytes, e);
+        }
+    }
+
+    /** For a body whose file has failed. */
+    synchronized ByteBuffer newBufferInstead(long bytes, IOException why) throws JMSException {
+        // If the JVM ignores the request to collect, only the allocation can tell what is free.
+        if (bytes > Math.min(BodyDownload.MAX_BUFFER_BYTES, Runtime.getRuntime().maxMemory() / 2)
+                || (!fitsHeap(bytes) && collect() && !fitsHeap(bytes))) {
+            throw refuse(bytes, why);
+        }
+        if (!warned) {
+            warned = true;
+            LOG.warn(
+                    "large bodies are kept in the heap while their temporary files fail; check java.io.tmpdir: {}",
+                    why.toString());
+        }
+        return newBuffer((int) bytes);
+    }
+
+    /** Leaves room for the application's copy. */
+    private static boolean fitsHeap(long bytes) {
+        Runtime heap = Runtime.getRuntime();
+        return bytes <= (heap.maxMemory() - heap.totalMemory() + heap.freeMemory()) / 2;
+    }
+
+    private long uncollectedBytes() {
+        return files.stream()
+                .filter(file -> file.collectionCount == collectionCount)
+                .mapToLong(OpenFile::bytes)
+                .sum();
+    }
+
+    /** Returns false if the JVM has ignored the request. */
+    private boolean collect() {
+        WeakReference<Object> garbage = new WeakReference<>(new Object());
+        System.gc();
+        collectionCount++;
+        closeUnreachable();
+        return garbage.refersTo(null);
+    }
+
+    /** The cleaner's thread does so too, but possibly after the next file is written. */
+    private void closeUnreachable() {
+        files.removeIf(file -> {
+            boolean unreachable = file.body.refersTo(null);
+            if (unreachable) {
+                file.discard.run();
+            }
+            return unreachable;
+        });
+    }
+
+    private JMSException refuse(long bytes, Throwable cause) {
+        refusal = new Refusal(bytes, cause, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BodyDownload.RETRY_MS));
+        JMSException failure = failure(bytes, cause);
+        LOG.error("{}", failure.getMessage());
+        return failure;
+    }
+
+    private static JMSException failure(long bytes, Throwable cause) {
+        String advice = cause instanceof IOException
+                ? "make room in java.io.tmpdir (" + System.getProperty("java.io.tmpdir") + "), or raise the heap"
+                : "raise the heap";
+        return JmsExceptions.ofStorage(
+                "this process has no room for a message of " + bytes + " bytes, which stays unconsumed; " + advice
+                        + ": " + cause,
+                cause);
+    }
+}
