@@ -5,10 +5,11 @@ import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.lang.ref.PhantomReference;
-import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
+import java.nio.ShortBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +23,6 @@ final class BodySpace {
     static final BodySpace OF_PROCESS = new BodySpace();
 
     private static final Log LOG = Log.of(BodySpace.class);
-
-    /** Proportional to the heap, like the cost of a collection. */
-    private static final long MAX_UNCOLLECTED_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     // Guarded by this
     private final List<OpenFile> files = new ArrayList<>();
@@ -51,16 +49,17 @@ final class BodySpace {
 
     synchronized BodyFile newFile(long bytes) throws IOException {
         closeUnreachable();
-        if (uncollectedBytes() > MAX_UNCOLLECTED_BYTES) {
+        if (uncollectedBytes() > Runtime.getRuntime().totalMemory() / 4) { // a larger heap costs more to collect
             collect();
         }
         BodyFile file;
         try {
             file = BodyFile.create(bytes);
         } catch (IOException e) {
-            if (files.isEmpty() || fitsHeap(bytes) || !collect()) {
+            if (files.isEmpty() || Runtime.getRuntime().freeMemory() >= 2 * bytes) {
                 throw e;
             }
+            collect();
             file = BodyFile.create(bytes);
         }
         files.add(new OpenFile(new PhantomReference<>(file, null), file.discarder(), bytes, collectionCount));
@@ -77,9 +76,7 @@ final class BodySpace {
 
     /** For a body whose file has failed. */
     synchronized ByteBuffer newBufferInstead(long bytes, IOException why) throws JMSException {
-        // If the JVM ignores the request to collect, only the allocation can tell what is free.
-        if (bytes > Math.min(BodyDownload.MAX_BUFFER_BYTES, Runtime.getRuntime().maxMemory() / 2)
-                || (!fitsHeap(bytes) && collect() && !fitsHeap(bytes))) {
+        if (!fitsHeap(bytes)) {
             throw refuse(bytes, why);
         }
         if (!warned) {
@@ -91,10 +88,19 @@ final class BodySpace {
         return newBuffer((int) bytes);
     }
 
-    /** Leaves room for the application's copy. */
+    /** Leaves room for the application's copy. Only an allocation tells how much is garbage, and how far the heap can grow. */
     private static boolean fitsHeap(long bytes) {
-        Runtime heap = Runtime.getRuntime();
-        return bytes <= (heap.maxMemory() - heap.totalMemory() + heap.freeMemory()) / 2;
+        if (bytes > BodyDownload.MAX_BUFFER_BYTES) {
+            return false;
+        }
+        try {
+            if (Runtime.getRuntime().freeMemory() < 2 * bytes) {
+                Objects.requireNonNull(ShortBuffer.allocate((int) bytes));
+            }
+            return true;
+        } catch (OutOfMemoryError e) {
+            return false;
+        }
     }
 
     private long uncollectedBytes() {
@@ -104,13 +110,10 @@ final class BodySpace {
                 .sum();
     }
 
-    /** Returns false if the JVM has ignored the request. */
-    private boolean collect() {
-        WeakReference<Object> garbage = new WeakReference<>(new Object());
+    private void collect() {
         System.gc();
         collectionCount++;
         closeUnreachable();
-        return garbage.refersTo(null);
     }
 
     /** The cleaner's thread does so too, but possibly after the next file is written. */
