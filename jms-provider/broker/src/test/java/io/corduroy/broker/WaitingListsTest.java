@@ -145,6 +145,37 @@ class WaitingListsTest {
         assertThat(client.takeDeliveries()).hasSize(closes ? groupCount : 2 * groupCount);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "kind = 'k0'"})
+    void theGroupsOfAnOpenTransactionCostOtherMessagesNothing(String selector) {
+        partition.checking = false;
+        long producer = client.producer(1);
+        sendToGroups(producer, 200);
+        client.done(client.consumer(1, 1, queue, "", 200));
+        client.done(client.acknowledgment(1, 1, client.takeDeliveries()));
+        client.closeConsumer(1, List.of());
+        sendToGroups(producer, 200);
+        client.done(client.consumer(2, 3, queue, selector, 1_000));
+        long before = partition.engine.parts.dispatcher.visits();
+
+        for (int number = 0; number < 100; number++) {
+            client.tell(client.draft(producer, queue, "")
+                    .message(new MessageFields().property("kind", "k0").text(""))
+                    .frame());
+            partition.settle();
+        }
+
+        assertThat(client.takeDeliveries()).hasSize(100);
+        assertThat(partition.engine.parts.dispatcher.visits() - before).isLessThan(10 * 100);
+    }
+
+    private void sendToGroups(long producer, int count) {
+        for (int number = 0; number < count; number++) {
+            client.tell(client.draft(producer, queue, "").groupId("g" + number).frame());
+        }
+        partition.settle();
+    }
+
     @Test
     void theGroupsThatAnExclusiveConsumerRejectsGetNoLists() {
         partition.checking = false;

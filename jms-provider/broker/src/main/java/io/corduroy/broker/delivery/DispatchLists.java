@@ -1,6 +1,7 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.waiting.GroupHolder;
 import io.corduroy.broker.waiting.ListOwner;
 import io.corduroy.broker.waiting.Waiter;
 import io.corduroy.broker.waiting.WaitingLists;
@@ -61,6 +62,14 @@ final class DispatchLists implements ListOwner {
         @Override
         protected void wakeIfIdle() {
             delivery.consumers().turns.wakeIfIdle(consumer);
+        }
+    }
+
+    /** @param holder null rules no consumer out */
+    private record HeldBy(@Nullable Holder holder) implements GroupHolder {
+        @Override
+        public boolean mayBeFollowedBy(Waiter waiter) {
+            return holder == null || holder.isFollowedBy(((ConsumerWaiter) waiter).consumer);
         }
     }
 
@@ -193,6 +202,11 @@ final class DispatchLists implements ListOwner {
     public @Nullable Waiter takerOf(long group, boolean overridden) {
         Consumer taker = holdings.takerOf(group, overridden);
         return taker == null ? null : waiterOf(taker);
+    }
+
+    @Override
+    public GroupHolder holderOf(long group) {
+        return new HeldBy(holdings.holderOf(group));
     }
 
     @Override

@@ -105,6 +105,13 @@ final class Groups {
         return favourite == null || exclusive ? holder : favourite;
     }
 
+    /** One of a group's holders; null if it has none, or if it is being rolled back. */
+    @Nullable
+    Holder holderOf(long group) {
+        HolderCounts custody = custodies.get(group);
+        return custody == null || custody.includes(Holder.Nobody.RETURNING) ? null : custody.first();
+    }
+
     /** Whether a group waits for a redelivery delay, and for no rollback. */
     boolean isDelayed(long group) {
         HolderCounts custody = custodies.get(group);

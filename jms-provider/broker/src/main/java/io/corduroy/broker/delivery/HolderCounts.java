@@ -59,6 +59,10 @@ final class HolderCounts {
         return shares.isEmpty();
     }
 
+    Holder first() {
+        return shares.get(0).holder;
+    }
+
     boolean includes(Holder holder) {
         return of(holder) != null;
     }

@@ -84,6 +84,12 @@ final class Holdings implements GroupReader.Learner {
         return groups.takerOf(group, exclusive);
     }
 
+    /** See {@link Groups#holderOf}. */
+    @Nullable
+    Holder holderOf(long group) {
+        return groups.holderOf(group);
+    }
+
     boolean isDelayed(long group) {
         return groups.isDelayed(group);
     }

@@ -17,6 +17,13 @@ final class GroupList {
     /** The lists that the same consumers may take, lowest head first. */
     static final class Shelf {
         final SortedSet<GroupList> lists = new TreeSet<>(BY_HEAD);
+
+        /** Null unless its groups are held. */
+        final @Nullable GroupHolder holder;
+
+        Shelf(@Nullable GroupHolder holder) {
+            this.holder = holder;
+        }
     }
 
     final long group;

@@ -8,6 +8,7 @@ import io.corduroy.broker.waiting.GroupList.Shelf;
 import io.corduroy.broker.waiting.ReadCursors.Cursor;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,7 +34,7 @@ final class GroupLists {
     /** The lists that only one consumer may take. */
     static final class Taker extends ReadCursors.Reader {
         private final Waiter waiter;
-        private final Shelf shelf = new Shelf();
+        private final Shelf shelf = new Shelf(null);
 
         /** How many groups rely on its cursor. Without any, that is the front cursor. */
         private int searchedGroups;
@@ -59,10 +60,10 @@ final class GroupLists {
     /** For look-ups only. */
     private final Map<Waiter, Taker> takers = new HashMap<>();
 
-    private final Shelf free = new Shelf();
+    private final Shelf free = new Shelf(null);
 
-    /** The groups that a transaction or a closed consumer holds. */
-    private final Shelf held = new Shelf();
+    /** The groups that a transaction or a closed consumer holds. No shelf is empty. */
+    private final Map<GroupHolder, Shelf> held = new LinkedHashMap<>();
 
     /** Takes the groups that are not free, unless another open consumer holds them. */
     private @Nullable Waiter exclusive;
@@ -95,7 +96,7 @@ final class GroupLists {
     }
 
     boolean hasHeld() {
-        return !held.lists.isEmpty();
+        return !held.isEmpty();
     }
 
     /** The consumer's own cursor if that is behind another one, otherwise the other. */
@@ -112,16 +113,24 @@ final class GroupLists {
         }
         Taker taker = takers.get(waiter);
         GroupList found = taker == null ? null : first(taker.shelf, waiter, below, null);
-        return first(held, waiter, below, first(free, waiter, below, found));
+        found = first(free, waiter, below, found);
+        for (Map.Entry<GroupHolder, Shelf> each : held.entrySet()) {
+            if (each.getKey().mayBeFollowedBy(waiter)) {
+                found = first(each.getValue(), waiter, below, found);
+            }
+        }
+        return found;
     }
 
-    private static @Nullable GroupList first(Shelf shelf, Waiter waiter, long below, @Nullable GroupList soFar) {
+    private @Nullable GroupList first(Shelf shelf, Waiter waiter, long below, @Nullable GroupList soFar) {
         GroupList found = soFar;
         long lowest = found == null ? below : found.next(waiter);
         for (GroupList each : shelf.lists) {
             if (each.head >= lowest) {
                 break;
-            } else if (each.next(waiter) < lowest && waiter.mayTry(each.group)) {
+            }
+            owner.countVisit();
+            if (each.next(waiter) < lowest && waiter.mayTry(each.group)) {
                 found = each;
                 lowest = each.next(waiter);
             }
@@ -320,6 +329,9 @@ final class GroupLists {
             list.head = head;
             if (shelf != null) {
                 shelf.lists.add(list);
+                if (shelf.holder != null) {
+                    held.putIfAbsent(shelf.holder, shelf);
+                }
             }
         }
         if (shelf != null && head != NONE) {
@@ -333,7 +345,14 @@ final class GroupLists {
     }
 
     private @Nullable Shelf unboundShelfOf(long group) {
-        return owner.isDelayed(group) ? null : owner.isFree(group) ? free : held;
+        if (owner.isDelayed(group)) {
+            return null;
+        } else if (owner.isFree(group)) {
+            return free;
+        }
+        GroupHolder holder = owner.holderOf(group);
+        Shelf shelf = held.get(holder);
+        return shelf == null ? new Shelf(holder) : shelf;
     }
 
     private @Nullable Taker takerOf(long group) {
@@ -345,9 +364,10 @@ final class GroupLists {
         return waiter == null ? null : takers.computeIfAbsent(waiter, same -> new Taker(same, cursors.front()));
     }
 
-    private static void unfile(GroupList list) {
-        if (list.filedIn != null) {
-            list.filedIn.lists.remove(list);
+    private void unfile(GroupList list) {
+        Shelf shelf = list.filedIn;
+        if (shelf != null && shelf.lists.remove(list) && shelf.lists.isEmpty() && shelf.holder != null) {
+            held.remove(shelf.holder);
         }
     }
 

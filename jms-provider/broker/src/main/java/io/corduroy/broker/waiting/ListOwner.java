@@ -18,6 +18,9 @@ public interface ListOwner {
     @Nullable
     Waiter takerOf(long group, boolean exclusive);
 
+    /** What holds a group that is not free and has no taker. */
+    GroupHolder holderOf(long group);
+
     /** Whether {@link Waiter#scannedTo} may be beyond a sequence for any consumer. */
     boolean isScannedPast(int lane, long sequence);
 
