@@ -225,6 +225,11 @@ public final class SimulatedClient {
         return sessions;
     }
 
+    /** If the process is frozen, runs an action when it continues and returns true. */
+    boolean defersUntilThawed(Runnable action) {
+        return freezer.holdsCall(action);
+    }
+
     /** Calls into the engine, unless the process is gone, and ends the turn a little later. */
     void call(Runnable action) {
         if (gone || freezer.holdsCall(() -> call(action))) {

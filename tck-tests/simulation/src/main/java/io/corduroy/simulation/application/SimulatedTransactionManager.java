@@ -139,6 +139,11 @@ final class SimulatedTransactionManager {
     }
 
     private void end(SimulatedBranch branch) {
+        for (Work work : branch.works) { // the answers below are needed at once
+            if (work.session().client.defersUntilThawed(() -> step(() -> end(branch)))) {
+                return;
+            }
+        }
         List<Work> working = new ArrayList<>();
         int[] parts = new int[1];
         for (Work work : branch.works) {
