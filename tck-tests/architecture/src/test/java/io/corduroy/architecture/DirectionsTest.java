@@ -108,10 +108,13 @@ class DirectionsTest {
             .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage("io.corduroy.client..", "io.corduroy.cli..")
                     .and(JavaClass.Predicates.resideOutsideOfPackage("io.corduroy.client.engine..")));
 
+    /** One in the server, and one in an application's process. */
     @ArchTest
     static final ArchRule theHeapHasOneOwner = noClasses()
             .that()
             .resideOutsideOfPackage("io.corduroy.server.heap")
+            .and()
+            .doNotHaveFullyQualifiedName("io.corduroy.client.large.BodySpace")
             .should()
             .callMethod(Runtime.class, "maxMemory");
 

@@ -12,6 +12,7 @@ import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -155,6 +156,41 @@ class ClientStorageTest {
             }
             System.exit(0);
         }
+    }
+
+    @Test
+    void aTextThatExceedsTheHeapHoldsUpNoBodyThatGoesToAFile() throws Exception {
+        repairDirectory();
+        context.createProducer().send(context.createQueue("texts"), "x".repeat(33 * MIB));
+        send("files", new byte[34 * MIB]);
+
+        assertThat(run(List.of(), Neighbours.class)).containsExactly("CLIENT_STORAGE", String.valueOf(34 * MIB));
+    }
+
+    /** Prints the outcome of a receive from each of two queues. */
+    static final class Neighbours {
+        private Neighbours() {}
+
+        public static void main(String[] args) throws JMSException {
+            try (JMSContext context = new CorduroyConnectionFactory(args[0]).createContext()) {
+                for (String queue : List.of("texts", "files")) {
+                    try (JMSConsumer consumer = context.createConsumer(context.createQueue(queue))) {
+                        System.out.println("> " + ((BytesMessage) consumer.receive()).getBodyLength());
+                    } catch (JMSRuntimeException e) {
+                        System.out.println("> " + e.getErrorCode());
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aProcessThatExitsOnOutOfMemorySurvivesABodyWithoutRoom() throws Exception {
+        send("orders", new byte[20 * MIB]);
+
+        assertThat(run(List.of("env", "JAVA_TOOL_OPTIONS=-XX:+ExitOnOutOfMemoryError"), Failing.class, Way.LISTENER))
+                .containsExactly("LISTENER reported=true paced=true received=0");
     }
 
     @Test

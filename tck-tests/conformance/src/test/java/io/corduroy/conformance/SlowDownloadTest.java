@@ -6,16 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.conformance.Broker.Reach;
 import io.corduroy.conformance.Receiver.Way;
+import io.corduroy.harness.Await;
 import io.corduroy.harness.Delay;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.Message;
 import jakarta.jms.MessageFormatRuntimeException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.SoftAssertions;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,6 +118,33 @@ class SlowDownloadTest {
 
             assertThat(consumer.receiveBody(byte[].class)).isEqualTo(body);
             assertThat(link.carriedBytes()).isLessThan(3L * MIB);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aCloseDuringADownloadUsesUpNoDeliveryAttempt(boolean listens, boolean closesConsumer) throws Exception {
+        send("orders", 1, new byte[30 * MIB], "");
+        try (SlowDownlink link = new SlowDownlink(broker.factory.getUrl(), 200_000);
+                JMSContext healthy = broker.factory.createContext()) {
+            CompletableFuture<@Nullable Message> shown = new CompletableFuture<>();
+            JMSContext slow = new CorduroyConnectionFactory(link.url() + "?closeTimeoutMs=500").createContext();
+            JMSConsumer consumer = slow.createConsumer(slow.createQueue("orders"));
+            if (listens) {
+                consumer.setMessageListener(shown::complete);
+            } else {
+                new Thread(() -> shown.complete(consumer.receive()), "receiver").start();
+            }
+            Await.until("the download has begun", 60_000, () -> link.carriedBytes() > 50_000);
+
+            if (closesConsumer) {
+                consumer.close();
+            }
+            slow.close();
+
+            Message next = healthy.createConsumer(healthy.createQueue("orders")).receive();
+            assertThat(next.getIntProperty("JMSXDeliveryCount")).isEqualTo(1);
+            assertThat(listens ? shown.getNow(null) : shown.get()).isNull();
         }
     }
 

@@ -49,7 +49,7 @@ public final class BodyDownload {
     public BodyDownload(ConnectionCore core, Delivery delivery, boolean toFile) throws JMSException {
         this.core = core;
         this.delivery = delivery;
-        SPACE.requireNotRefused(messageBytes());
+        SPACE.requireNotRefused(messageBytes(), toFile);
         if (toFile) {
             openFile();
         } else {

@@ -5,11 +5,10 @@ import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.lang.ref.PhantomReference;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
-import java.nio.ShortBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,8 @@ final class BodySpace {
     private long collectionCount;
     private boolean warned;
 
-    private volatile @Nullable Refusal refusal;
+    private volatile @Nullable Refusal fileRefusal;
+    private volatile @Nullable Refusal heapRefusal;
 
     /** @param collectionCount the collections before it was opened */
     private record OpenFile(PhantomReference<BodyFile> body, Runnable discard, long bytes, long collectionCount) {}
@@ -39,9 +39,9 @@ final class BodySpace {
 
     private BodySpace() {}
 
-    /** Throws if a body of at most this size has just found no room. */
-    void requireNotRefused(long bytes) throws JMSException {
-        Refusal last = refusal;
+    /** Throws if a body of at most this size has just found no room in the same place. */
+    void requireNotRefused(long bytes, boolean toFile) throws JMSException {
+        Refusal last = toFile ? fileRefusal : heapRefusal;
         if (last != null && bytes >= last.bytes && last.untilNs - System.nanoTime() > 0) {
             throw failure(bytes, last.cause);
         }
@@ -76,7 +76,9 @@ final class BodySpace {
 
     /** For a body whose file has failed. */
     synchronized ByteBuffer newBufferInstead(long bytes, IOException why) throws JMSException {
-        if (!fitsHeap(bytes)) {
+        // If the JVM ignores the request to collect, only the allocation can tell what is free.
+        if (bytes > Math.min(BodyDownload.MAX_BUFFER_BYTES, Runtime.getRuntime().maxMemory() / 2)
+                || (!fitsHeap(bytes) && collect() && !fitsHeap(bytes))) {
             throw refuse(bytes, why);
         }
         if (!warned) {
@@ -88,19 +90,10 @@ final class BodySpace {
         return newBuffer((int) bytes);
     }
 
-    /** Leaves room for the application's copy. Only an allocation tells how much is garbage, and how far the heap can grow. */
+    /** Leaves room for the application's copy. It provokes no OutOfMemoryError, which ends some processes. */
     private static boolean fitsHeap(long bytes) {
-        if (bytes > BodyDownload.MAX_BUFFER_BYTES) {
-            return false;
-        }
-        try {
-            if (Runtime.getRuntime().freeMemory() < 2 * bytes) {
-                Objects.requireNonNull(ShortBuffer.allocate((int) bytes));
-            }
-            return true;
-        } catch (OutOfMemoryError e) {
-            return false;
-        }
+        Runtime heap = Runtime.getRuntime();
+        return bytes <= (heap.maxMemory() - heap.totalMemory() + heap.freeMemory()) / 2;
     }
 
     private long uncollectedBytes() {
@@ -110,10 +103,13 @@ final class BodySpace {
                 .sum();
     }
 
-    private void collect() {
+    /** Returns false if the JVM has ignored the request. */
+    private boolean collect() {
+        WeakReference<Object> garbage = new WeakReference<>(new Object());
         System.gc();
         collectionCount++;
         closeUnreachable();
+        return garbage.refersTo(null);
     }
 
     /** The cleaner's thread does so too, but possibly after the next file is written. */
@@ -128,7 +124,13 @@ final class BodySpace {
     }
 
     private JMSException refuse(long bytes, Throwable cause) {
-        refusal = new Refusal(bytes, cause, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BodyDownload.RETRY_MS));
+        Refusal refusal =
+                new Refusal(bytes, cause, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BodyDownload.RETRY_MS));
+        if (cause instanceof IOException) {
+            fileRefusal = refusal;
+        } else {
+            heapRefusal = refusal;
+        }
         JMSException failure = failure(bytes, cause);
         LOG.error("{}", failure.getMessage());
         return failure;

@@ -15,6 +15,7 @@ import io.corduroy.client.receive.ConsumerQueue;
 import io.corduroy.client.receive.ReceiveDeadline;
 import io.corduroy.client.receive.RedeliveryNotice;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -24,7 +25,9 @@ import jakarta.jms.Queue;
 import jakarta.jms.QueueReceiver;
 import jakarta.jms.Topic;
 import jakarta.jms.TopicSubscriber;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +60,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     private @Nullable MessageListener listener;
     boolean ready; // whether the session has it in line for a listener call
     boolean awaiting; // whether a receive call has yet to take its message
+    private final List<Delivery> fetching = new ArrayList<>(); // out of the buffer, until the body has arrived
     private boolean listenerPaused;
     private int taken;
     private long reportedMs = ConnectionCore.nowMs();
@@ -272,14 +276,13 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
             try {
                 RedeliveryNotice.send(core, next);
                 body = downloadOf(next);
-                if (body != null && !body.proceed(deadline::awaitChunk)) {
-                    suspended.set(body);
-                    deliveries.putBack(this, next);
-                    return null;
-                }
-                message = session.messages.messageOf(next, destination, body);
+                message = body == null || body.proceed(deadline::awaitChunk)
+                        ? session.messages.messageOf(next, destination, body)
+                        : null;
             } catch (JMSException | RuntimeException | Error e) {
-                if (JmsExceptions.isStorageFailure(e)) {
+                if (!endFetch(next)) {
+                    return null;
+                } else if (JmsExceptions.isStorageFailure(e)) {
                     putBackAndPause(next);
                     throw e;
                 }
@@ -289,6 +292,14 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
                 }
                 core.release(next, true); // as delivered, so that it is not redelivered forever
                 throw e;
+            }
+            if (!endFetch(next)) {
+                Objects.requireNonNull(body).discard();
+                return null;
+            } else if (message == null) {
+                suspended.set(body);
+                deliveries.putBack(this, next);
+                return null;
             }
             try {
                 if (deliveries.seen.isAutomatic()) {
@@ -300,6 +311,35 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
                 throw e;
             }
             return message;
+        }
+    }
+
+    /** With the lock held: a thread has taken a message from the buffer, and calls {@link #endFetch} before it shows it. */
+    void beginFetch(@Nullable Delivery delivery) {
+        if (delivery != null && delivery.pieces() > 0) {
+            fetching.add(delivery);
+        }
+    }
+
+    /** Returns false if the close has given the message back meanwhile. */
+    boolean endFetch(Delivery delivery) {
+        if (delivery.pieces() == 0) {
+            return true;
+        }
+        synchronized (deliveries.lock) {
+            return fetching.remove(delivery);
+        }
+    }
+
+    /** The application has not seen the message whose body is being fetched either. */
+    private List<LaneRange> withFetching(List<LaneRange> unseen) {
+        synchronized (deliveries.lock) {
+            LaneRangeSet all = new LaneRangeSet();
+            all.addAll(unseen);
+            fetching.removeIf(queue::isRevoked);
+            fetching.forEach(each -> all.add(each.lane(), each.sequence()));
+            fetching.clear();
+            return all.toList();
         }
     }
 
@@ -354,20 +394,21 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
 
     @Override
     public void close() throws JMSException {
-        List<LaneRange> unseen;
+        List<LaneRange> buffered;
         synchronized (deliveries.lock) {
             if (closed) {
                 return;
             }
             closed = true;
             listener = null;
-            unseen = queue.close();
+            buffered = queue.close();
             flush();
         }
         discardSuspended();
         CloseDeadline deadline = session.newCloseDeadline();
         deliveries.listening.awaitQuiet(deadline);
         deliveries.remove(this);
+        List<LaneRange> unseen = withFetching(buffered);
         try {
             core.askToClose(deadline, (engine, completion) -> engine.closeConsumer(id, unseen, completion));
             deliveries.seen.onConsumerClosed(id, deadline);
@@ -381,7 +422,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         synchronized (deliveries.lock) {
             if (!closed) {
                 closed = true;
-                List<LaneRange> unseen = queue.close();
+                List<LaneRange> unseen = withFetching(queue.close());
                 flush();
                 core.post(engine -> engine.closeConsumer(id, unseen, Completion.ignored()));
             }

@@ -297,6 +297,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
             if (delivery == null
                     || delivery.expirationMs() == 0
                     || !consumer.queue.releasesAsExpired(delivery, core.wallClockMs())) {
+                consumer.beginFetch(delivery);
                 return delivery;
             }
             core.release(delivery, false);
@@ -392,9 +393,14 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         try {
             message = read(delivery, consumer.destination());
         } catch (JMSException e) {
-            consumer.pauseListener();
-            putBackUnstored(consumer, delivery);
-            onStorageFailure(e, consumer::resumeListener);
+            if (consumer.endFetch(delivery)) {
+                consumer.pauseListener();
+                putBackUnstored(consumer, delivery);
+                onStorageFailure(e, consumer::resumeListener);
+            }
+            return;
+        }
+        if (!consumer.endFetch(delivery)) {
             return;
         }
         if (message != null) {
