@@ -148,6 +148,21 @@ class SlowDownloadTest {
         }
     }
 
+    @Test
+    void aCloseDuringADownloadForAServerSessionUsesUpNoDeliveryAttempt() throws Exception {
+        send("orders", 1, new byte[30 * MIB], "");
+        try (SlowDownlink link = new SlowDownlink(broker.factory.getUrl(), 200_000);
+                JMSContext healthy = broker.factory.createContext()) {
+            try (Receiver slow = new Receiver(Way.CONNECTION_CONSUMER, link.url() + "?closeTimeoutMs=500", "orders")) {
+                Await.until("the download has begun", 60_000, () -> link.carriedBytes() > 50_000);
+                assertThat(slow.bodies).isEmpty();
+            }
+
+            Message next = healthy.createConsumer(healthy.createQueue("orders")).receive();
+            assertThat(next.getIntProperty("JMSXDeliveryCount")).isEqualTo(1);
+        }
+    }
+
     /** A compressible body is followed by as many zeros. */
     private static byte[] bodyOf(int randomBytes, boolean compressible) {
         byte[] body = new byte[randomBytes];

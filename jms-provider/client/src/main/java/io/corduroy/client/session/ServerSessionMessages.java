@@ -36,6 +36,7 @@ public final class ServerSessionMessages {
     // Guarded by the lock of the deliveries
     private final ArrayDeque<Loaded> waiting = new ArrayDeque<>();
     private @Nullable MessageListener listener;
+    private @Nullable Loaded fetching; // out of the line, until its body has arrived
 
     /** A message that the listener has not seen. */
     record Loaded(CorduroyConnectionConsumer from, Delivery delivery) {}
@@ -94,6 +95,12 @@ public final class ServerSessionMessages {
 
     /** Handles the session's close: puts unseen messages back and releases unacknowledged ones. */
     void close() {
+        synchronized (deliveries.lock) {
+            if (fetching != null) {
+                waiting.addFirst(fetching);
+                fetching = null;
+            }
+        }
         for (CorduroyConnectionConsumer source : sources.all()) {
             source.putBack(unload(source));
         }
@@ -150,6 +157,18 @@ public final class ServerSessionMessages {
         }
     }
 
+    /** Returns false if the close has given the message back meanwhile. */
+    private boolean endFetch(Loaded loaded) {
+        if (loaded.delivery().pieces() == 0) {
+            return true;
+        }
+        synchronized (deliveries.lock) {
+            boolean held = fetching != null;
+            fetching = null;
+            return held;
+        }
+    }
+
     private void show(Loaded loaded) {
         MessageListener present = listener();
         if (present == null) {
@@ -157,14 +176,24 @@ public final class ServerSessionMessages {
             loaded.from().putBack(List.of(loaded.delivery()));
             throw new IllegalStateRuntimeException(NO_LISTENER);
         }
+        if (loaded.delivery().pieces() > 0) {
+            synchronized (deliveries.lock) {
+                fetching = loaded;
+            }
+        }
         Message message;
         try {
             message = deliveries.read(loaded.delivery(), loaded.from().destination());
         } catch (JMSException e) {
-            loaded.from().pause();
-            loaded.from().putBack(unload(loaded.from()));
-            loaded.from().putBack(List.of(loaded.delivery()));
-            deliveries.onStorageFailure(e, loaded.from()::resume);
+            if (endFetch(loaded)) {
+                loaded.from().pause();
+                loaded.from().putBack(unload(loaded.from()));
+                loaded.from().putBack(List.of(loaded.delivery()));
+                deliveries.onStorageFailure(e, loaded.from()::resume);
+            }
+            return;
+        }
+        if (!endFetch(loaded)) {
             return;
         }
         if (message == null) {
