@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A client whose prefetch overflows the heap tells the application, and new connections work. */
 @Tag("slow")
 class ClientHeapTest {
-    private static final int SUBSCRIBERS = 16;
-    private static final int MESSAGES = 30;
+    private static final int SUBSCRIBERS = 240;
+    private static final int MESSAGES = 2; // within the first prefetch of a new consumer
     private static final int MESSAGE_BYTES = 100_000;
 
     /** Lets its prefetch fill the heap, and then continues on a new connection. */
