@@ -6,8 +6,10 @@ import io.corduroy.load.report.Median;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
@@ -96,19 +98,37 @@ public final class CostGrid implements Callable<Integer> {
     private boolean compare(List<GridContender> builds, GridCell cell) throws IOException, InterruptedException {
         List<List<Cost>> turns =
                 builds.stream().<List<Cost>>map(any -> new ArrayList<>()).toList();
+        Map<Integer, String> failures = new HashMap<>();
         for (int round = -warmups; round < rounds; round++) {
             for (int index = 0; index < builds.size(); index++) {
-                Cost cost = builds.get(index).run(cell, size);
-                if (round >= 0) {
-                    turns.get(index).add(cost);
+                if (failures.containsKey(index)) {
+                    continue;
+                }
+                try {
+                    Cost cost = builds.get(index).run(cell, size);
+                    if (round >= 0) {
+                        turns.get(index).add(cost);
+                    }
+                } catch (IOException e) {
+                    failures.put(index, e.toString());
+                    builds.get(index).close();
+                    builds.set(index, new GridContender(builds.get(index).contender, directory));
                 }
             }
         }
         System.out.printf(Locale.ROOT, "%s, %,d messages%n", cell.name(), cell.messages(size));
+        if (failures.containsKey(0)) {
+            System.out.println("  FAILED: " + failures.get(0));
+            return false;
+        }
         Cost ours = median(turns.get(0));
         boolean passes = true;
         for (int index = 0; index < builds.size(); index++) {
             Contender contender = builds.get(index).contender;
+            if (failures.containsKey(index)) {
+                System.out.printf("  %-24s did not finish: %s%n", contender.name(), failures.get(index));
+                continue;
+            }
             Cost theirs = median(turns.get(index));
             Cost allowed = theirs.plus(theirs, MOST_RATIO - 1).plus(NOISE_PER_TURN, 1.0 / cell.messages(size));
             boolean fails = contender.isOurs()

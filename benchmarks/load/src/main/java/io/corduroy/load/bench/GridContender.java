@@ -47,8 +47,7 @@ final class GridContender implements AutoCloseable {
     GridContender(Contender contender, Path directory) throws IOException {
         this.contender = contender;
         data = Files.createTempDirectory(Files.createDirectories(directory), "grid-");
-        log = directory.resolve("grid-" + contender.name() + ".log");
-        Files.deleteIfExists(log);
+        log = directory.resolve(data.getFileName() + "-" + contender.name() + ".log");
         List<String> command = new ArrayList<>(contender
                 .serverCommands(CONTENDERS, contender.isOurs() ? VM : PEER_VM, data, List.of(port), Durability.FSYNC)
                 .get(0));
