@@ -61,7 +61,7 @@ class BeanStorageTest {
         }
     }
 
-    /** Prints the length and the delivery count of the first message, or ends after a minute. */
+    /** Prints the length and the delivery count of the first message. It ends when its parent closes its input or dies. */
     static final class Server {
         private Server() {}
 
@@ -71,7 +71,7 @@ class BeanStorageTest {
             adapter.start(new TestServer());
             CorduroyActivationSpec spec = DeployedBeans.spec("destination=orders", DeployedBeans.QUEUE);
             adapter.endpointActivation(new TestServer.Bean(true, Server::print), spec);
-            Thread.sleep(60_000);
+            System.in.readAllBytes();
             System.exit(1);
         }
 
