@@ -3,6 +3,7 @@ package io.corduroy.conformance;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.conformance.container.AppServer;
 import io.corduroy.conformance.container.BranchName;
+import io.corduroy.harness.Delay;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -206,6 +207,20 @@ final class Receiver implements AutoCloseable {
                 failures.add(e);
             }
         }
+    }
+
+    /** Lets the connection run and rest in turns, until the polling ends. */
+    void stopAndStartEvery(long periodMs) {
+        repeat(() -> {
+            Delay.forMs(periodMs);
+            connection.stop();
+            Delay.forMs(periodMs);
+            connection.start();
+        });
+    }
+
+    void stopConnection() throws JMSException {
+        connection.stop();
     }
 
     void stopPolling() {

@@ -71,6 +71,36 @@ class SlowDownloadTest {
         assertArrive(sites, 1, body, sizeBytes);
     }
 
+    /** Each transfer outlasts the time between start and stop, and the larger ones also the close timeout. */
+    @ParameterizedTest
+    @CsvSource({"4, 100000, 125000", "1, 900000, 250000", "1, 3000000, 600000"})
+    void whileTheConnectionIsStoppedAndStarted(int count, int sizeBytes, int bytesPerSecond) throws Exception {
+        byte[] body = bodyOf(sizeBytes, false);
+        List<Site> sites = new ArrayList<>();
+        for (Way way : Way.values()) {
+            send(way.name(), count, body, "");
+            Site site = site(way, 1, bytesPerSecond, "&closeTimeoutMs=2000");
+            site.workers.forEach(worker -> worker.stopAndStartEvery(300));
+            sites.add(site);
+        }
+
+        assertArrive(sites, count, body, sizeBytes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LISTENER, 500000", "LISTENER, 1100000", "CONNECTION_CONSUMER, 500000", "RECEIVE_INTO_STREAM, 500000"})
+    void aConnectionThatIsStoppedDuringATransferKeepsNoMessage(Way way, int sizeBytes) throws Exception {
+        Site site = site(way, 1, 400_000, "&closeTimeoutMs=2000");
+        send(way.name(), 3, bodyOf(sizeBytes, false), "");
+        Await.until("the transfer has begun", () -> site.link.carriedBytes() > 50_000);
+
+        site.workers.get(0).stopConnection();
+
+        try (Receiver other = new Receiver(Way.LISTENER, broker.factory.getUrl(), way.name())) {
+            Await.until("all have arrived", () -> site.bodies().size() + other.bodies.size() == 3);
+        }
+    }
+
     @Test
     void pollingWorkersWaitForEachOthersChunks() throws Exception {
         byte[] body = bodyOf(1_100_000, false);
@@ -180,10 +210,14 @@ class SlowDownloadTest {
     }
 
     private Site site(Way way, int workerCount, int bytesPerSecond) throws Exception {
+        return site(way, workerCount, bytesPerSecond, "");
+    }
+
+    private Site site(Way way, int workerCount, int bytesPerSecond, String options) throws Exception {
         SlowDownlink link = new SlowDownlink(broker.factory.getUrl(), bytesPerSecond);
         List<Receiver> workers = new ArrayList<>();
         for (int i = 0; i < workerCount; i++) {
-            workers.add(new Receiver(way, link.url() + "?largeMessageBytes=1000000", way.name()));
+            workers.add(new Receiver(way, link.url() + "?largeMessageBytes=1000000" + options, way.name()));
         }
         resources.addAll(workers);
         resources.add(link);

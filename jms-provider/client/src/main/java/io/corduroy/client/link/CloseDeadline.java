@@ -2,6 +2,7 @@ package io.corduroy.client.link;
 
 import jakarta.jms.JMSException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 
 /**
@@ -33,6 +34,19 @@ public final class CloseDeadline {
     private long extendedNs;
     private boolean callsFailed;
 
+    private boolean awaitsTransfers;
+    private long checkedNs = System.nanoTime();
+
+    /**
+     * For the stop of a connection. As in a timed receive, time in which the link delivers data does not count: giving up
+     * would discard that data, and the next start would request it again.
+     */
+    public static CloseDeadline ofStop(long timeoutMs, ConnectionStatus status) {
+        CloseDeadline deadline = new CloseDeadline(timeoutMs, status);
+        deadline.awaitsTransfers = true;
+        return deadline;
+    }
+
     /** For a call after which the connection is still in use. */
     public CloseDeadline(long timeoutMs, ConnectionStatus status) {
         this(timeoutMs, status, () -> {});
@@ -54,7 +68,18 @@ public final class CloseDeadline {
     }
 
     public long remainingMs() {
+        if (awaitsTransfers) {
+            extendForTransfer();
+        }
         return msUntil(status.isCloseOverdue() ? earliestEndNs : deadlineNs);
+    }
+
+    private void extendForTransfer() {
+        long nowNs = System.nanoTime();
+        if (status.isReceivingFrame(MIN_OUTAGE_MS) && !Thread.currentThread().isInterrupted()) {
+            deadlineNs += nowNs - checkedNs;
+        }
+        checkedNs = nowNs;
     }
 
     /** An unavailable partition must not cut short the wait for sends to the others. */
@@ -89,6 +114,17 @@ public final class CloseDeadline {
             if (status.outageMs() >= MIN_OUTAGE_MS && msUntil(earliestEndNs) == 0 && settled.run()) {
                 return;
             }
+        }
+    }
+
+    /** With the lock held: waits while a condition holds, until the deadline or an interrupt. */
+    public void awaitWhile(Object lock, BooleanSupplier busy) {
+        try {
+            while (busy.getAsBoolean() && remainingMs() > 0) {
+                lock.wait(CHECK_MS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -30,6 +30,8 @@ public final class ConsumerQueue implements DeliveryTarget {
     private boolean wakeUpDue;
     private boolean recalled;
     private int recallCount;
+    /** The message that the latest recall has left, until it is taken. */
+    private @Nullable Delivery kept;
     /** Matches the messages revoked since the last poll. */
     private Predicate<Delivery> revoked = ConsumerQueue::isNothing;
 
@@ -120,6 +122,9 @@ public final class ConsumerQueue implements DeliveryTarget {
             recallCount++;
             Delivery head = waiting.peek();
             boolean keepsHead = head != null && awaited.test(head);
+            if (head != null && which.test(head)) {
+                kept = keepsHead ? head : null;
+            }
             signal(); // a waiting receiver renews its demand
             return remove(keepsHead ? which.and(each -> each != head) : which);
         }
@@ -136,6 +141,7 @@ public final class ConsumerQueue implements DeliveryTarget {
     public void discard() {
         synchronized (lock) {
             waiting.clear();
+            kept = null;
             bytes = 0;
         }
     }
@@ -170,6 +176,7 @@ public final class ConsumerQueue implements DeliveryTarget {
 
     public @Nullable Delivery poll() {
         revoked = ConsumerQueue::isNothing;
+        kept = null;
         Delivery first = waiting.poll();
         bytes -= first == null ? 0 : first.sizeBytes();
         return first;
@@ -194,7 +201,25 @@ public final class ConsumerQueue implements DeliveryTarget {
         List<Delivery> taken = new ArrayList<>();
         waiting.removeIf(each -> taken.size() < atMost && condition.test(each) && taken.add(each));
         bytes -= sizeOf(taken);
+        if (kept != null && taken.stream().anyMatch(this::isKept)) {
+            kept = null;
+        }
         return taken;
+    }
+
+    /** Whether a message that a recall has left is still waiting for the application. */
+    public boolean hasKept() {
+        return kept != null;
+    }
+
+    /** Removes and returns that message, if there is one. The broker does not repeat its recall. */
+    public List<Delivery> pollKept() {
+        return hasKept() ? pollAll(1, this::isKept) : List.of();
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isKept(Delivery delivery) {
+        return delivery == kept;
     }
 
     /** Whether a buffered message matches. */

@@ -267,19 +267,35 @@ public class CorduroyConnection extends ConnectionOverloads implements AdminConn
         if (isInMessageListener()) {
             throw inListener("stop"); // a completion listener may (7.3.6 names close, commit and rollback only)
         }
-        List<CorduroySession> all;
         PendingResponse<Nothing> suspended = new PendingResponse<>();
         synchronized (stateLock) {
             started = false;
+            sessions.values().forEach(session -> session.deliveries.stopUnlessIdle());
+            connectionConsumers.all().forEach(CorduroyConnectionConsumer::stopUnlessIdle);
             core.post(engine -> engine.stop(suspended));
-            all = List.copyOf(sessions.values());
-            connectionConsumers.all().forEach(CorduroyConnectionConsumer::stop);
         }
-        CloseDeadline deadline = new CloseDeadline(options.closeTimeoutMs(), core.status());
-        all.forEach(session -> session.stop(deadline));
-        // Until the broker knows, it could reserve a message that is sent after this call for a stopped consumer.
-        if (!failed) {
-            core.await(deadline, suspended);
+        CloseDeadline deadline = CloseDeadline.ofStop(options.closeTimeoutMs(), core.status());
+        try {
+            // Until the broker knows, it could reserve a message that is sent after this call for a stopped consumer.
+            if (!failed) {
+                core.await(deadline, suspended);
+            }
+            // Messages that were on their way have arrived. Returning them all would repeat a slow transfer at every
+            // start.
+            connectionConsumers.all().forEach(consumer -> consumer.awaitHandOver(deadline));
+            sessions.values().forEach(session -> session.deliveries.awaitHandOver(deadline));
+        } finally {
+            endDelivery();
+            sessions.values().forEach(session -> session.deliveries.listening.awaitQuiet(deadline));
+        }
+    }
+
+    private void endDelivery() {
+        synchronized (stateLock) {
+            if (!started) { // another thread may have started it again
+                connectionConsumers.all().forEach(CorduroyConnectionConsumer::endDelivery);
+                sessions.values().forEach(session -> session.deliveries.endDelivery());
+            }
         }
     }
 

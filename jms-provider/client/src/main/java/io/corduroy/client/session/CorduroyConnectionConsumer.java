@@ -63,6 +63,9 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     /** Used only by the task. */
     private long nextPauseMs = FIRST_PAUSE_MS;
 
+    /** Whether a batch has left the buffer and is not yet in its session. */
+    private volatile boolean handingOver;
+
     // Guarded by the lock
     private final ConsumerQueue queue;
     /** Loaded, and neither acknowledged nor released. */
@@ -70,6 +73,9 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
 
     private final ActiveGroups groups = new ActiveGroups();
     private boolean started;
+    /** Whether the connection's stop has begun since the last start. */
+    private boolean stopping;
+
     private boolean closed;
     /** Whether the broker has closed it too, and taken the unseen messages back. */
     private boolean closedAtBroker;
@@ -137,13 +143,32 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     void start() {
         synchronized (lock) {
             started = true;
+            stopping = false;
         }
         task.wake();
     }
 
-    void stop() {
+    /** The connection begins to stop. A consumer that has nothing to load goes on for messages that are on their way. */
+    void stopUnlessIdle() {
+        synchronized (lock) {
+            stopping = true;
+            started &= !loading && queue.isEmpty();
+        }
+    }
+
+    /** Waits until a session has taken the message that a recall has left, and loads no further ones. */
+    void awaitHandOver(CloseDeadline deadline) {
+        synchronized (lock) {
+            deadline.awaitWhile(lock, () -> handingOver || (maySend() && queue.hasKept()));
+            started &= !stopping;
+        }
+    }
+
+    /** Loads no more messages, and releases the one that a recall has left. */
+    void endDelivery() {
         synchronized (lock) {
             started = false;
+            queue.pollKept().forEach(kept -> core.release(kept, false));
         }
     }
 
@@ -425,12 +450,14 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
             throw new JMSException("the ServerSessionPool of " + destination + " has returned null (11.2.3)");
         }
         CorduroySession session = sessionOf(server);
-        List<Delivery> batch = takeBatch();
+        List<Delivery> batch = takeBatch(session.deliveries.gate.isStarted());
         try {
             session.loaded().load(this, batch);
         } catch (IllegalStateException e) {
             putBack(batch);
             throw e;
+        } finally {
+            handingOver = false;
         }
         try {
             if (server instanceof ContainerServerSession container) {
@@ -468,12 +495,14 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     }
 
     /** Messages of one group are not in two sessions at a time, but may be in one together. */
-    private List<Delivery> takeBatch() {
+    private List<Delivery> takeBatch(boolean sessionIsStarted) {
         synchronized (lock) {
+            started &= sessionIsStarted || !stopping; // a stopped session would keep them from other consumers
             List<Delivery> batch = new ArrayList<>();
             if (!maySend() || closed) {
                 return batch;
             }
+            handingOver = true;
             batch.addAll(queue.pollAll(maxMessages, groups::isFree));
             batch.forEach(each -> loaded.add(each.lane(), each.sequence()));
             batch.forEach(groups::add);

@@ -179,6 +179,11 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         }
     }
 
+    /** Whether the application is going to take a message that a recall has left; with the session's lock held. */
+    boolean awaitsKept() {
+        return queue.hasKept() && (listener() != null || awaiting);
+    }
+
     /** The application waits for a message; with the session's lock held. */
     void want() {
         if (queue.isRecalled() && deliveries.canPoll(this) && queue.endRecall()) {

@@ -190,10 +190,6 @@ public class CorduroySession extends SessionOverloads {
         deliveries.gate.start();
     }
 
-    void stop(CloseDeadline deadline) {
-        deliveries.stop(deadline);
-    }
-
     @Override
     public void close() throws JMSException {
         if (deliveries.listening

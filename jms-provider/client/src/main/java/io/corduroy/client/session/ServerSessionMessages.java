@@ -79,6 +79,11 @@ public final class ServerSessionMessages {
         }
     }
 
+    /** With the lock held: whether messages wait for {@link #run}. */
+    boolean hasWaiting() {
+        return !waiting.isEmpty();
+    }
+
     /** Removes and returns a consumer's messages that the listener has not seen. */
     List<Delivery> unload(CorduroyConnectionConsumer from) {
         return unload(from, any -> true);

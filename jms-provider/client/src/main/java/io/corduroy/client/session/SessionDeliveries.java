@@ -117,6 +117,36 @@ final class SessionDeliveries implements ListenerExecutor.Source {
 
     // Stop and close
 
+    /** The connection begins to stop. A session that has nothing to work on stays open for messages that are on their way. */
+    void stopUnlessIdle() {
+        synchronized (lock) {
+            if (!listening.isIdle()
+                    || loaded.hasWaiting()
+                    || !consumers.stream().allMatch(each -> each.queue.isEmpty())) {
+                gate.stop();
+            }
+        }
+    }
+
+    /** Waits until the application has taken the messages that were left for it. */
+    void awaitHandOver(CloseDeadline deadline) {
+        synchronized (lock) {
+            deadline.awaitWhile(
+                    lock,
+                    () -> gate.isStarted()
+                            && !fence.isUp()
+                            && (loaded.hasWaiting() || consumers.stream().anyMatch(CorduroyConsumer::awaitsKept)));
+        }
+    }
+
+    /** Passes no more messages to the application, and releases those that a recall has left for it. */
+    void endDelivery() {
+        synchronized (lock) {
+            gate.stop();
+            consumers.forEach(each -> each.queue.pollKept().forEach(kept -> core.release(kept, false)));
+        }
+    }
+
     /** Returns when no listener runs any more. */
     void stop(CloseDeadline deadline) {
         gate.stop();
