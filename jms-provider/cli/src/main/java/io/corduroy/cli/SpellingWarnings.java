@@ -42,7 +42,7 @@ final class SpellingWarnings {
             return DestinationSpelling.ofArgument(call.verb, key, text);
         }
         if (Stream.of(argument.auxiliaryTypes()).anyMatch(DestinationArgument.class::equals)) {
-            return DestinationSpelling.warning(key, text, DestinationSpelling.withKind(text));
+            return DestinationSpelling.ofDestination(key, text);
         }
         return command instanceof StreamRead && argument.isPositional()
                 ? DestinationSpelling.ofName(key, text)

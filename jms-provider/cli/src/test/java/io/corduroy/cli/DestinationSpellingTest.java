@@ -6,9 +6,15 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.corduroy.cli.definitions.StartupDefinitions;
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import jakarta.jms.JMSException;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,6 +60,8 @@ class DestinationSpellingTest {
         "queue list --pattern Queue:*, 0, did you mean \"*\"?",
         "message send queue://five --text a, 0, did you mean \"queue:five\"?",
         "message send Topic:six --text a, 0, did you mean \"topic:six\"?",
+        "message send q:nine --text a, 0, did you mean \"queue:nine\"?",
+        "message send temp-queue://ten --text a, 0, did you mean \"ten\"?",
         "stream read stream:seven, 1, did you mean \"seven\"?"
     })
     void aCommandWarns(String command, int fails, String advice) {
@@ -74,6 +82,76 @@ class DestinationSpellingTest {
     void anAccessRuleIsRefused(String pattern) {
         assertThat(node.run("admin", "acl grant user:ann send --on " + pattern).err())
                 .contains("invalid pattern");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"temp-queue://*", "queue:/a", "queue/a", "q:a"})
+    void anAccessRuleThatIsAcceptedWarns(String pattern) {
+        CommandRun run = node.run("admin", "acl grant user:ann send --on " + pattern);
+
+        assertThat(run.err()).contains("warning: ", pattern, "did you mean");
+        assertThat(run.status()).as(run.err()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"temporary:*", "queue:a", "topic:a.*", "*"})
+    void aCorrectAccessRuleDoesNotWarn(String pattern) {
+        assertThat(node.run("admin", "acl grant user:ann send --on " + pattern).err())
+                .doesNotContain("warning");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"queue://DLQ, \"DLQ\"?", "q:dead, \"dead\"?", "none, set the destination's dead-letter-queue"})
+    void theClientsDeadLetterQueueWarnsOnce(String queue, String advice) {
+        var factory = new CorduroyConnectionFactory("corduroy:embedded:?deadLetterQueue=" + queue);
+
+        List<String> logged = logOf(() -> {
+            factory.createContext().close();
+            factory.createContext().close();
+        });
+
+        assertThat(logged)
+                .filteredOn(line -> line.contains("deadLetterQueue"))
+                .singleElement()
+                .asString()
+                .contains("\"" + queue + "\"", advice);
+    }
+
+    @Test
+    void requestsOverHttpWarnInTheLogAndKeepTheirMeaning() throws IOException {
+        NodeConfig config = NodeConfig.defaults()
+                .withAssignment("listen.address=127.0.0.1:0")
+                .withAssignment("http.address=127.0.0.1:0");
+        try (Node open = Node.start(config)) {
+            open.listen();
+
+            List<String> logged = logOf(() -> {
+                post(open, "queue/create", "{'name': 'q:a', 'expiry-queue': '-', 'dead-letter-queue': 'queue://d'}");
+                post(open, "message/send", "{'name': 'q:a', 'text': 'x'}");
+                post(open, "queue/create", "{'name': 'b', 'expiry-queue': 'old'}");
+                assertThat(post(open, "queue/stat", "{'name': 'q:a'}")).contains("\"queue://d\"");
+            });
+
+            assertThat(logged)
+                    .filteredOn(line -> line.contains("taken literally"))
+                    .satisfiesExactly(
+                            line -> assertThat(line).contains("queue.create", "name is \"q:a\""),
+                            line -> assertThat(line).contains("queue.create", "expiry-queue is \"-\""),
+                            line -> assertThat(line).contains("queue.create", "dead-letter-queue", "\"d\"?"));
+        }
+    }
+
+    private static String post(Node server, String operation, String json) {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(server.httpUrl().orElseThrow() + "/api/v1/" + operation))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')))
+                .build();
+        HttpResponse<String> response = HttpClient.newHttpClient()
+                .sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .join();
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
     }
 
     @Test

@@ -171,6 +171,7 @@ public class CorduroyConnectionFactory extends CorduroyMigrationSetters
             merged.putAll(optionsOfSetters());
             parsed.warnOfUnusedTls(url, merged);
             all = ClientOptions.of(merged);
+            all.warnOfSpelling();
             tokens = OAuthOptions.tokensOf(merged, tokenProvider).orElse(null);
         } catch (IllegalArgumentException e) {
             throw JmsExceptions.withCause(new JMSException(e.getMessage(), "CONFIGURATION"), e);

@@ -5,9 +5,11 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSpelling;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import io.corduroy.server.admin.AdminService;
+import io.corduroy.server.text.Printable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,9 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs administrative verbs through the node's administration service, which authorizes them. */
 record Commands(AdminService service) {
+    private static final Logger LOG = LoggerFactory.getLogger(Commands.class);
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     static final String DELAYED_LEFT = "delayed-left";
     static final int MAX_DETAILED_ROWS = 1_000;
@@ -64,6 +69,9 @@ record Commands(AdminService service) {
                 .filter(paging::matches)
                 .filter(row -> !hidesInternal || !isInternal(row.getOrDefault("name", "")))
                 .toList();
+        if (!verb.isReadOnly()) {
+            warnOfSpellings(verb, arguments);
+        }
         List<Map<String, String>> page = verb.isList() ? paging.page(rows) : rows;
         Map<String, Object> result =
                 Json.object("total", rows.size(), "rows", stat == null ? page : withDetails(caller, stat, page));
@@ -72,6 +80,12 @@ record Commands(AdminService service) {
                     .ifPresent(count -> result.put(DELAYED_LEFT, count));
         }
         return result;
+    }
+
+    /** Only for a change that was made: the console repeats its reads, and a caller without rights must not fill the log. */
+    private static void warnOfSpellings(AdminVerb verb, Map<String, String> arguments) {
+        arguments.forEach((key, text) -> DestinationSpelling.ofArgument(verb, key, text)
+                .ifPresent(warning -> LOG.warn("{} over HTTP: {}", verb.key(), Printable.line(warning))));
     }
 
     /** Whether a verb, applied to a whole queue, reports the delayed messages that remain there. */

@@ -16,25 +16,33 @@ import java.util.stream.Stream;
 public final class DestinationSpelling {
     private static final List<String> KINDS = List.of("queue", "topic", "temporary");
     private static final Pattern KIND = Pattern.compile("(?i)(queue|topic|stream|temporary)s?\\s*:");
-    private static final Pattern PATH = Pattern.compile("(?i)/(queue|topic)/");
-    private static final Pattern NO_QUEUE = Pattern.compile("(?i)none|no|off|false|null|disabled?|discard|drop");
+    /** Unlike {@link #KIND}, these spellings only draw warnings: access rules accept them. */
+    private static final Pattern OTHER_KIND = Pattern.compile("(?i)(q|t|temp[-_]?(?:queue|topic))\\s*:");
+
+    private static final Pattern PATH = Pattern.compile("(?i)/?((?:temp-)?(?:queue|topic))/");
+    /** The slashes of a URL, whole or mistyped. One slash before a path such as {@code /a/b} belongs to the name. */
+    private static final Pattern SLASHES = Pattern.compile("^(?://+|/(?=[^/]+$))");
+
+    private static final Pattern NO_QUEUE = Pattern.compile("(?i)none|no|off|false|null|disabled?|discard|drop|-+");
 
     /** A text split into its kind, which is empty or one of {@link #KINDS}, and the name without spaces around it. */
     private record Parts(String kind, String name) {
 
         static Parts of(String typed) {
             String text = typed.strip();
-            return Stream.of(KIND.matcher(text), PATH.matcher(text))
+            return Stream.of(KIND.matcher(text), OTHER_KIND.matcher(text), PATH.matcher(text))
                     .filter(Matcher::lookingAt)
                     .findFirst()
                     .map(prefix -> after(prefix.group(1), text.substring(prefix.end())))
+                    .or(() -> nearestKind(text).map(kind -> after(kind, text.substring(text.indexOf(':') + 1))))
                     .orElseGet(() -> new Parts("", text));
         }
 
         static Parts after(String kind, String rest) {
+            String word = kind.toLowerCase(Locale.ROOT);
             return new Parts(
-                    kind.toLowerCase(Locale.ROOT).replace("stream", "topic"),
-                    rest.strip().replaceFirst("^//", "").strip());
+                    word.startsWith("temp") ? "temporary" : word.startsWith("q") ? "queue" : "topic",
+                    SLASHES.matcher(rest.strip()).replaceFirst("").strip());
         }
     }
 
@@ -57,11 +65,6 @@ public final class DestinationSpelling {
     /** What was probably meant where {@code queue:NAME}, {@code topic:NAME} or {@code NAME} is expected; a correct text itself. */
     public static String withKind(String text) {
         Parts parts = Parts.of(text);
-        if (parts.kind().isEmpty()) {
-            parts = nearestKind(text)
-                    .map(kind -> Parts.after(kind, text.substring(text.indexOf(':') + 1)))
-                    .orElse(parts);
-        }
         return parts.kind().isEmpty() ? parts.name() : parts.kind() + ":" + parts.name();
     }
 
@@ -77,24 +80,44 @@ public final class DestinationSpelling {
         return warning(key, text, Parts.of(text).name());
     }
 
+    /** Warns about a text where {@code queue:NAME}, {@code topic:NAME} or {@code NAME} is expected. */
+    public static Optional<String> ofDestination(String key, String text) {
+        return Parts.of(text).kind().equals("temporary") ? ofName(key, text) : warning(key, text, withKind(text));
+    }
+
+    /** Warns about a name for the client, which understands its own kind as a URL, composites and {@code address::queue}. */
+    public static Optional<String> ofClientName(String key, String text, boolean isQueue) {
+        boolean works = text.startsWith(isQueue ? "queue://" : "topic://") || text.contains(",") || text.contains("::");
+        return works ? Optional.empty() : ofName(key, text);
+    }
+
+    /** Warns about a client's dead-letter queue, which unlike a destination's cannot ask to discard messages. */
+    public static Optional<String> ofDeadLetterOption(String key, String text) {
+        return ofTarget(key, text, "remove it and set the destination's dead-letter-queue to an empty text");
+    }
+
     /** Warns about the value of a destination setting, if that setting names a queue. */
     public static Optional<String> ofSetting(String key, String text) {
-        if (!QueueTemplates.KEYS.contains(key)) {
-            return Optional.empty();
-        }
-        return NO_QUEUE.matcher(text.strip()).matches()
-                ? Optional.of(literal(key, text) + " as the name of a queue; to discard such messages, leave it empty")
-                : ofName(key, text);
+        return QueueTemplates.KEYS.contains(key) ? ofTarget(key, text, "leave it empty") : Optional.empty();
     }
 
     /** Warns about an argument of a verb, if that argument names destinations. */
     public static Optional<String> ofArgument(AdminVerb verb, String key, String text) {
+        if (verb == AdminVerb.ACL_GRANT && key.equals(AdminArgument.ON.key())) {
+            return warning(key, text, Parts.of(text).kind().equals("temporary") ? "temporary:*" : withKind(text));
+        }
         boolean isName = Stream.concat(verb.required().stream(), verb.optional().stream())
                 .filter(argument -> argument.key().equals(key))
                 .anyMatch(argument -> argument.isDestination()
                         || argument == AdminArgument.PATTERN
                         || argument == AdminArgument.MATCHING);
         return isName ? ofName(key, text) : ofSetting(key, text);
+    }
+
+    private static Optional<String> ofTarget(String key, String text, String howToDiscard) {
+        return NO_QUEUE.matcher(text.strip()).matches()
+                ? Optional.of(literal(key, text) + " as the name of a queue; to discard such messages, " + howToDiscard)
+                : ofName(key, text);
     }
 
     private static String literal(String key, String text) {

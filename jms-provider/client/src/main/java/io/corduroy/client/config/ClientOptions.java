@@ -55,6 +55,11 @@ public record ClientOptions(
         return all;
     }
 
+    /** Logs a warning if the dead-letter queue is probably not the one that was meant. */
+    public void warnOfSpelling() {
+        RedeliveryOptions.warnOfSpelling(redelivery);
+    }
+
     /** A broker remembers its rejections for this many sends. */
     private static final int MAX_SEND_WINDOW = 8_192;
 

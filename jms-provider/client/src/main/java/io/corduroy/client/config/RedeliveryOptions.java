@@ -2,10 +2,14 @@ package io.corduroy.client.config;
 
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.DestinationSpelling;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.transport.Log;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -15,6 +19,11 @@ import java.util.function.UnaryOperator;
 final class RedeliveryOptions {
 
     private record Option(String name, DestinationSetting setting, String expected, UnaryOperator<String> toSetting) {}
+
+    private static final String DEAD_LETTER_QUEUE = "deadLetterQueue";
+
+    /** A pool opens many connections with the same options. */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
     private static final List<Option> ALL = List.of(
             new Option(
@@ -38,7 +47,7 @@ final class RedeliveryOptions {
                     "a number from 0 to 2592000000",
                     text -> text + "ms"),
             new Option("redeliveryBlocking", DestinationSetting.REDELIVERY_BLOCKING, "true or false", text -> text),
-            new Option("deadLetterQueue", DestinationSetting.DEAD_LETTER_QUEUE, "the name of a queue", text -> text));
+            new Option(DEAD_LETTER_QUEUE, DestinationSetting.DEAD_LETTER_QUEUE, "the name of a queue", text -> text));
 
     private RedeliveryOptions() {}
 
@@ -56,6 +65,14 @@ final class RedeliveryOptions {
             }
         }
         return settings;
+    }
+
+    /** Warns, once for each name, if the result of {@link #settings} has a dead-letter queue that looks mistyped. */
+    static void warnOfSpelling(Map<String, String> settings) {
+        String queue = settings.getOrDefault(DestinationSetting.DEAD_LETTER_QUEUE.key(), "");
+        DestinationSpelling.ofDeadLetterOption(DEAD_LETTER_QUEUE, queue)
+                .filter(WARNED::add)
+                .ifPresent(warning -> Log.of(RedeliveryOptions.class).warn("option {}", warning));
     }
 
     private static String checked(Option option, String text) {

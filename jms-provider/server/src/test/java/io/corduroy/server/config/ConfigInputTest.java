@@ -56,6 +56,12 @@ class ConfigInputTest {
         "QUEUES : q, queue:q",
         "queu:q, queue:q",
         "/queue/q, queue:q",
+        "queue/q, queue:q",
+        "Topic/q, topic:q",
+        "queue:/q, queue:q",
+        "queue:///q, queue:q",
+        "q:q, queue:q",
+        "T://q, topic:q",
         "' queue:q', queue:q",
         "'q ', q",
         "stream:q, topic:q",
@@ -75,7 +81,13 @@ class ConfigInputTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"temporary:*, no kind", "'queue:a,queue:b', one pattern"})
+    @CsvSource({
+        "temporary:*, no kind",
+        "temp-queue://*, no kind",
+        "/temp-topic/*, no kind",
+        "TempQueue:*, no kind",
+        "'queue:a,queue:b', one pattern"
+    })
     void aPatternThatOnlyLooksValidDrawsAWarning(String typed, String advice) {
         assertThat(ConfigFile.parse("c.yaml", "destinations.rules:\n- match: '" + typed + "'")
                         .warnings())
@@ -85,7 +97,20 @@ class ConfigInputTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"*", "queue:a b", "topic:/a/b", "queue:stream:x", "shop:*", "queues.*", "words:topic:a.#"})
+    @ValueSource(
+            strings = {
+                "*",
+                "queue:a b",
+                "topic:/a/b",
+                "queue:queue/a",
+                "queues/a",
+                "temp:*",
+                "qa:*",
+                "queue:stream:x",
+                "shop:*",
+                "queues.*",
+                "words:topic:a.#"
+            })
     void aCorrectPatternDrawsNoWarning(String typed) {
         assertThat(ConfigFile.parse("c.yaml", "destinations.rules:\n- match: '" + typed + "'")
                         .warnings())
@@ -95,6 +120,12 @@ class ConfigInputTest {
     @ParameterizedTest
     @CsvSource({
         "expiry-queue, none, leave it empty",
+        "expiry-queue, \"-\", leave it empty",
+        "expiry-queue, queue:/a, did you mean \"a\"?",
+        "expiry-queue, queue/a, did you mean \"a\"?",
+        "expiry-queue, q:a, did you mean \"a\"?",
+        "expiry-queue, queu:a, did you mean \"a\"?",
+        "expiry-queue, temp-queue://a, did you mean \"a\"?",
         "dead-letter-queue, Off, leave it empty",
         "dead-letter-queue, queue://DLQ, did you mean \"DLQ\"?",
         "expiry-queue, queue:old.{name}, did you mean \"old.{name}\"?"
