@@ -2,12 +2,19 @@ package io.corduroy.ra;
 
 import io.corduroy.client.AdministeredDestination;
 import io.corduroy.client.CorduroyDestination;
+import io.corduroy.protocol.DestinationSpelling;
+import jakarta.jms.Queue;
 import jakarta.resource.Referenceable;
 import jakarta.resource.spi.ConfigProperty;
 import java.io.Serializable;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.naming.NamingException;
 import javax.naming.Reference;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Base class of the queues and topics that an administrator binds in JNDI. Public, since servers set its properties by
@@ -15,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class AdministeredObject implements AdministeredDestination, Referenceable, Serializable {
     private static final long serialVersionUID = 1L;
+    private static final Logger LOG = LoggerFactory.getLogger(AdministeredObject.class);
+    /** Liberty creates an object for each lookup. */
+    private static final Set<String> MISTYPED = ConcurrentHashMap.newKeySet();
 
     private String name = "";
     private @Nullable Reference reference;
@@ -28,6 +38,10 @@ public abstract class AdministeredObject implements AdministeredDestination, Ref
     @ConfigProperty
     public final void setName(String newName) {
         name = newName;
+        Optional.ofNullable(newName) // a server may pass null for an unset property
+                .flatMap(text -> DestinationSpelling.ofClientName("name", text, this instanceof Queue))
+                .filter(MISTYPED::add)
+                .ifPresent(warning -> LOG.warn("administered destination: {}", warning));
     }
 
     /** Alias of {@link #getName} for destination definitions, whose {@code name} Open Liberty uses as the JNDI name. */
@@ -38,7 +52,7 @@ public abstract class AdministeredObject implements AdministeredDestination, Ref
     /** Sets {@link #getDestinationName}. */
     @ConfigProperty
     public final void setDestinationName(String newName) {
-        name = newName;
+        setName(newName);
     }
 
     /**

@@ -90,6 +90,55 @@ class BeanDestinationTest extends DeployedBeans {
         assertThat(next()).isEqualTo("job");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"queue:jobs", "q:jobs", "queue:/jobs", "temp-queue://jobs", "topic://jobs"})
+    void aMistypedDestinationDrawsAWarningAlsoIfItExists(String name) throws Exception {
+        send(name, "job");
+
+        deploy("destination=" + name, QUEUE);
+
+        assertThat(next()).isEqualTo("job");
+        assertThat(logged("taken literally")).singleElement().asString().contains("destination is", "\"jobs\"?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"queue://jobs", "queue/jobs"})
+    void aSpellingThatWorksDrawsNoWarning(String name) throws Exception {
+        TestNaming.BOUND.put("queue/jobs", new CorduroyQueue("jobs"));
+        send("jobs", "job");
+
+        deploy("destination=" + name, QUEUE);
+
+        assertThat(next()).isEqualTo("job");
+        assertThat(logged("taken literally")).isEmpty();
+    }
+
+    @Test
+    void aMistypedDeadLetterQueueDrawsAWarningThatNamesTheBean() throws Exception {
+        deploy("destination=jobs", "deadLetterQueue=queue://dead", QUEUE);
+
+        assertThat(logged("taken literally"))
+                .singleElement()
+                .asString()
+                .contains("deadLetterQueue", "\"dead\"?", "jobs");
+    }
+
+    @Test
+    void aMistypedAdministeredObjectDrawsOneWarningAndKeepsItsName() {
+        AdministeredQueue queue = new AdministeredQueue();
+        queue.setName("Queue:orders");
+        new AdministeredQueue().setQueueName("Queue:orders");
+        new AdministeredQueue().setName("queue://orders");
+        new AdministeredTopic().setDestinationName("queue://news");
+        new AdministeredTopic().setName("topic://news");
+
+        assertThat(queue.destination().destinationName().name()).isEqualTo("Queue:orders");
+        assertThat(logged("taken literally"))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("\"Queue:orders\"", "\"orders\"?"),
+                        line -> assertThat(line).contains("\"queue://news\"", "\"news\"?"));
+    }
+
     @Test
     void aNewQueueIsReportedAndNotTakenForAnother() throws Exception {
         send("jobs", "for another bean");

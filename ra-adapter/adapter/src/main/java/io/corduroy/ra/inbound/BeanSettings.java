@@ -1,6 +1,7 @@
 package io.corduroy.ra.inbound;
 
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.protocol.DestinationSpelling;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
@@ -87,6 +88,8 @@ final class BeanSettings {
         transactionTimeoutSeconds = number("transactionTimeout").orElse(0);
         options = PeerOptions.of(spec, maxSessions, warnings::add);
         options.putAll(spec.options());
+        DestinationSpelling.ofDeadLetterOption("deadLetterQueue", options.getOrDefault("deadLetterQueue", ""))
+                .ifPresent(warnings::add);
         checkRanges();
     }
 

@@ -3,6 +3,7 @@ package io.corduroy.ra.inbound;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.CorduroyTopic;
+import io.corduroy.protocol.DestinationSpelling;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
@@ -38,8 +39,18 @@ final class DestinationChoice {
     synchronized CorduroyDestination get(BrokerCatalog broker) throws JMSException {
         if (chosen == null) {
             chosen = choose(broker);
+            warnOfSpelling(chosen);
         }
         return chosen;
+    }
+
+    /** A name that JNDI or a guess has led to another one is not taken literally. */
+    private void warnOfSpelling(CorduroyDestination destination) {
+        String name = destination.destinationName().name();
+        if (name.equals(bean.destination)) {
+            DestinationSpelling.ofClientName("destination", name, !bean.isTopic)
+                    .ifPresent(warning -> LOG.warn("activation property {}", warning));
+        }
     }
 
     private CorduroyDestination choose(BrokerCatalog broker) throws JMSException {

@@ -2,6 +2,8 @@ package io.corduroy.ra.tomee;
 
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.CorduroyTopic;
+import io.corduroy.ra.AdministeredQueue;
+import io.corduroy.ra.AdministeredTopic;
 import io.corduroy.ra.CorduroyResourceAdapter;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
@@ -22,11 +24,13 @@ public final class Destinations {
 
     /** Creates a queue resource. Without the property {@code destination}, its id is its name on the broker. */
     public static Queue queue(String destination, String id) {
+        new AdministeredQueue().setName(destination); // warns if it looks mistyped
         return new CorduroyQueue(destination.isEmpty() ? id : destination);
     }
 
     /** Creates a topic resource, which is named as a {@link #queue} is. */
     public static Topic topic(String destination, String id) {
+        new AdministeredTopic().setName(destination); // warns if it looks mistyped
         return new CorduroyTopic(destination.isEmpty() ? id : destination);
     }
 
