@@ -43,6 +43,8 @@ public final class ClusterSimulation implements Run {
 
     private static final long USUAL_START_US = 1_500_000;
     private static final long ENOUGH_BATCHES = 100;
+    /** Applications work on until a hung node resumes, if that is this soon. Minutes of their load would be too slow. */
+    private static final long LONGEST_OVERTIME_US = 15 * SECOND_US;
 
     private final World world;
     private final Mix mix;
@@ -132,6 +134,7 @@ public final class ClusterSimulation implements Run {
                 population.add(new OperationWorkload(stage, cluster).start());
             }
             storms.start();
+            storms.sometimesHangANode();
             zones.ifPresent(faults -> faults.start(() -> calm));
             administrator.start();
             PartitionAdditions.start(world, cluster, streams, () -> calm);
@@ -144,9 +147,18 @@ public final class ClusterSimulation implements Run {
         calm = true;
         storms.calmDown();
         administrator.calmDown();
-        untilEnoughIsCommitted();
-        zones.ifPresent(faults -> faults.spreadAndCutOffEach(administrator::isContent));
+        long hangEndUs = storms.hangEndUs();
+        if (hangEndUs > world.nowUs() && hangEndUs <= world.nowUs() + LONGEST_OVERTIME_US) {
+            totals.count("runs whose hung node resumes under load");
+            world.run(hangEndUs + SECOND_US);
+        }
+        untilEnoughIsCommitted(Math.max(world.nowUs(), hangEndUs));
+        zones.ifPresent(faults -> {
+            untilHangEnds();
+            faults.spreadAndCutOffEach(administrator::isContent);
+        });
         population.calmDown();
+        untilHangEnds();
         QuietPhase ofApplications = new QuietPhase(world, totals, population, quietUs, cluster::lastDisruptionUs);
         long idleSinceUs;
         do {
@@ -169,9 +181,15 @@ public final class ClusterSimulation implements Run {
         });
     }
 
+    private void untilHangEnds() {
+        if (storms.hangEndUs() > world.nowUs()) {
+            world.run(storms.hangEndUs());
+        }
+    }
+
     /** Faults may have prevented all progress so far, and a run without commits proves nothing. */
-    private void untilEnoughIsCommitted() {
-        long end = world.nowUs() + LONGEST_AGREEMENT_US;
+    private void untilEnoughIsCommitted(long troubleEndUs) {
+        long end = troubleEndUs + LONGEST_AGREEMENT_US;
         while (world.violations().isEmpty() && totals.of("committed batches") < ENOUGH_BATCHES) {
             world.run(world.nowUs() + SECOND_US / 10);
             if (world.nowUs() > end) {

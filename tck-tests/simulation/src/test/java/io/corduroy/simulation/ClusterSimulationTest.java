@@ -53,6 +53,8 @@ class ClusterSimulationTest {
                 "power cuts",
                 "crashes during recovery",
                 "stopped processes",
+                "runs whose hung node resumes under load",
+                "nodes that resumed after more than a minute",
                 "cuts between nodes",
                 "frames lost between nodes",
                 "slow disks",

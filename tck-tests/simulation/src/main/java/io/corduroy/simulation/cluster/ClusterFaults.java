@@ -7,12 +7,14 @@ import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.Ingredient;
 import io.corduroy.simulation.world.World;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Injects faults into a cluster's nodes and network. The seed determines their kinds and rates. */
 public final class ClusterFaults {
 
     private static final List<Long> EVERY_MS = List.of(500L, 2_000L, 5_000L, 20_000L);
     static final List<Long> LONGEST_CUT_US = List.of(200_000L, 2_000_000L, 8_000_000L);
+    private static final List<Long> LONGEST_HANG_US = List.of(20_000_000L, 60_000_000L, 300_000_000L);
 
     /** Long enough for every repair and election that needs no operator. */
     private static final long OPERATOR_US = 60_000_000;
@@ -21,6 +23,9 @@ public final class ClusterFaults {
     private final SimulatedCluster cluster;
     private final Chance chance;
     private final Chance stalls;
+    private final Chance hangs;
+    private @Nullable MachineProcess hung;
+    private long hungUntilUs;
     private boolean calm;
     private boolean lostADisk;
 
@@ -29,6 +34,7 @@ public final class ClusterFaults {
         this.cluster = cluster;
         chance = world.chance("storms");
         stalls = world.chance("stalled flushes");
+        hangs = world.chance("long hangs");
     }
 
     /** Starts injecting faults. */
@@ -82,6 +88,38 @@ public final class ClusterFaults {
         }
     }
 
+    /** In one run of eight, hangs a node for one second to five minutes. The run must wait for {@link #hangEndUs}. */
+    public void sometimesHangANode() {
+        if (hangs.oneIn(8)) {
+            world.after(hangs.between(0L, 3_000_000L), this::hang);
+        }
+    }
+
+    private void hang() {
+        if (calm) {
+            return;
+        }
+        Machine victim = any(hangs);
+        if (!victim.isAwake()) {
+            world.after(hangs.between(1L, 500_000L), this::hang);
+            return;
+        }
+        long durationUs = hangs.between(1_000_000L, hangs.pick(LONGEST_HANG_US));
+        hung = victim.process();
+        hungUntilUs = world.nowUs() + durationUs;
+        victim.sleep(durationUs);
+        world.after(durationUs, () -> {
+            if (durationUs > 60_000_000 && hangEndUs() > 0) {
+                cluster.totals().count("nodes that resumed after more than a minute");
+            }
+        });
+    }
+
+    /** When the hung node resumes, which may be long after the other faults; 0 if none has hung, or a crash has ended it. */
+    public long hangEndUs() {
+        return hung == null || hung.isDead() ? 0 : hungUntilUs;
+    }
+
     /** A leader confirms what only its followers have stored, and sometimes loses power before its own disk has it. */
     private void stallFlushes() {
         if (calm) {
@@ -112,10 +150,14 @@ public final class ClusterFaults {
         });
     }
 
-    /** Picks a machine, preferring leaders, whose failures matter most. */
     private Machine any() {
-        Machine leader = chance.oneIn(2) ? cluster.leader(chance) : null;
-        return leader == null ? chance.pick(cluster.machines()) : leader;
+        return any(chance);
+    }
+
+    /** Picks a machine, preferring leaders, whose failures matter most. */
+    private Machine any(Chance dice) {
+        Machine leader = dice.oneIn(2) ? cluster.leader(dice) : null;
+        return leader == null ? dice.pick(cluster.machines()) : leader;
     }
 
     /** Replaces one disk per run, while all replicas are in sync and no node has left. More could lose data. */
@@ -202,7 +244,7 @@ public final class ClusterFaults {
             leader.crash(chance.oneIn(2));
         }
         cluster.calmDown();
-        world.after(OPERATOR_US, this::emptyBlockingNode);
+        world.after(Math.max(0, hangEndUs() - world.nowUs()) + OPERATOR_US, this::emptyBlockingNode);
     }
 
     /** The manual's remedy for two damaged replicas. Torn writes were never confirmed, so it may lose nothing here. */
