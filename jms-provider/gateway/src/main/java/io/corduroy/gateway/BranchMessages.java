@@ -34,6 +34,13 @@ final class BranchMessages {
     private final LaneRangeSet backEarly = new LaneRangeSet();
     private final LaneRangeSet vanished = new LaneRangeSet();
 
+    private final boolean hasCopies;
+
+    /** For a client without copies, every arrival is new. */
+    BranchMessages(boolean hasCopies) {
+        this.hasCopies = hasCopies;
+    }
+
     Arrival onDelivered(LaneRange one) {
         Unsettled again = lost.isEmpty() ? null : lost.remove(one);
         if (again != null) {
@@ -69,12 +76,18 @@ final class BranchMessages {
 
     /** From now on the broker may take these messages back. */
     void onDeciding(List<Unsettled> messages) {
+        if (!hasCopies) {
+            return;
+        }
         deciding.addAll(Unsettled.rangesOf(messages));
         prepared.removeAll(Unsettled.rangesOf(messages));
     }
 
     /** The branch waits for its decision, which may come through another connection. */
     void onStillPrepared(List<Unsettled> messages) {
+        if (!hasCopies) {
+            return;
+        }
         prepared.addAll(Unsettled.rangesOf(messages));
         deciding.removeAll(Unsettled.rangesOf(messages));
     }

@@ -3,6 +3,8 @@ package io.corduroy.gateway;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A send's outcome on its way to the client, and its part of the {@link Backlog}. If the message has passed a limit in order to leave
@@ -12,14 +14,30 @@ final class Confirmation implements Completion<Nothing> {
     private final GatewayEngine host;
     private final Backlog.Ticket ticket;
     private final Completion<Nothing> completion;
+    private final @Nullable Supplier<Runnable> withholdCredit;
     private int holds;
     private boolean stored;
 
     /** @param paced whether the client waits for confirmations before it sends much more */
-    Confirmation(GatewayEngine host, int bytes, boolean paced, Completion<Nothing> completion) {
+    Confirmation(
+            GatewayEngine host,
+            int bytes,
+            boolean paced,
+            @Nullable Supplier<Runnable> withholdCredit,
+            Completion<Nothing> completion) {
+        this.withholdCredit = withholdCredit;
         this.host = host;
         this.completion = completion;
         this.ticket = host.backlog.add(paced ? Backlog.Kind.CALL : Backlog.Kind.UNPACED_SEND, bytes);
+    }
+
+    /** Slows the client, by its credit if it has any, until the result is run. */
+    Runnable onExceedingLimit() {
+        if (withholdCredit == null) {
+            return withhold();
+        }
+        Runnable release = withholdCredit.get();
+        return () -> host.run(release);
     }
 
     /** Withholds the confirmation, but not a failure, until the result is run. */

@@ -106,7 +106,8 @@ final class Connections implements OrderlyStop {
     public synchronized void setDrained(boolean value) {
         if (value && !drained && !stopping) {
             CompletableFuture<?> unused = dismissAll(DRAINED)
-                    .thenRun(() -> LOG.info("this drained node has ended its OpenWire, AMQP and STOMP connections"));
+                    .thenRun(() ->
+                            LOG.info("this drained node has ended its OpenWire, AMQP, STOMP and Core connections"));
         }
         drained = value;
     }

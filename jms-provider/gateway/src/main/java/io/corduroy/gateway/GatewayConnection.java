@@ -4,6 +4,8 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.routing.ConsumerTarget;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -131,6 +134,25 @@ public final class GatewayConnection {
      */
     public Sender sender(int key) {
         return new Sender(host, key);
+    }
+
+    /** A send to a full destination is stored at once, because the client would give it up. See {@link OutboundMessage#withholdCredit}. */
+    public void storeBlockedSends() {
+        host.storesBlockedSends = true;
+    }
+
+    public Lookups lookups() {
+        return new Lookups(host);
+    }
+
+    /** Creates a queue or topic, also if that is not done automatically. It fails with DESTINATION_CONFLICT if the name exists. */
+    public void create(DestinationName name, Completion<Nothing> completion) {
+        host.steps.await(
+                completion,
+                done -> host.names.administer(
+                        name.kind().isQueue() ? AdminVerb.QUEUE_CREATE : AdminVerb.TOPIC_CREATE,
+                        Map.of(AdminArgument.NAME.key(), name.name()),
+                        done.after(rows -> done.onDone(Nothing.NOTHING))));
     }
 
     /** Yields the queue, or the topic of its name, for an address that does not state its kind. It waits for no earlier call. */

@@ -69,6 +69,8 @@ final class GatewayEngine extends EngineHost {
     /** The size of the announced messages that are on their way to its browsers. */
     long lentBytes;
 
+    /** Whether its client gives up a call that waits long. */
+    boolean storesBlockedSends;
     /** Whether the client gets no more messages or errors. */
     boolean closing;
 
@@ -114,7 +116,7 @@ final class GatewayEngine extends EngineHost {
 
     @Override
     public boolean mustStoreBlockedSends() {
-        return backlog.mustFreeMemory();
+        return storesBlockedSends || backlog.mustFreeMemory();
     }
 
     private int nextPooledSession() {

@@ -8,6 +8,7 @@ import io.corduroy.protocol.stream.Streams;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A message that a client sends. An adapter fills it in and passes it to a sender. */
@@ -36,6 +37,12 @@ public final class OutboundMessage {
 
     /** 0 for at once. */
     public long deliveryTimeMs;
+
+    /**
+     * For a client that is slowed by credit. If the message is stored beyond a limit, this is called and the confirmation is not
+     * withheld. The result is run when the destination has room again. It must not call the gateway.
+     */
+    public @Nullable Supplier<Runnable> withholdCredit;
 
     final Map<String, @Nullable Object> scheduling = new HashMap<>(0);
 

@@ -42,9 +42,15 @@ public final class Receiver {
 
         /** The broker has ended the receiver, for example because its queue was deleted. */
         void onClosed(Failure failure);
+
+        /** What the client does with its copies after a rollback. It never changes. */
+        default Redelivery redelivery() {
+            return Redelivery.BY_CLIENT;
+        }
     }
 
-    final BranchMessages inBranches = new BranchMessages();
+    final BranchMessages inBranches;
+    final Redelivery redelivery;
     final boolean browses;
     final Prefetch prefetch;
     final Settlement settlement;
@@ -79,6 +85,8 @@ public final class Receiver {
         this.host = host;
         this.browses = browses;
         this.listener = listener;
+        this.redelivery = listener.redelivery();
+        this.inBranches = new BranchMessages(redelivery == Redelivery.BY_CLIENT);
         this.prefetch = new Prefetch(host, this::wake);
         Returns returns = new Returns(host, this, prefetch);
         this.settlement = new Settlement(host, this, returns);
@@ -147,6 +155,11 @@ public final class Receiver {
         competes = !browses && target.subscription().kind().isShared();
         sourceKey = competes ? List.of(target.name(), target.subscription()) : this;
         ConsumerOptions options = new ConsumerOptions(target.streamOptions());
+        if (browses) {
+            options = options.withBrowsesHeld().withStrictByteLimit();
+        } else if (redelivery != Redelivery.BY_BROKER_IN_BRANCHES) {
+            options = options.withKeepsCopies();
+        }
         GatewayTuning tuning = host.gateway.context.tuning();
         host.engine.openConsumer(
                 new ConsumerSpec(
@@ -158,7 +171,7 @@ public final class Receiver {
                         mode,
                         tuning.maxInTransit(),
                         browses && !closed && !host.ended ? credit.memory.beginBrowsing() : tuning.maxInTransitBytes(),
-                        (browses ? options.withBrowsesHeld().withStrictByteLimit() : options.withKeepsCopies()).map()),
+                        options.map()),
                 completion.after(open -> {
                     source = target.name();
                     completion.onDone(open);

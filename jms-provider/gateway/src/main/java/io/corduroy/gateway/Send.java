@@ -203,7 +203,7 @@ final class Send implements SendCompletion, Steps.Caller {
 
     @Override
     public Runnable onExceedingLimit() {
-        return completion.withhold();
+        return completion.onExceedingLimit();
     }
 
     @Override

@@ -50,7 +50,12 @@ public final class Sender {
 
     /** Completes when the message is confirmed. A failure other than that of the conversion, or a deleted temporary destination, dooms the transaction. */
     public void send(OutboundMessage message, @Nullable Transaction transaction, Completion<Nothing> completion) {
-        admit(() -> message, transaction, completion).ifPresent(send -> host.steps.addPart(send, send::start));
+        send(() -> message, transaction, completion);
+    }
+
+    /** The same for a message whose conversion may fail. */
+    public void send(Inflation message, @Nullable Transaction transaction, Completion<Nothing> completion) {
+        admit(message, transaction, completion).ifPresent(send -> host.steps.addPart(send, send::start));
     }
 
     /** The same for a compressed message. Like a large frame it waits for memory, and other connections run before each one. */
@@ -81,16 +86,18 @@ public final class Sender {
     }
 
     private Optional<Send> admit(Inflation message, @Nullable Transaction transaction, Completion<Nothing> completion) {
+        OutboundMessage plain;
         Envelope envelope;
         try {
-            envelope = Envelope.of(message.inflate(), host.welcome(), host.gateway.nowMs());
+            plain = message.inflate();
+            envelope = Envelope.of(plain, host.welcome(), host.gateway.nowMs());
         } catch (JMSException e) {
             completion.onFailed(Failure.invalid(String.valueOf(e.getMessage())));
             return Optional.empty();
         }
         boolean paced = unfinished++ == 0 || (credited && !host.receivers.isEmpty());
-        Confirmation confirmation =
-                new Confirmation(host, envelope.encoded().remaining(), paced, completion.precededBy(() -> {
+        Confirmation confirmation = new Confirmation(
+                host, envelope.encoded().remaining(), paced, plain.withholdCredit, completion.precededBy(() -> {
                     unfinished--;
                     releaseIfDone();
                 }));

@@ -199,8 +199,16 @@ final class Settlement {
         receiver.afterSettlement();
     }
 
-    /** The client holds the messages again; the engine holds only those in the ranges. */
-    void onRolledBack(List<Unsettled> messages, List<LaneRange> stillHeld) {
+    /** The engine holds only the messages in the ranges. They return to the broker, unless the client has kept its copies. */
+    void onRolledBack(List<Unsettled> messages, List<LaneRange> stillHeld, Tally returned) {
+        if (receiver.redelivery != Redelivery.BY_CLIENT) {
+            LaneRangeSet held = new LaneRangeSet();
+            held.addAll(stillHeld);
+            messages.forEach(each -> each.state = held.containsAll(each.delivery.range()) ? State.HELD : State.SETTLED);
+            release(messages, Outcome.FAILED, returned.part());
+            receiver.afterSettlement();
+            return;
+        }
         receiver.inBranches.onRolledBack(messages, stillHeld);
         if (receiver.isClosed()) {
             settle(messages, Outcome.RETURNED, Completion.ignored());

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends and acknowledgments that take effect together. It ends with its commit or rollback. After a rollback or a failed
- * commit, the client holds the accepted messages again.
+ * commit, the accepted messages are {@linkplain Redelivery delivered again}.
  */
 public final class Transaction {
     private static final int HANDLES = 4;
@@ -26,6 +26,7 @@ public final class Transaction {
     private final GatewayEngine host;
     private SessionPool.@Nullable Session session;
     private @Nullable Failure doom;
+    private final Tally returned = new Tally();
 
     Transaction(GatewayEngine host) {
         this.host = host;
@@ -66,7 +67,7 @@ public final class Transaction {
                 },
                 failure -> {
                     onRolledBack(ranges());
-                    completion.onFailed(failure);
+                    whenReturned(() -> completion.onFailed(failure));
                 });
         host.steps.start(caller, ended, done -> {
             int sessionId = seal();
@@ -76,13 +77,30 @@ public final class Transaction {
         });
     }
 
-    /** The client holds the accepted messages again when this returns, because the broker has not heard of them. */
+    /** Ends a transaction that has neither sent nor failed, like a commit. It is cheaper, but atomic only for each receiver. */
+    public void acknowledge(Completion<Nothing> completion) {
+        Tally all = new Tally();
+        accepted.forEach((receiver, messages) -> {
+            messages.forEach(each -> each.state = Unsettled.State.HELD);
+            receiver.settle(messages, Outcome.ACCEPTED, completion.isAwaited() ? all.part() : completion);
+        });
+        host.addHandles(-HANDLES);
+        all.then(completion);
+    }
+
+    /** A client with copies holds the accepted messages again when this returns, because the broker has not heard of them. */
     public void rollback(Completion<Nothing> completion) {
         returnMessages(ranges());
         host.steps.start(
                 caller,
-                completion.precededBy(this::end),
+                returned.part().precededBy(this::end),
                 done -> host.engine.rollback(session().id(), done));
+        returned.then(completion);
+    }
+
+    /** Runs an action when the broker has the messages that the end of this transaction has returned. */
+    void whenReturned(Runnable action) {
+        returned.then(Completion.<Nothing>ignored().precededBy(action));
     }
 
     /** Passes a failure on to the engine; returns the session's ID. */
@@ -112,7 +130,7 @@ public final class Transaction {
 
     private void returnMessages(Map<Integer, List<LaneRange>> stillHeld) {
         accepted.forEach((receiver, messages) ->
-                receiver.settlement.onRolledBack(messages, stillHeld.getOrDefault(receiver.id(), List.of())));
+                receiver.settlement.onRolledBack(messages, stillHeld.getOrDefault(receiver.id(), List.of()), returned));
         accepted.clear();
     }
 

@@ -85,6 +85,11 @@ public final class XaBranches {
         }
     }
 
+    /** Whether this connection has started a branch, and not ended it. */
+    public boolean has(BranchId id) {
+        return branches.containsKey(id);
+    }
+
     /** A branch that takes work. End it through this class only. */
     public Optional<Transaction> find(BranchId id) {
         return Optional.ofNullable(branches.get(id))
@@ -217,10 +222,13 @@ public final class XaBranches {
                 branch.work.caller,
                 outcome -> {
                     afterStep(id, branch);
-                    whenBack(
-                            branch.rolledBack ? receivers : List.of(),
-                            host.nowMs() + RETURN_MS,
-                            () -> done.accept(outcome));
+                    whenBack(branch.rolledBack ? receivers : List.of(), host.nowMs() + RETURN_MS, () -> {
+                        if (branch.rolledBack) {
+                            branch.work.whenReturned(() -> done.accept(outcome));
+                        } else {
+                            done.accept(outcome);
+                        }
+                    });
                 },
                 next -> {
                     leave(branch);

@@ -17,7 +17,7 @@ class BranchMessagesTest {
     void aRollbackDoesNotAwaitAnExpiredMessage(long expirationMs, boolean awaited) {
         Delivery delivery =
                 new Delivery(1, 1, 4, 1, 1, 1, 1, 1, 0, expirationMs, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
-        BranchMessages messages = new BranchMessages();
+        BranchMessages messages = new BranchMessages(true);
 
         messages.onRolledBack(List.of(new Unsettled(null, delivery)), List.of());
 
@@ -31,7 +31,7 @@ class BranchMessagesTest {
     void aCopyStaysValidIfItsMessageVanishesBeforeOrAfterTheRollback(boolean before) {
         Delivery delivery = new Delivery(1, 1, 14, 1, 1, 1, 1, 1, 0, 0, 0, 0, 0, Origin.HERE, ByteBuffer.allocate(0));
         Unsettled copy = new Unsettled(null, delivery);
-        BranchMessages messages = new BranchMessages();
+        BranchMessages messages = new BranchMessages(true);
 
         if (before) {
             messages.onVanished(delivery.range());

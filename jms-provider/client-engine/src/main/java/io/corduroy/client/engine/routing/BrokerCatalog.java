@@ -59,7 +59,16 @@ final class BrokerCatalog {
 
     /** The durable subscriptions with the client ID and name of a given one, on any topic. */
     void durables(SubscriptionSpec spec, Completion<List<Stored>> completion) {
-        List<Stored> found = new ArrayList<>();
+        subscriptions(
+                spec,
+                true,
+                completion.after(rows -> completion.onDone(
+                        rows.stream().map(BrokerCatalog::stored).toList())));
+    }
+
+    /** The rows of the durable or the other subscriptions with that client ID and name, from every partition. */
+    void subscriptions(SubscriptionSpec spec, boolean durable, Completion<List<Map<String, String>>> completion) {
+        List<Map<String, String>> found = new ArrayList<>();
         BiConsumer<Integer, Runnable> search = (partition, next) -> list(
                 partition,
                 AdminVerb.SUBSCRIPTION_LIST,
@@ -67,9 +76,9 @@ final class BrokerCatalog {
                 spec.name(),
                 completion.after(rows -> {
                     rows.stream()
-                            .filter(row -> cell(row, AdminColumn.KIND).endsWith("durable")
+                            .filter(row -> cell(row, AdminColumn.KIND).endsWith("durable") == durable
                                     && cell(row, AdminColumn.CLIENT_ID).equals(spec.clientId()))
-                            .forEach(row -> found.add(stored(row)));
+                            .forEach(found::add);
                     next.run();
                 }));
         calls.<List<Integer>>read(
@@ -77,7 +86,13 @@ final class BrokerCatalog {
                 completion.after(all -> Iteration.forEach(all, search, () -> completion.onDone(found))));
     }
 
-    private static Stored stored(Map<String, String> row) {
+    /** The row of {@code queue stat}, over all partitions. */
+    void stat(DestinationName queue, Completion<List<Map<String, String>>> completion) {
+        Map<String, String> arguments = Map.of(AdminArgument.NAME.key(), queue.name());
+        repeating((engine, reply) -> AdminClient.execute(engine, AdminVerb.QUEUE_STAT, arguments, reply), completion);
+    }
+
+    static Stored stored(Map<String, String> row) {
         return new Stored(
                 new DestinationName(DestinationName.Kind.TOPIC, cell(row, AdminColumn.TOPIC)),
                 cell(row, AdminColumn.KIND).startsWith("shared")

@@ -6,6 +6,7 @@ import io.corduroy.client.engine.EngineCalls;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.admin.AdminClient;
 import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
+import java.util.stream.LongStream;
 
 /**
  * Decides what a connection's destination names mean. A destination or durable subscription that is stored under the
@@ -64,15 +66,63 @@ public final class Names {
 
     /** Yields what reopens the durable subscription with this client ID and name unchanged. */
     public void findDurable(SubscriptionSpec named, Completion<ConsumerTarget> completion) {
-        catalog.durables(named, completion.after(found -> {
-            if (found.isEmpty()) {
-                completion.onFailed(Failure.refused(
-                        ErrorCode.SUBSCRIPTION_UNKNOWN, "there is no durable subscription \"" + named.name() + '"'));
+        describeSubscription(
+                named,
+                completion.after(found -> found.ifPresentOrElse(
+                        described -> completion.onDone(described.target()),
+                        () -> completion.onFailed(Failure.refused(
+                                ErrorCode.SUBSCRIPTION_UNKNOWN,
+                                "there is no durable subscription \"" + named.name() + '"')))));
+    }
+
+    /** A queue or subscription: what reopens it unchanged, and its present counts. */
+    public record Described(ConsumerTarget target, long consumers, long messages) {
+        private static Optional<Described> of(ConsumerTarget target, List<Map<String, String>> rows) {
+            return Optional.of(new Described(
+                    target,
+                    counts(rows, AdminColumn.CONSUMERS).max().orElse(0),
+                    counts(rows, AdminColumn.MESSAGES).sum()));
+        }
+
+        private static LongStream counts(List<Map<String, String>> rows, AdminColumn column) {
+            return rows.stream().mapToLong(row -> Long.parseLong("0" + BrokerCatalog.cell(row, column)));
+        }
+    }
+
+    /** Whether the user may see a permanent destination that is stored under exactly this name. */
+    public void exists(DestinationName name, Completion<Boolean> completion) {
+        catalog.exists(name, completion);
+    }
+
+    /** Describes a queue that the user may see; empty if it does not exist. */
+    public void describeQueue(DestinationName queue, Completion<Optional<Described>> completion) {
+        ConsumerTarget target = new ConsumerTarget(queue, SubscriptionSpec.OF_QUEUE, "", false, 0);
+        catalog.stat(queue, Completion.of(rows -> completion.onDone(Described.of(target, rows)), failure -> {
+            if (failure.code() == ErrorCode.DESTINATION_UNKNOWN) {
+                completion.onDone(Optional.empty());
             } else {
+                completion.onFailed(failure);
+            }
+        }));
+    }
+
+    /** Describes the subscription with this client ID, name and durability. The selector of a non-durable one is unknown, and left empty. */
+    public void describeSubscription(SubscriptionSpec named, Completion<Optional<Described>> completion) {
+        catalog.subscriptions(named, named.kind().isDurable(), completion.after(rows -> {
+            if (rows.isEmpty()) {
+                completion.onDone(Optional.empty());
+                return;
+            }
+            BrokerCatalog.Stored stored = BrokerCatalog.stored(rows.get(0));
+            Completion<ConsumerTarget> described =
+                    completion.after(target -> completion.onDone(Described.of(target, rows)));
+            if (named.kind().isDurable()) {
                 catalog.describe(
-                        found.get(0).topic(),
-                        new SubscriptionSpec(found.get(0).kind(), named.clientId(), named.name(), false),
-                        completion);
+                        stored.topic(),
+                        new SubscriptionSpec(stored.kind(), named.clientId(), named.name(), false),
+                        described);
+            } else {
+                described.onDone(new ConsumerTarget(stored.topic(), named, "", false, 0));
             }
         }));
     }

@@ -1,0 +1,44 @@
+package io.corduroy.gateway;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.routing.Names;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.SubscriptionSpec;
+import java.util.Optional;
+
+/** Finds out what exists, as far as a connection's user may see it, and creates nothing. Later calls do not wait for it. */
+public final class Lookups {
+    private final GatewayEngine host;
+
+    Lookups(GatewayEngine host) {
+        this.host = host;
+    }
+
+    /** Whether a destination is stored under exactly this name. */
+    public void exists(DestinationName name, Completion<Boolean> completion) {
+        host.steps.start(completion, done -> {
+            if (!name.kind().isTemporary()) {
+                host.names.exists(name, done);
+                return;
+            }
+            host.engine.openDestination(name, false, Completion.of(partition -> done.onDone(true), failure -> {
+                if (failure.code() == ErrorCode.DESTINATION_UNKNOWN || failure.code() == ErrorCode.NOT_AUTHORIZED) {
+                    done.onDone(false);
+                } else {
+                    done.onFailed(failure);
+                }
+            }));
+        });
+    }
+
+    /** Describes a permanent queue; empty if it does not exist. */
+    public void queue(DestinationName name, Completion<Optional<Names.Described>> completion) {
+        host.steps.start(completion, done -> host.names.describeQueue(name, done));
+    }
+
+    /** Describes the subscription with this client ID, name and durability, on any topic. */
+    public void subscription(SubscriptionSpec named, Completion<Optional<Names.Described>> completion) {
+        host.steps.start(completion, done -> host.names.describeSubscription(named, done));
+    }
+}
