@@ -255,6 +255,11 @@
                 <version>${project.version}</version>
             </dependency>
             <dependency>
+                <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-artemis</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
                 <groupId>org.apache.qpid</groupId>
                 <artifactId>protonj2</artifactId>
                 <version>${protonj2.version}</version>

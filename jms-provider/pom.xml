@@ -27,6 +27,7 @@
         <module>openwire</module>
         <module>amqp</module>
         <module>stomp</module>
+        <module>artemis</module>
         <module>cli</module>
         <module>spring-boot-starter</module>
         <module>junit</module>

@@ -114,6 +114,11 @@
             </dependency>
             <dependency>
                 <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-artemis</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
                 <artifactId>corduroy-cli</artifactId>
                 <version>${project.version}</version>
             </dependency>

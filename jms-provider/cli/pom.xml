@@ -47,6 +47,10 @@
             <artifactId>corduroy-stomp</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-artemis</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-core</artifactId>
         </dependency>

@@ -9,8 +9,8 @@ public final class ForeignProtocols {
     public static final String MQTT_REMEDY =
             "Corduroy does not serve MQTT: use a STOMP or AMQP 1.0 client, or keep an MQTT broker";
 
-    private static final String CORE_REMEDY =
-            "replace the Core or HornetQ client with corduroy-client and a corduroy:// URL for listen.address, or with Qpid JMS for amqp.address";
+    private static final String HORNETQ_REMEDY =
+            "replace it with corduroy-client for listen.address, or with Artemis' client for artemis.address";
     private static final int MQTT_CONNECT = 0x10;
 
     private static final int TLS_HANDSHAKE = 0x1603;
@@ -29,7 +29,8 @@ public final class ForeignProtocols {
             case "GET ", "POST", "HEAD", "PUT ", "DELE", "OPTI", "PATC", "TRAC", "PRI " -> speaks("HTTP", record);
             case "CONN", "STOM" -> speaks("STOMP or HTTP", record) + "; STOMP clients connect to stomp.address";
             case "AMQP" -> speaks("AMQP", record) + "; AMQP 1.0 clients connect to amqp.address";
-            case "ARTE", "HORN" -> speaks("the Artemis protocol", record) + "; " + CORE_REMEDY;
+            case "ARTE" -> speaks("the Artemis protocol", record) + "; Core clients connect to artemis.address";
+            case "HORN" -> speaks("the HornetQ protocol", record) + "; " + HORNETQ_REMEDY;
             case "SSH-" -> speaks("SSH", record);
             case Challenge.GREETING -> "the peer requires a shared secret, and this side has none: " + record;
             case "PROX" -> speaks("the PROXY protocol of a load balancer", record);

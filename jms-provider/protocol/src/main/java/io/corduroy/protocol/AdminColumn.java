@@ -95,7 +95,7 @@ public enum AdminColumn {
     USER("user", "Authenticated user; empty for anonymous."),
     PEER("peer", "Remote address."),
     PRODUCT("product", "Name and version of the client library."),
-    PROTOCOL("protocol", "The protocol that the client speaks: corduroy, kafka, openwire, amqp or stomp."),
+    PROTOCOL("protocol", "The protocol that the client speaks: corduroy, kafka, openwire, amqp, stomp or artemis."),
     STATUS(
             "status",
             "connected or reconnecting; of a producer also closed; of a consumer: active, standby, browsing, closed or reconnecting."),

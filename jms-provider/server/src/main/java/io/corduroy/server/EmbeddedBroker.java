@@ -98,6 +98,11 @@ public final class EmbeddedBroker implements AutoCloseable {
         return share.shared().node().stompAddress();
     }
 
+    /** The {@code host:port} that the Artemis Core listener is bound to; empty without {@code artemis.address}. */
+    public Optional<String> artemisAddress() {
+        return share.shared().node().artemisAddress();
+    }
+
     /** The first {@code host:port} that the WebSocket listener is bound to; empty without {@code websocket.address}. */
     public Optional<String> webSocketAddress() {
         return share.shared().node().webSocketAddress();

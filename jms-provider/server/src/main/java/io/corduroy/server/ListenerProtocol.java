@@ -17,6 +17,7 @@ enum ListenerProtocol {
     OPENWIRE("gateway"),
     AMQP("gateway"),
     STOMP("gateway"),
+    ARTEMIS("gateway"),
     WEBSOCKET("gateway");
 
     /** The protocols of a group share their event loops. */
@@ -32,6 +33,7 @@ enum ListenerProtocol {
             case OPENWIRE -> config.get(GatewaySettings.OPENWIRE_ADDRESS);
             case AMQP -> config.get(GatewaySettings.AMQP_ADDRESS);
             case STOMP -> config.get(GatewaySettings.STOMP_ADDRESS);
+            case ARTEMIS -> config.get(GatewaySettings.ARTEMIS_ADDRESS);
             case WEBSOCKET -> config.get(GatewaySettings.WEBSOCKET_ADDRESS);
         };
     }

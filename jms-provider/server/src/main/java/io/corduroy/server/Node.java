@@ -428,6 +428,11 @@ public final class Node implements AutoCloseable {
         return listeners.address(ListenerProtocol.STOMP);
     }
 
+    /** The {@code host:port} that the Artemis Core listener is bound to; empty without {@code artemis.address}. */
+    public Optional<String> artemisAddress() {
+        return listeners.address(ListenerProtocol.ARTEMIS);
+    }
+
     /** The first {@code host:port} that the WebSocket listener is bound to; empty without {@code websocket.address}. */
     public Optional<String> webSocketAddress() {
         return listeners.address(ListenerProtocol.WEBSOCKET);

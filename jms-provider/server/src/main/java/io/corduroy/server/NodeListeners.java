@@ -2,6 +2,7 @@ package io.corduroy.server;
 
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ConfigException;
+import io.corduroy.server.config.GatewaySettings;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
@@ -57,7 +58,7 @@ final class NodeListeners {
     private final Map<String, PortProtocol<?>> protocols = new ConcurrentHashMap<>();
     private final Map<InetSocketAddress, TcpListener> ports = new ConcurrentHashMap<>();
 
-    /** The first advertised address of each protocol. */
+    /** The first address of each protocol; Kafka's is the advertised one. */
     private final Map<ListenerProtocol, ListenAddress> running = new ConcurrentHashMap<>();
 
     private volatile boolean drained;
@@ -124,6 +125,10 @@ final class NodeListeners {
                 && config.get(KafkaSettings.ADDRESS).isEmpty()) {
             throw new ConfigException("kafka.advertised needs kafka.address");
         }
+        if (!config.get(GatewaySettings.ARTEMIS_ADVERTISED).isEmpty()
+                && config.get(GatewaySettings.ARTEMIS_ADDRESS).isEmpty()) {
+            throw new ConfigException("artemis.advertised needs artemis.address");
+        }
 
         for (ListenerProtocol protocol : ListenerProtocol.configured(config)) {
             ListenerContext context = new ListenerContext(
@@ -156,22 +161,36 @@ final class NodeListeners {
     private void start(ListenerProtocol protocol, ListenAddress address, Loops loops, LinkOptions options)
             throws IOException {
         InetSocketAddress socket = resolve(protocol.setting(), address);
-        boolean redirects = protocol == ListenerProtocol.KAFKA; // other clients stay with the node that they reach
-        Optional<ListenAddress> configured = redirects ? config.get(KafkaSettings.ADVERTISED) : Optional.empty();
-        String host = redirects && configured.isEmpty() && socket.getAddress().isAnyLocalAddress()
-                ? ownHost()
-                : address.host();
         TcpListener listener = portFor(protocol.setting(), socket, loops, options);
-        ListenAddress advertised = configured.orElse(new ListenAddress(host, listener.port()));
-        running.putIfAbsent(protocol, advertised);
-        if (redirects) {
-            topology.advertise(protocol.key(), advertised.toString());
+        ListenAddress bound = new ListenAddress(address.host(), listener.port());
+        Optional<ListenAddress> advertised =
+                advertisedFor(protocol, bound, socket.getAddress().isAnyLocalAddress());
+        if (running.putIfAbsent(protocol, protocol == ListenerProtocol.KAFKA ? advertised.orElseThrow() : bound)
+                == null) {
+            advertised.ifPresent(first -> topology.advertise(protocol.key(), first.toString()));
         }
         LOG.info(
                 "{} listener started: address={}{}",
                 protocol.key(),
                 listener.address(),
-                redirects ? " advertised=" + advertised : "");
+                advertised.map(each -> " advertised=" + each).orElse(""));
+    }
+
+    /** Empty for a protocol whose clients stay with the address that they were given. */
+    private Optional<ListenAddress> advertisedFor(
+            ListenerProtocol protocol, ListenAddress bound, boolean onAllInterfaces) throws IOException {
+        String given = switch (protocol) {
+            case KAFKA ->
+                config.get(KafkaSettings.ADVERTISED)
+                        .map(ListenAddress::toString)
+                        .orElse("");
+            case ARTEMIS -> config.get(GatewaySettings.ARTEMIS_ADVERTISED);
+            default -> "none";
+        };
+        if (!given.isEmpty() || (protocol == ListenerProtocol.ARTEMIS && !topology.isClustered())) {
+            return ListenAddress.parse(given);
+        }
+        return Optional.of(onAllInterfaces ? new ListenAddress(ownHost(protocol), bound.port()) : bound);
     }
 
     /** On a port that it shares, the native protocol runs on the gateway's loops. */
@@ -196,7 +215,7 @@ final class NodeListeners {
     }
 
     /** The host to advertise for a listener on all interfaces. */
-    private String ownHost() throws IOException {
+    private String ownHost(ListenerProtocol protocol) throws IOException {
         Optional<ListenAddress> known = config.get(Settings.LISTEN_ADVERTISED)
                 .or(() -> Optional.ofNullable(config.get(Settings.CLUSTER_NODES).get(node)));
         try {
@@ -204,7 +223,8 @@ final class NodeListeners {
                     ? known.get().host()
                     : InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
-            throw new IOException("this machine's host name cannot be resolved; set kafka.advertised", e);
+            throw new IOException(
+                    "this machine's host name cannot be resolved; set " + protocol.key() + ".advertised", e);
         }
     }
 

@@ -18,11 +18,18 @@ import java.util.regex.Pattern;
 final class ProtocolChoice implements SharedPort.Chooser {
     /** The first two have a frame length and a type before their magic number. No input matches two. */
     private static final Map<String, Pattern> BEGINNINGS = Map.of(
-            Settings.LISTEN_ADDRESS.key(), Pattern.compile("(?s)\\x00.{4}CDRY"),
-            ListenerProtocol.OPENWIRE.setting(), Pattern.compile("(?s)\\x00.{4}ActiveMQ"),
-            ListenerProtocol.AMQP.setting(), Pattern.compile("AMQP"),
-            ListenerProtocol.STOMP.setting(), Pattern.compile("CONNECT|STOMP|\r?\n"),
-            ListenerProtocol.WEBSOCKET.setting(), Pattern.compile("GET "));
+            Settings.LISTEN_ADDRESS.key(),
+            Pattern.compile("(?s)\\x00.{4}CDRY"),
+            ListenerProtocol.OPENWIRE.setting(),
+            Pattern.compile("(?s)\\x00.{4}ActiveMQ"),
+            ListenerProtocol.AMQP.setting(),
+            Pattern.compile("AMQP"),
+            ListenerProtocol.STOMP.setting(),
+            Pattern.compile("CONNECT|STOMP|\r?\n"),
+            ListenerProtocol.ARTEMIS.setting(),
+            Pattern.compile("ARTEMIS"),
+            ListenerProtocol.WEBSOCKET.setting(),
+            Pattern.compile("GET "));
 
     private final List<String> settings;
     private final Map<String, PortProtocol<?>> opened;

@@ -122,7 +122,11 @@ class DirectionsTest {
     static final ArchRule onlyAdaptersKnowTheGateway = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "io.corduroy.gateway..", "io.corduroy.openwire..", "io.corduroy.amqp..", "io.corduroy.stomp..")
+                    "io.corduroy.gateway..",
+                    "io.corduroy.openwire..",
+                    "io.corduroy.amqp..",
+                    "io.corduroy.stomp..",
+                    "io.corduroy.artemis..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.corduroy.gateway..");
@@ -137,6 +141,7 @@ class DirectionsTest {
                     "io.corduroy.openwire..",
                     "io.corduroy.amqp..",
                     "io.corduroy.stomp..",
+                    "io.corduroy.artemis..",
                     "io.corduroy.kafka..",
                     "io.corduroy.broker..",
                     "io.corduroy.log..");
@@ -144,7 +149,8 @@ class DirectionsTest {
     @ArchTest
     static final ArchRule adaptersNeverUseTheEngine = noClasses()
             .that()
-            .resideInAnyPackage("io.corduroy.openwire..", "io.corduroy.amqp..", "io.corduroy.stomp..")
+            .resideInAnyPackage(
+                    "io.corduroy.openwire..", "io.corduroy.amqp..", "io.corduroy.stomp..", "io.corduroy.artemis..")
             .should()
             .dependOnClassesThat()
             .haveNameMatching(".*\\.(ClientEngine|EngineCalls|EngineHost|UserLinks)");

@@ -61,6 +61,11 @@ public final class Topology {
         return node;
     }
 
+    /** False for a standalone node. */
+    public boolean isClustered() {
+        return cluster.isPresent();
+    }
+
     /** A node's zone, if it has one. Those of other nodes are unknown below cluster level 3. */
     public Optional<String> zoneOf(int number) {
         Optional<String> known = number == node

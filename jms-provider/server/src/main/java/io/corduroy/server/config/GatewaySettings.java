@@ -56,6 +56,16 @@ public final class GatewaySettings {
             0L,
             "Disconnect a STOMP client after this silence, or after twice its heart-beat interval if that is longer. 0: only heart-beats set a limit.");
 
+    public static final Setting<List<ListenAddress>> ARTEMIS_ADDRESS = Setting.of(
+            "artemis.address",
+            ValueType.addresses(),
+            List.of(),
+            "Serve Artemis Core clients at these addresses, with TLS if tls.enabled is set. Empty: off.");
+    public static final Setting<String> ARTEMIS_ADVERTISED = Setting.of(
+            "artemis.advertised",
+            ValueType.addressOr("none"),
+            "",
+            "Address that Core clients are told to connect to. Empty: in a cluster the first artemis.address, otherwise none. none: clients keep to their URL, as behind a load balancer.");
     public static final Setting<List<ListenAddress>> WEBSOCKET_ADDRESS = Setting.of(
             "websocket.address",
             ValueType.addresses(),
@@ -72,19 +82,19 @@ public final class GatewaySettings {
             "gateway.max-message-size",
             ValueType.bytes(MIB / 16, 1024 * MIB),
             100 * MIB,
-            "Maximum size of an OpenWire, AMQP or STOMP message, also after decompression. The node holds each one in memory.");
+            "Maximum size of an OpenWire, AMQP, STOMP or Core message, also after decompression. The node holds each one in memory.");
 
     public static final Setting<Long> OVERSIZED_GRACE = Setting.of(
             "gateway.oversized-grace-period",
             ValueType.durationMs("0", "36500d"),
             300_000L,
-            "Until a message is this old, an OpenWire, AMQP or STOMP consumer for which it is too large leaves it to others. Afterwards each such attempt also counts as a failed delivery.");
+            "Until a message is this old, an OpenWire, AMQP, STOMP or Core consumer for which it is too large leaves it to others. Afterwards each such attempt also counts as a failed delivery.");
 
     public static final Setting<NameSyntax> NAME_SYNTAX = Setting.of(
             "gateway.name-syntax",
             ValueType.oneOf(NameSyntax.class),
             NameSyntax.MIXED,
-            "How OpenWire, AMQP and STOMP names are read. classic: :: and # are ordinary characters. artemis: an address without a kind can be a topic. Use the same on all nodes.");
+            "How OpenWire, AMQP, STOMP and Core names are read. classic: :: and # are ordinary characters. artemis: an address without a kind can be a topic. Use the same on all nodes.");
 
     private GatewaySettings() {}
 }

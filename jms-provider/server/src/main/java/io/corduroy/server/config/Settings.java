@@ -82,7 +82,7 @@ public final class Settings {
             "node.loops",
             ValueType.integerOr("auto", 1, 256),
             0,
-            "Event loop threads for connections and partitions. The Kafka listener has as many of its own; OpenWire, AMQP and STOMP share another set.",
+            "Event loop threads for connections and partitions. The Kafka listener has as many of its own; OpenWire, AMQP, STOMP and Artemis Core share another set.",
             "auto: one on a machine with up to two processors, otherwise one per processor, up to 16.");
 
     public static final Setting<Long> NODE_SHUTDOWN_TIMEOUT = Setting.of(
@@ -506,6 +506,8 @@ public final class Settings {
             GatewaySettings.STOMP_ADDRESS,
             GatewaySettings.STOMP_FORCE_PERSISTENT,
             GatewaySettings.STOMP_IDLE_TIMEOUT,
+            GatewaySettings.ARTEMIS_ADDRESS,
+            GatewaySettings.ARTEMIS_ADVERTISED,
             GatewaySettings.WEBSOCKET_ADDRESS,
             GatewaySettings.WEBSOCKET_ALLOWED_ORIGINS,
             GatewaySettings.MAX_MESSAGE_SIZE,

@@ -212,6 +212,17 @@ public final class ValueType<T> {
                 value -> value.map(ListenAddress::toString).orElse(""));
     }
 
+    /** The text of an address, a word, or nothing. */
+    static ValueType<String> addressOr(String word) {
+        return new ValueType<>(
+                "host:port, " + word + ", or empty",
+                text -> Optional.of(text)
+                        .filter(given -> given.isEmpty()
+                                || given.equals(word)
+                                || ListenAddress.parse(given).isPresent()),
+                Function.identity());
+    }
+
     static ValueType<List<ListenAddress>> addresses() {
         return listOf("host:port, several different ones with commas, or empty", ListenAddress::parse);
     }

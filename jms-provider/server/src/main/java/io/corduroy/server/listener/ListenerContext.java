@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  *
  * @param loops for Kafka's connections, or for all of the gateway's; no partition runs on them
  * @param linkOptions those of the native listener, including TLS
- * @param advertised the addresses of this protocol's listeners on the live nodes, by node ID; Kafka only
+ * @param advertised the addresses of this protocol's listeners on the live nodes, by node ID; Kafka and Artemis Core only
  * @param clockMs the wall clock of the node's partitions
  * @param sockets the listener's share of the file descriptors
  * @param buffers shared by all protocols of the gateway; its pool is the node's

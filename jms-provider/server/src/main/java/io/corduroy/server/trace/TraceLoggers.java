@@ -17,7 +17,7 @@ public final class TraceLoggers {
     public static final String PARENT = "io.corduroy.frames";
 
     private static final String PEER = PARENT + ".peer.";
-    private static final List<String> PROTOCOLS = List.of("corduroy", "amqp", "stomp", "openwire", "kafka");
+    private static final List<String> PROTOCOLS = List.of("corduroy", "amqp", "stomp", "openwire", "artemis", "kafka");
 
     /** An address as {@link Link#peer} writes it, with or without the port. */
     private static final Pattern ADDRESS = Pattern.compile(

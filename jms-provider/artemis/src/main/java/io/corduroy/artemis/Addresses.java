@@ -1,0 +1,141 @@
+package io.corduroy.artemis;
+
+import io.corduroy.artemis.message.CoreNames;
+import io.corduroy.artemis.wire.Routing;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.Lookups;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationName.Kind;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the destinations of an address, and remembers those that exist: a JMS client asks before every send. */
+final class Addresses {
+    private static final int REMEMBERED = 100;
+
+    private final CoreClient client;
+
+    /** The least recently used comes first. */
+    private final Map<String, Found> known = new LinkedHashMap<>(2, 0.75f, true);
+
+    /** The queue and the topic of an address. */
+    static final class Found {
+        final @Nullable DestinationName queue;
+        final @Nullable DestinationName topic;
+
+        /** Whether a search for a subscription with the queue's name has found none. */
+        boolean isOnlyQueue;
+
+        Found(@Nullable DestinationName queue, @Nullable DestinationName topic) {
+            this.queue = queue;
+            this.topic = topic;
+            isOnlyQueue = queue != null && queue.kind().isTemporary();
+        }
+
+        static Found of(DestinationName only) {
+            return only.kind().isQueue() ? new Found(only, null) : new Found(null, only);
+        }
+
+        boolean exists() {
+            return queue != null || topic != null;
+        }
+    }
+
+    Addresses(CoreClient client) {
+        this.client = client;
+    }
+
+    Optional<Found> cached(String address) {
+        return client.temporaries
+                .destinationOf(address)
+                .map(Found::of)
+                .or(() -> Optional.ofNullable(known.get(address)));
+    }
+
+    void remember(String address, Found found) {
+        forget(address);
+        known.put(address, found);
+        client.connection().addDeliveryHandles(Gateway.handlesOf(address));
+        if (known.size() > REMEMBERED) {
+            forget(known.keySet().iterator().next());
+        }
+    }
+
+    void forget(String address) {
+        if (known.remove(address) != null) {
+            client.connection().addDeliveryHandles(-Gateway.handlesOf(address));
+        }
+    }
+
+    void find(String address, Completion<Found> completion) {
+        Optional<Found> cached = cached(address);
+        if (cached.isPresent()) {
+            completion.onDone(cached.get());
+            return;
+        } else if (address.isEmpty() || address.length() > DestinationName.MAX_NAME_LENGTH) {
+            completion.onDone(new Found(null, null));
+            return;
+        }
+        Completion<Found> found = completion.after(result -> {
+            if (result.exists()) {
+                remember(address, result);
+            }
+            completion.onDone(result);
+        });
+        Runnable permanent =
+                () -> findBoth(CoreNames.of(Kind.QUEUE, address), CoreNames.of(Kind.TOPIC, address), found);
+        if (CoreNames.mayBeTemporary(address)) {
+            findOr(
+                    CoreNames.of(Kind.TEMPORARY_QUEUE, address),
+                    found,
+                    () -> findOr(CoreNames.of(Kind.TEMPORARY_TOPIC, address), found, permanent));
+        } else {
+            permanent.run();
+        }
+    }
+
+    private void findOr(DestinationName name, Completion<Found> found, Runnable otherwise) {
+        client.connection().lookups().exists(name, found.after(exists -> {
+            if (exists) {
+                found.onDone(Found.of(name));
+            } else {
+                otherwise.run();
+            }
+        }));
+    }
+
+    private void findBoth(DestinationName queue, DestinationName topic, Completion<Found> found) {
+        Lookups lookups = client.connection().lookups();
+        lookups.exists(
+                queue,
+                found.after(isQueue -> lookups.exists(
+                        topic,
+                        found.after(
+                                isTopic -> found.onDone(new Found(isQueue ? queue : null, isTopic ? topic : null))))));
+    }
+
+    /** The topic of an address, which the client has asked for before. */
+    DestinationName topicOf(String address) {
+        return cached(address).map(found -> found.topic).orElseGet(() -> CoreNames.of(Kind.TOPIC, address));
+    }
+
+    /** Further input waits for a lookup. A message without a routing type goes to a queue, unless only a topic has the name. */
+    void resolveForSend(String address, Routing routing, Completion<DestinationName> completion) {
+        DestinationName plain = CoreNames.of(routing == Routing.MULTICAST ? Kind.TOPIC : Kind.QUEUE, address);
+        if (routing != Routing.UNSTATED && !CoreNames.mayBeTemporary(address)) {
+            completion.onDone(plain);
+            return;
+        }
+        Completion<Found> found = completion.after(result -> {
+            DestinationName existing =
+                    routing == Routing.MULTICAST || (routing == Routing.UNSTATED && result.queue == null)
+                            ? result.topic
+                            : result.queue;
+            completion.onDone(existing == null ? plain : existing);
+        });
+        find(address, cached(address).isPresent() ? found : client.socket.holding(found));
+    }
+}

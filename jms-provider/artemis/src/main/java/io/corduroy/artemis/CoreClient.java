@@ -1,0 +1,100 @@
+package io.corduroy.artemis;
+
+import io.corduroy.artemis.wire.Request;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.gateway.GatewayConnection;
+import io.corduroy.gateway.XaBranches;
+import io.corduroy.transport.MalformedFrameException;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What the sessions of a socket share, once it has logged in. */
+final class CoreClient {
+    private static final int SESSION_HANDLES = 4;
+
+    /** Delivery numbers start from the clock, so that a late acknowledgment for an earlier socket matches nothing. */
+    private static final int NUMBERS_PER_MS = 1_000_000;
+
+    final CoreSocket socket;
+    final ClientIds clientIds;
+    final Addresses addresses;
+    final Temporaries temporaries;
+    final Uploads uploads;
+    private final Map<Long, CoreSession> sessions = new HashMap<>();
+    private @Nullable XaBranches branches;
+    private long lastNumber;
+
+    /** Whether it is a JMS connection or the resource adapter's, and not a program on the Core API. */
+    boolean isJms;
+
+    CoreClient(CoreSocket socket, ClientIds clientIds) {
+        this.socket = socket;
+        this.clientIds = clientIds;
+        addresses = new Addresses(this);
+        temporaries = new Temporaries(this);
+        uploads = new Uploads(socket.gateway.maxMessageBytes());
+        lastNumber = socket.gateway.nowMs() * NUMBERS_PER_MS;
+    }
+
+    GatewayConnection connection() {
+        return clientIds.use();
+    }
+
+    XaBranches branches() {
+        if (branches == null) {
+            branches = connection().branches();
+        }
+        return branches;
+    }
+
+    long nextNumber() {
+        return ++lastNumber;
+    }
+
+    boolean hasSession(long channel) {
+        return sessions.containsKey(channel);
+    }
+
+    void openSession(Request.CreateSession request) {
+        sessions.put(request.channel(), new CoreSession(this, request));
+        clientIds.current().addHandles(SESSION_HANDLES);
+    }
+
+    void removeSession(long channel) {
+        sessions.remove(channel);
+        clientIds.current().addHandles(-SESSION_HANDLES);
+    }
+
+    void claimClientId(String clientId, Completion<Nothing> completion) {
+        clientIds.claim(clientId, () -> clientIds.current().addHandles(SESSION_HANDLES * sessions.size()), completion);
+    }
+
+    /** A client's threads may still send credit for a session that it has closed. */
+    void execute(Request.Packet packet, int sizeBytes) throws MalformedFrameException {
+        CoreSession session = sessions.get(packet.channel());
+        if (session != null) {
+            session.execute(packet.request(), sizeBytes);
+        } else if (packet.request() instanceof Request.Send || packet.request() instanceof Request.SendLarge) {
+            throw new MalformedFrameException(
+                    "a message was sent on the channel " + packet.channel() + ", which is not open");
+        }
+    }
+
+    /** The number of this socket's consumers of a queue. */
+    long consumersOf(String queue) {
+        return sessions.values().stream()
+                .mapToLong(each -> each.consumers.countOf(queue))
+                .sum();
+    }
+
+    void onEnded() {
+        sessions.values().forEach(each -> each.consumers.stopTransfers());
+        uploads.clear();
+        clientIds.giveUp();
+        if (branches != null) {
+            branches.close();
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.corduroy.artemis;
+
+import io.corduroy.artemis.wire.Response;
+import io.corduroy.server.config.ListenAddress;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The topology that a node announces. A client dials its entries instead of the URL, and takes the ID of the latest entry with
+ * its own address as its XA identity. Any thread.
+ */
+final class Members {
+    private final int node;
+    private final LongSupplier clusterId;
+    private final Supplier<Map<Integer, ListenAddress>> advertised;
+    private final boolean tls;
+    private final LongSupplier clockMs;
+    private final BitSet slots = new BitSet();
+    private View view = new View(Map.of(), 0);
+
+    /** The live nodes' addresses, and the event number of their latest change. */
+    record View(Map<Integer, ListenAddress> addresses, long event) {}
+
+    Members(
+            int node,
+            LongSupplier clusterId,
+            Supplier<Map<Integer, ListenAddress>> advertised,
+            boolean tls,
+            LongSupplier clockMs) {
+        this.node = node;
+        this.clusterId = clusterId;
+        this.advertised = advertised;
+        this.tls = tls;
+        this.clockMs = clockMs;
+    }
+
+    /** A node without an advertised address announces no other either. */
+    synchronized View view() {
+        Map<Integer, ListenAddress> live = advertised.get();
+        Map<Integer, ListenAddress> shown = live.containsKey(node) ? live : Map.of();
+        if (!shown.equals(view.addresses())) {
+            view = new View(shown, Math.max(view.event() + 1, clockMs.getAsLong()));
+        }
+        return view;
+    }
+
+    /** This node at the address that the client has dialed. Any entry with an advertised address replaces it. */
+    Response.Member self(int clientVersion) {
+        return new Response.Member(idOf(node), 0, null, null, clientVersion);
+    }
+
+    /** Each node with the next one as its backup, which is where {@code reconnectAttempts} goes. */
+    List<Response.Member> entriesOf(View known, int clientVersion) {
+        List<Response.Member> entries = new ArrayList<>();
+        TreeMap<Integer, Response.Connector> connectors = new TreeMap<>();
+        known.addresses()
+                .forEach((number, address) -> connectors.put(
+                        number, new Response.Connector("node-" + number, address.host(), address.port(), tls)));
+        connectors.forEach((number, primary) -> {
+            int next = Objects.requireNonNullElse(connectors.higherKey(number), connectors.firstKey());
+            entries.add(new Response.Member(
+                    idOf(number), known.event(), primary, next == number ? null : connectors.get(next), clientVersion));
+        });
+        return entries;
+    }
+
+    /**
+     * An identity that no other open socket has, so that {@code isSameRM} keeps a transaction manager from joining two
+     * connections in a branch. The numbers are reused, because clients remember every identity.
+     */
+    synchronized int takeSlot() {
+        int slot = slots.nextClearBit(0);
+        slots.set(slot);
+        return slot;
+    }
+
+    synchronized void freeSlot(int slot) {
+        slots.clear(slot);
+    }
+
+    Response.Member entryOfSlot(int slot, int clientVersion) {
+        return new Response.Member(idOf(node) + "-" + slot, 0, null, null, clientVersion);
+    }
+
+    private String idOf(int number) {
+        return "corduroy-" + HexFormat.of().toHexDigits(clusterId.getAsLong()) + "-" + number;
+    }
+}

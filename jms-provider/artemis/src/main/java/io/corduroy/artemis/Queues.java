@@ -1,0 +1,289 @@
+package io.corduroy.artemis;
+
+import io.corduroy.artemis.message.CoreNames;
+import io.corduroy.artemis.message.Filters;
+import io.corduroy.artemis.wire.Request;
+import io.corduroy.artemis.wire.Response;
+import io.corduroy.artemis.wire.Routing;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.routing.ConsumerTarget;
+import io.corduroy.gateway.Tally;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationName.Kind;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.routing.TopicPattern;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes a session's requests about addresses and queues. They name a queue without its kind, although a queue and a
+ * subscription may share a name here.
+ *
+ * <p>A JMS client is therefore never told that an address has its queue. It then creates the queue right before each consumer,
+ * and that request states the kind. Any other name is a subscription, if there is one.
+ */
+final class Queues {
+    private final CoreSession session;
+    private final CoreClient client;
+    private final Subscriptions subscriptions;
+
+    /** What the session's latest request has created, for the consumer that follows. */
+    private @Nullable Source created;
+
+    /** The anycast address that the client has just created, in order to send to it. */
+    private String createdAddress = "";
+
+    Queues(CoreSession session) {
+        this.session = session;
+        client = session.client;
+        subscriptions = new Subscriptions(session);
+    }
+
+    static Failure exists(String queue) {
+        return Failure.refused(ErrorCode.DESTINATION_CONFLICT, "queue \"" + queue + "\" exists already");
+    }
+
+    private static Failure missing(String queue) {
+        return Failure.refused(ErrorCode.DESTINATION_UNKNOWN, "queue \"" + queue + "\" does not exist");
+    }
+
+    // Queries
+
+    void describeAddress(String address, Completion<Response> completion) {
+        created = null;
+        String queue = CoreNames.queueOf(address);
+        if (address.equals(Management.ADDRESS)) {
+            completion.onDone(new Response.AddressInfo(true, List.of(address)));
+        } else if (client.temporaries.destinationOf(address).isPresent()) {
+            completion.onDone(new Response.AddressInfo(true, client.temporaries.queuesOf(address)));
+        } else if (!queue.equals(address)) {
+            find(
+                    queue,
+                    completion.after(found -> completion.onDone(
+                            new Response.AddressInfo(true, found.isPresent() ? List.of(queue) : List.of()))));
+        } else {
+            refreshUnlessJms(address);
+            client.addresses.find(
+                    address,
+                    completion.after(found -> completion.onDone(new Response.AddressInfo(
+                            found.exists(), found.queue == null || client.isJms ? List.of() : List.of(address)))));
+        }
+    }
+
+    private void refreshUnlessJms(String address) {
+        if (!client.isJms) {
+            client.addresses.forget(address);
+        }
+    }
+
+    void describe(String name, Completion<Response> completion) {
+        created = null;
+        if (name.equals(Management.ADDRESS)) {
+            completion.onDone(Source.ofQueue(name, CoreNames.of(Kind.QUEUE, name), "", false)
+                    .info());
+            return;
+        }
+        find(
+                CoreNames.queueOf(name),
+                completion.after(found ->
+                        completion.onDone(found.map(Source::info).orElseGet(() -> Response.QueueInfo.missing(name)))));
+    }
+
+    /** Finds what a name means, with its present counts. */
+    private void find(String queue, Completion<Optional<Source>> completion) {
+        Optional<Source> own = client.temporaries.find(queue);
+        refreshUnlessJms(queue);
+        if (own.isPresent()) {
+            completion.onDone(Optional.of(own.get().withCounts(client.consumersOf(queue), 0)));
+        } else if (client.addresses
+                .cached(queue)
+                .filter(known -> known.isOnlyQueue)
+                .isPresent()) {
+            findQueue(queue, completion);
+        } else {
+            subscriptions.find(queue, completion.after(found -> {
+                if (found.isPresent()) {
+                    completion.onDone(found);
+                } else {
+                    findQueue(queue, completion);
+                }
+            }));
+        }
+    }
+
+    private void findQueue(String queue, Completion<Optional<Source>> completion) {
+        client.addresses.find(queue, completion.after(found -> {
+            if (found.queue == null) {
+                completion.onDone(Optional.empty());
+                return;
+            }
+            found.isOnlyQueue = true;
+            Source source = Source.ofQueue(queue, found.queue, "", false);
+            if (found.queue.kind().isTemporary()) {
+                completion.onDone(Optional.of(source));
+                return;
+            }
+            client.connection().lookups().queue(found.queue, completion.after(stored -> {
+                if (stored.isEmpty()) {
+                    client.addresses.forget(queue);
+                }
+                completion.onDone(stored.map(counts -> source.withCounts(counts.consumers(), counts.messages())));
+            }));
+        }));
+    }
+
+    // Consumers
+
+    /** Yields what a consumer reads. */
+    void sourceOf(Request.CreateConsumer request, Completion<Source> completion) {
+        String queue = request.queue();
+        Source known = created != null && created.info().queue().equals(queue)
+                ? created
+                : client.temporaries.find(queue).orElse(null);
+        created = null;
+        Completion<Source> found = completion.after(source -> select(source, request, completion));
+        if (known != null) {
+            found.onDone(known);
+        } else if (!CoreNames.queueOf(queue).equals(queue) || (request.browses() && client.isJms)) {
+            found.onDone(Source.ofQueue(queue, CoreNames.of(Kind.QUEUE, queue), "", false));
+        } else {
+            find(
+                    queue,
+                    found.after(stored -> stored.ifPresentOrElse(found::onDone, () -> found.onFailed(missing(queue)))));
+        }
+    }
+
+    /** The selector of another socket's non-durable subscription is unknown, so the broker compares it with the consumer's. */
+    private void select(Source source, Request.CreateConsumer request, Completion<Source> completion) {
+        String filter = request.filter();
+        if (!source.isQueue() && request.browses()) {
+            completion.onFailed(Errors.unsupported("browsing a subscription", "bind a queue to the topic"));
+        } else if (filter.isBlank() || filter.equals(source.info().filter())) {
+            completion.onDone(source);
+        } else if (source.isQueue()
+                || (source.info().filter().isEmpty() && !source.info().durable())) {
+            completion.onDone(source.withSelector(Filters.toSelector(filter, true)));
+        } else {
+            completion.onFailed(Errors.unsupported(
+                    "a consumer with another filter than its subscription's", "give the filter to the subscription"));
+        }
+    }
+
+    // Changes
+
+    /** An anycast address means nothing without its queue, which the client creates next. */
+    void createAddress(Request.CreateAddress request, Completion<Nothing> completion) {
+        DestinationName topic = CoreNames.of(Kind.TOPIC, request.address());
+        if (!request.multicast() || TopicPattern.hasWildcard(request.address())) {
+            createdAddress = request.automatic() ? request.address() : "";
+            completion.onDone(Nothing.NOTHING);
+        } else if (request.automatic()) {
+            client.connection().resolve(topic, completion);
+        } else {
+            client.connection().create(topic, completion);
+        }
+    }
+
+    void create(Request.CreateQueue request, Completion<Nothing> completion) {
+        String queue = request.queue();
+        boolean ofOwnAddress = queue.equals(request.address());
+        boolean isForReply = queue.equals(createdAddress);
+        created = null;
+        createdAddress = "";
+        if (request.temporary() && ofOwnAddress) {
+            createTemporary(request, isForReply, completion);
+        } else if (request.routing() == Routing.ANYCAST) {
+            createAnycast(request, completion);
+        } else if (request.temporary()
+                || Subscriptions.isSharedByJms(queue)
+                || (request.shared() && !request.durable())) {
+            subscribe(request, completion);
+        } else {
+            client.addresses.forget(queue);
+            subscriptions.createDurable(request, completion);
+        }
+    }
+
+    /** A replier would create the queue of a requester that has left, or is failing over and needs the name. */
+    private void createTemporary(Request.CreateQueue request, boolean isForReply, Completion<Nothing> completion) {
+        String address = request.address();
+        if (!request.options().isEmpty()) {
+            completion.onFailed(Errors.unsupported("a temporary queue with " + request.options(), "remove the option"));
+        } else if (isForReply) {
+            client.addresses.remember(address, Addresses.Found.of(CoreNames.of(Kind.TEMPORARY_QUEUE, address)));
+            completion.onDone(Nothing.NOTHING);
+        } else {
+            client.temporaries.createDestination(address, request.filter(), completion);
+        }
+    }
+
+    private void createAnycast(Request.CreateQueue request, Completion<Nothing> completion) {
+        String queue = request.queue();
+        DestinationName name = client.addresses
+                .cached(queue)
+                .map(found -> found.queue)
+                .orElseGet(() -> CoreNames.of(Kind.QUEUE, queue));
+        if (!queue.equals(request.address())) {
+            completion.onFailed(Errors.unsupported(
+                    "the anycast queue \"" + queue + "\" on the address \"" + request.address() + '"',
+                    "send to the queue's own name, or use a multicast address"));
+        } else if (!request.filter().isEmpty()) {
+            completion.onFailed(Errors.unsupported("a queue with a filter", "give the filter to its consumers"));
+        } else if (name.kind().isTemporary()) { // it had no consumer to restore it at a reconnect
+            client.temporaries.createDestination(queue, "", completion);
+        } else {
+            Source source = Source.ofQueue(queue, name, request.options(), true);
+            created = source;
+            if (request.automatic() || !request.options().isEmpty()) {
+                client.connection().resolve(source.target().name(), completion);
+            } else {
+                client.connection().create(name, completion);
+            }
+        }
+    }
+
+    private void subscribe(Request.CreateQueue request, Completion<Nothing> completion) {
+        Tally steps = new Tally();
+        if (!request.awaited() && request.automatic()) {
+            client.temporaries.restoreTopic(request.address(), steps.part());
+        }
+        Source source = subscriptions.nonDurable(request);
+        if (Subscriptions.isSharedByJms(request.queue()) || !request.temporary()) {
+            created = source; // it lasts as long as its consumers
+        } else {
+            client.temporaries.subscribe(source, steps.part());
+        }
+        steps.then(completion);
+    }
+
+    /** A JMS client deletes only what it takes for a subscription, and must not hit a queue of that name. */
+    void delete(String name, Completion<Nothing> completion) {
+        String queue = CoreNames.queueOf(name);
+        if (client.temporaries.find(queue).isPresent()) {
+            client.temporaries.delete(queue, completion);
+            return;
+        }
+        client.addresses.forget(queue);
+        find(queue, completion.after(found -> {
+            client.addresses.forget(queue);
+            ConsumerTarget target = found.map(Source::target).orElse(null);
+            if (target == null) {
+                completion.onFailed(missing(queue));
+            } else if (!target.name().kind().isQueue()
+                    && target.subscription().kind().isDurable()) {
+                client.connection().unsubscribe(target.subscription(), completion);
+            } else if (!target.name().kind().isQueue()) {
+                completion.onDone(Nothing.NOTHING); // it ends with its consumers
+            } else if (client.isJms || target.name().kind().isTemporary()) {
+                completion.onFailed(Failure.refused(
+                        ErrorCode.SUBSCRIPTION_UNKNOWN,
+                        '"' + queue + "\" is a queue, and not a subscription or a temporary queue of this connection"));
+            } else {
+                client.connection().delete(target.name(), completion);
+            }
+        }));
+    }
+}

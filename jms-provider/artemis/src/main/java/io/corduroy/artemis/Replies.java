@@ -1,0 +1,114 @@
+package io.corduroy.artemis;
+
+import io.corduroy.artemis.wire.Request;
+import io.corduroy.artemis.wire.Response;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a session's responses in the order of its requests. A response thus says that the earlier sends are stored, as on
+ * Artemis. Also confirms the packets that the client keeps, which reports their sends as successful.
+ */
+final class Replies {
+    /** The socket is not read while a session has so many unfinished requests. */
+    private static final int MAX_WAITING = 4_096;
+
+    private final CoreSocket socket;
+    private final long channel;
+    private final int windowBytes;
+    private final ArrayDeque<Slot> waiting = new ArrayDeque<>(2);
+    private @Nullable Completion<Nothing> pause;
+    private long keptCount;
+    private long confirmedCount;
+    private long unconfirmedBytes;
+
+    /** A request's place in the order. */
+    final class Slot {
+        private final long keptBefore = keptCount;
+        private @Nullable Runnable action;
+
+        /** The action runs when the earlier requests have ended. */
+        void end(Runnable whenFirst) {
+            action = whenFirst;
+            advance();
+        }
+
+        void respond(Response response) {
+            end(() -> write(response));
+        }
+
+        /** A failure of the whole connection gets no response, because the request may have taken effect. */
+        void fail(Failure failure, long correlation) {
+            if (!Errors.isOfConnection(failure)) {
+                respond(Errors.refusal(failure, correlation));
+            }
+        }
+    }
+
+    Replies(CoreSocket socket, long channel, int windowBytes) {
+        this.socket = socket;
+        this.channel = channel;
+        this.windowBytes = windowBytes;
+    }
+
+    /** Writes a packet that has no place in the order, and returns its size. */
+    int write(Response packet) {
+        return socket.write(channel, packet);
+    }
+
+    Slot reserve() {
+        Slot slot = new Slot();
+        waiting.add(slot);
+        if (waiting.size() >= MAX_WAITING && pause == null) {
+            pause = socket.holding(Completion.ignored());
+        }
+        return slot;
+    }
+
+    /** The completion of a request whose result is its response. */
+    Completion<Response> response() {
+        Slot slot = reserve();
+        return Completion.of(slot::respond, failure -> slot.fail(failure, Request.UNCORRELATED));
+    }
+
+    /** The completion of a request that yields nothing. */
+    Completion<Nothing> done() {
+        Completion<Response> response = response();
+        return response.after(done -> response.onDone(new Response.Done(Request.UNCORRELATED)));
+    }
+
+    private void advance() {
+        for (Slot first = waiting.peek(); first != null && first.action != null; first = waiting.peek()) {
+            Runnable due = first.action;
+            waiting.remove();
+            due.run();
+        }
+        confirm();
+        Completion<Nothing> resume = pause;
+        if (resume != null && waiting.size() < MAX_WAITING / 2) {
+            pause = null;
+            resume.onDone(Nothing.NOTHING);
+        }
+    }
+
+    /** Call after executing a packet that the client keeps until it is confirmed. */
+    void onKept(int sizeBytes) {
+        if (windowBytes >= 0) {
+            keptCount++;
+            unconfirmedBytes += sizeBytes;
+            confirm();
+        }
+    }
+
+    private void confirm() {
+        long ended = waiting.isEmpty() ? keptCount : waiting.element().keptBefore;
+        if (ended > confirmedCount && unconfirmedBytes >= windowBytes) {
+            confirmedCount = ended;
+            unconfirmedBytes = 0;
+            write(new Response.Confirmed((int) (ended - 1)));
+        }
+    }
+}

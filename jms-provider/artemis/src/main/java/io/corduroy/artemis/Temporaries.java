@@ -1,0 +1,161 @@
+package io.corduroy.artemis;
+
+import io.corduroy.artemis.message.CoreNames;
+import io.corduroy.artemis.wire.Response;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.gateway.Gateway;
+import io.corduroy.gateway.InboundMessage;
+import io.corduroy.gateway.Outcome;
+import io.corduroy.gateway.Receiver;
+import io.corduroy.gateway.Unsettled;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationName.Kind;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The Core queues that end with their socket: temporary queues and topics, and non-durable subscriptions. */
+final class Temporaries {
+    /** The filter of the queue by which a JMS client marks a temporary topic. */
+    private static final String OF_TOPIC = "_AMQX=-1";
+
+    private final CoreClient client;
+    private final Map<String, Entry> own = new HashMap<>(0);
+
+    /** @param holder keeps a shared subscription while it has no consumer */
+    private record Entry(Source source, @Nullable Receiver holder, int handles) {
+        boolean isDestination() {
+            return source.info().queue().equals(source.info().address());
+        }
+    }
+
+    /** A receiver without credit gets nothing. */
+    enum Idle implements Receiver.Listener {
+        LISTENER;
+
+        @Override
+        public void onMessage(InboundMessage message, Unsettled handle) {
+            throw new IllegalStateException("a receiver without credit got a message");
+        }
+
+        @Override
+        public void onBrowsed() {
+            // It does not browse.
+        }
+
+        @Override
+        public void onClosed(Failure failure) {
+            // The subscription's consumers are told.
+        }
+    }
+
+    Temporaries(CoreClient client) {
+        this.client = client;
+    }
+
+    Optional<Source> find(String queue) {
+        return Optional.ofNullable(own.get(queue)).map(Entry::source);
+    }
+
+    Optional<DestinationName> destinationOf(String address) {
+        return Optional.ofNullable(own.get(address))
+                .filter(Entry::isDestination)
+                .map(entry -> entry.source.target().name());
+    }
+
+    /** The names of this socket's queues on an address. */
+    List<String> queuesOf(String address) {
+        return own.values().stream()
+                .map(entry -> entry.source.info())
+                .filter(info -> info.address().equals(address))
+                .map(Response.QueueInfo::queue)
+                .toList();
+    }
+
+    private Entry add(Source source, @Nullable Receiver holder) {
+        Response.QueueInfo info = source.info();
+        Entry entry = new Entry(source, holder, Gateway.handlesOf(info.queue() + info.address() + info.filter()));
+        own.put(info.queue(), entry);
+        client.connection().addHandles(entry.handles);
+        return entry;
+    }
+
+    private @Nullable Entry remove(String queue) {
+        Entry entry = own.remove(queue);
+        if (entry != null) {
+            client.connection().addHandles(-entry.handles);
+        }
+        return entry;
+    }
+
+    private Completion<Nothing> removingOnFailure(String queue, Completion<Nothing> completion) {
+        return Completion.of(completion::onDone, failure -> {
+            remove(queue);
+            completion.onFailed(failure);
+        });
+    }
+
+    /** Creates a temporary queue or topic. After a reconnect, each of its consumers does so. */
+    void createDestination(String address, String filter, Completion<Nothing> completion) {
+        if (own.containsKey(address)) {
+            completion.onDone(Nothing.NOTHING);
+        } else if (!CoreNames.isOwnTemporary(address)) {
+            completion.onFailed(Errors.unsupported(
+                    "the temporary queue \"" + address + "\"", "its name must contain a UUID, and not begin with ID:"));
+        } else if (!filter.isEmpty() && !filter.equals(OF_TOPIC)) {
+            completion.onFailed(Errors.unsupported("a queue with a filter", "give the filter to its consumers"));
+        } else {
+            DestinationName name =
+                    CoreNames.of(filter.isEmpty() ? Kind.TEMPORARY_QUEUE : Kind.TEMPORARY_TOPIC, address);
+            add(Source.ofQueue(address, name, "", false), null);
+            client.addresses.forget(address);
+            client.connection().createTemporary(name, removingOnFailure(address, completion));
+        }
+    }
+
+    /** After a reconnect, a subscriber's temporary topic has to be created first. */
+    void restoreTopic(String address, Completion<Nothing> completion) {
+        createDestination(address, OF_TOPIC, completion);
+    }
+
+    /** An unshared subscription begins with its consumer. A shared one, which several sockets of a bean read, begins now. */
+    void subscribe(Source source, Completion<Nothing> completion) {
+        String queue = source.info().queue();
+        if (own.containsKey(queue)) {
+            completion.onDone(Nothing.NOTHING);
+        } else if (source.target().subscription().kind().isShared()) {
+            add(source, null);
+            Receiver holder = client.connection()
+                    .receiver(source.target(), false, Idle.LISTENER, removingOnFailure(queue, completion));
+            own.computeIfPresent(queue, (same, entry) -> new Entry(source, holder, entry.handles));
+        } else {
+            add(source, null);
+            completion.onDone(Nothing.NOTHING);
+        }
+    }
+
+    /** A JMS client does not delete the subscription of a consumer that it could not open. */
+    void onConsumerFailed(String queue) {
+        Entry entry = own.get(queue);
+        if (entry != null && !entry.isDestination() && entry.holder == null) {
+            remove(queue);
+        }
+    }
+
+    /** Deletes a queue that {@link #find} knows. */
+    void delete(String queue, Completion<Nothing> completion) {
+        Entry entry = Objects.requireNonNull(remove(queue));
+        if (entry.isDestination()) {
+            client.connection().deleteTemporary(entry.source.target().name(), completion);
+        } else if (entry.holder != null) {
+            entry.holder.close(List.of(), Outcome.UNSEEN, completion);
+        } else {
+            completion.onDone(Nothing.NOTHING);
+        }
+    }
+}

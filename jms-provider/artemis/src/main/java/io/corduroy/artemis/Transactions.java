@@ -1,0 +1,253 @@
+package io.corduroy.artemis;
+
+import io.corduroy.artemis.wire.Request;
+import io.corduroy.artemis.wire.Request.Xa.Step;
+import io.corduroy.artemis.wire.Response;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.xa.XAOutcome;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.gateway.Outcome;
+import io.corduroy.gateway.Receiver;
+import io.corduroy.gateway.Tally;
+import io.corduroy.gateway.Transaction;
+import io.corduroy.gateway.Unsettled;
+import io.corduroy.gateway.XaBranches;
+import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.ErrorCode;
+import jakarta.jms.JMSException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import org.jspecify.annotations.Nullable;
+
+/** A session's local transaction and XA branch. Outside a branch, an XA session commits at once. */
+final class Transactions {
+    private static final Failure BRANCH_ENDED = Failure.refused(
+            ErrorCode.TRANSACTION_ROLLED_BACK, "the session's XA branch was rolled back, perhaps by a timeout");
+    private static final Response XA_OK = new Response.XaDone(false, XAResource.XA_OK, "");
+
+    private final CoreSession session;
+    private @Nullable Transaction local;
+
+    /** It stays until the session ends its work, also if another thread has rolled the branch back. */
+    private @Nullable BranchId branch;
+
+    /** Whether the application has acknowledged a message that a rollback would return. */
+    private boolean hasAcknowledged;
+
+    private int timeoutSeconds;
+
+    Transactions(CoreSession session) {
+        this.session = session;
+    }
+
+    private Transaction local() {
+        if (local == null) {
+            local = session.client.connection().transaction();
+        }
+        return local;
+    }
+
+    private @Nullable Transaction current(boolean commitsAtOnce) throws JMSException {
+        if (branch != null) {
+            return session.client.branches().find(branch).orElseThrow(() -> JmsExceptions.of(BRANCH_ENDED));
+        }
+        return commitsAtOnce || session.mode.xa() ? null : local();
+    }
+
+    /** Null if a send takes effect at once. */
+    @Nullable
+    Transaction ofSend() throws JMSException {
+        return current(session.mode.commitsSends());
+    }
+
+    void accept(Receiver receiver, List<Unsettled> messages, Completion<Nothing> completion) {
+        Transaction work;
+        try {
+            work = current(session.mode.commitsAcknowledgments());
+        } catch (JMSException e) {
+            receiver.release(messages, Outcome.FAILED, completion);
+            return;
+        }
+        if (work == null) {
+            receiver.settle(messages, Outcome.ACCEPTED, completion);
+        } else {
+            hasAcknowledged = true;
+            messages.forEach(work::accept);
+            completion.onDone(Nothing.NOTHING);
+        }
+    }
+
+    /** The broker has taken an acknowledged message back, as after a failover. The transaction's sends must not commit without it. */
+    void onUnknownDelivery() {
+        Failure unknown = Failure.refused(
+                ErrorCode.DELIVERY_UNKNOWN, "an acknowledged message is no longer assigned to its consumer");
+        if (branch != null) {
+            session.client.branches().find(branch).ifPresent(work -> work.fail(unknown));
+        } else if (!session.mode.xa() && !session.mode.commitsSends() && !session.mode.commitsAcknowledgments()) {
+            local().fail(unknown);
+        }
+    }
+
+    /** A client would take a response that it does not await for that of its next call. */
+    void commit(Request.Commit request) {
+        boolean awaited =
+                request.correlation() != Request.UNCORRELATED || session.client.socket.version < Response.VERSION;
+        Transaction work = local;
+        local = null;
+        hasAcknowledged = false;
+        Completion<Nothing> outcome = awaited ? responseTo(request) : Completion.ignored();
+        if (branch != null) {
+            outcome.onFailed(Failure.refused(ErrorCode.IN_USE, "the session works in an XA branch"));
+        } else if (work == null) {
+            outcome.onDone(Nothing.NOTHING);
+        } else if (session.mode.commitsSends()) {
+            work.acknowledge(outcome);
+        } else {
+            work.commit(
+                    awaited
+                            ? outcome
+                            : Completion.of(
+                                    done -> {},
+                                    failure -> session.client.socket.warn(
+                                            "a commit failed, and no caller waits for it", failure.text())));
+        }
+    }
+
+    private Completion<Nothing> responseTo(Request.Commit request) {
+        Replies.Slot slot = session.replies.reserve();
+        return Completion.of(done -> slot.respond(new Response.Done(request.correlation())), failure -> {
+            if (!Errors.isOfConnection(failure)) {
+                int code = failure.kind() == Failure.Kind.REFUSED ? Errors.ROLLED_BACK : Errors.OUTCOME_UNKNOWN;
+                slot.respond(new Response.Refused(code, failure.text(), request.correlation()));
+            }
+        });
+    }
+
+    /**
+     * The client has emptied its buffers. A listener that has thrown has not acknowledged its message, which would come back for
+     * ever unless it counted as failed.
+     */
+    void rollback(boolean firstWasSeen, Completion<Nothing> completion) {
+        Tally all = new Tally();
+        session.consumers.returnHeld(firstWasSeen && !hasAcknowledged, all);
+        end(all);
+        all.then(completion);
+    }
+
+    /** Rolls back the session's work. A branch that it has ended stays with the connection. */
+    void end(Tally all) {
+        if (local != null) {
+            local.rollback(all.part());
+        } else if (branch != null && session.client.branches().find(branch).isPresent()) {
+            Completion<Nothing> undone = all.part();
+            session.client.branches().rollback(branch, outcome -> undone.onDone(Nothing.NOTHING));
+        }
+        local = null;
+        branch = null;
+        hasAcknowledged = false;
+    }
+
+    void execute(Request.Xa call) {
+        BranchId id = call.branch();
+        if (call.step() == Step.INTERRUPTED) {
+            if (id != null) {
+                session.client.branches().begin(id);
+                branch = id;
+                fail(id, "the connection failed while the session worked in it");
+            }
+            return;
+        }
+        Replies.Slot slot = session.replies.reserve();
+        switch (call.step()) {
+            case SUSPEND -> {
+                slot.respond(branch == null ? error(XAException.XAER_PROTO, "the session works in no branch") : XA_OK);
+                branch = null;
+            }
+            case RECOVER -> recover(slot);
+            case SET_TIMEOUT -> {
+                timeoutSeconds = call.timeoutSeconds();
+                slot.respond(new Response.XaTimeoutSet());
+            }
+            case GET_TIMEOUT -> slot.respond(new Response.XaTimeout(timeoutSeconds));
+            default -> {
+                if (id == null || !session.mode.xa()) {
+                    slot.respond(error(XAException.XAER_INVAL, "the XID is invalid, or the session is not for XA"));
+                } else {
+                    execute(call.step(), id, slot);
+                }
+            }
+        }
+    }
+
+    private void execute(Step step, BranchId id, Replies.Slot slot) {
+        XaBranches branches = session.client.branches();
+        boolean open = branches.find(id).isPresent();
+        Consumer<XAOutcome> respond =
+                outcome -> slot.respond(new Response.XaDone(outcome.isError(), outcome.code(), outcome.text()));
+        switch (step) {
+            case START, JOIN -> {
+                if (step == Step.START ? branches.has(id) : !open) {
+                    slot.respond(step == Step.START ? error(XAException.XAER_DUPID, id + " exists") : unknown(id));
+                    return;
+                } else if (branch != null && !branch.equals(id)) {
+                    fail(branch, "its session began another branch without ending this one");
+                }
+                branches.begin(id);
+                branch = id;
+                slot.respond(XA_OK);
+            }
+            case END, END_FAILED -> {
+                branch = id.equals(branch) ? null : branch;
+                hasAcknowledged = false;
+                if (step == Step.END_FAILED) {
+                    fail(id, "its work was ended with TMFAIL");
+                }
+                branches.end(id, () -> slot.respond(open ? XA_OK : unknown(id)));
+            }
+            case PREPARE -> branches.prepare(id, respond);
+            case COMMIT, COMMIT_ONE_PHASE -> branches.commit(id, step == Step.COMMIT_ONE_PHASE, respond);
+            case ROLLBACK -> {
+                Tally returned = new Tally();
+                session.consumers.returnHeld(false, returned); // the client has emptied its buffers
+                branches.rollback(
+                        id,
+                        outcome ->
+                                returned.then(Completion.<Nothing>ignored().precededBy(() -> respond.accept(outcome))));
+            }
+            case FORGET -> branches.forget(id, respond);
+            default -> throw new IllegalStateException(step + " names no branch");
+        }
+    }
+
+    private void fail(BranchId id, String why) {
+        session.client
+                .branches()
+                .find(id)
+                .ifPresent(work -> work.fail(Failure.refused(ErrorCode.TRANSACTION_ROLLED_BACK, why)));
+    }
+
+    private void recover(Replies.Slot slot) {
+        List<BranchId> found = new ArrayList<>();
+        session.client
+                .branches()
+                .recover(
+                        found::add,
+                        outcome -> slot.respond(
+                                outcome.isError()
+                                        ? Errors.refusal(Failure.invalid(outcome.text()), Request.UNCORRELATED)
+                                        : new Response.XaBranches(found)));
+    }
+
+    private static Response unknown(BranchId id) {
+        return error(XAException.XAER_NOTA, id + " is not open on this connection");
+    }
+
+    private static Response error(int code, String text) {
+        return new Response.XaDone(true, code, text);
+    }
+}

@@ -1,0 +1,107 @@
+package io.corduroy.artemis;
+
+import io.corduroy.artemis.message.Messages;
+import io.corduroy.artemis.wire.WireMessage;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.gateway.GrowingBuffer;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.transport.MalformedFrameException;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The large messages that a socket's sessions are sending. While they take much memory, only the oldest gets more credit, so
+ * that it can finish.
+ */
+final class Uploads {
+    private final int maxMessageBytes;
+    private final Set<Upload> open = new LinkedHashSet<>(0);
+    private long totalBytes;
+
+    /** One message. After a failure, its further chunks are discarded. */
+    final class Upload {
+        final WireMessage head;
+        private final Runnable onRoom;
+        private final GrowingBuffer body = new GrowingBuffer();
+        private long chargedBytes;
+        private @Nullable Failure failure;
+
+        private Upload(WireMessage head, Runnable onRoom) {
+            this.head = head;
+            this.onRoom = onRoom;
+        }
+
+        private void charge(long bytes) {
+            totalBytes += bytes - chargedBytes;
+            chargedBytes = bytes;
+        }
+
+        void add(ByteBuffer chunk) {
+            if (failure != null) {
+                return;
+            } else if (chunk.remaining() > maxMessageBytes - body.size()) {
+                failure = Failure.refused(ErrorCode.MESSAGE_TOO_LARGE, Messages.tooLarge(maxMessageBytes));
+            } else if (totalBytes + chunk.remaining() > 2L * maxMessageBytes) {
+                failure = Failure.refused(
+                        ErrorCode.RESOURCE_EXHAUSTED,
+                        "message not sent: this connection sends too many large messages at once; do not set producerWindowSize to -1");
+            }
+            if (failure == null) {
+                body.add(chunk);
+                charge(chargedBytes + chunk.remaining());
+            } else {
+                charge(chargedBytes - body.take().remaining());
+            }
+        }
+
+        boolean mayGrow() {
+            return totalBytes <= maxMessageBytes / 4 || open.iterator().next() == this;
+        }
+
+        /** Yields the whole message. */
+        void end(Completion<WireMessage> completion) {
+            discard();
+            if (failure == null) {
+                completion.onDone(head.withBody(body.take()));
+            } else {
+                completion.onFailed(failure);
+            }
+        }
+
+        void discard() {
+            if (open.remove(this)) {
+                charge(0);
+                List.copyOf(open).forEach(each -> each.onRoom.run());
+            }
+        }
+    }
+
+    Uploads(int maxMessageBytes) {
+        this.maxMessageBytes = maxMessageBytes;
+    }
+
+    /** The action runs whenever another message has ended. */
+    Upload begin(WireMessage head, int headBytes, Runnable onRoom) throws MalformedFrameException {
+        if (totalBytes + headBytes > 3L * maxMessageBytes) {
+            throw new MalformedFrameException("the unfinished large messages of this connection have too many bytes");
+        }
+        Upload upload = new Upload(head, onRoom);
+        open.add(upload);
+        upload.charge(headBytes);
+        return upload;
+    }
+
+    long totalBytes() {
+        return totalBytes;
+    }
+
+    void clear() {
+        open.forEach(each -> each.body.take());
+        open.clear();
+        totalBytes = 0;
+    }
+}

@@ -1,0 +1,150 @@
+package io.corduroy.artemis.message;
+
+import io.corduroy.artemis.wire.Values;
+import io.corduroy.artemis.wire.WireInput;
+import io.corduroy.artemis.wire.WireOutput;
+import io.corduroy.gateway.InboundMessage;
+import io.corduroy.gateway.OversizedException;
+import io.corduroy.protocol.message.BodyType;
+import io.corduroy.protocol.message.MessageFields;
+import io.corduroy.protocol.message.TextEncoding;
+import io.corduroy.protocol.message.ValueReader;
+import io.corduroy.protocol.message.ValueWriter;
+import io.corduroy.transport.MalformedFrameException;
+import jakarta.jms.JMSException;
+import jakarta.jms.MessageFormatException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Converts bodies. A program on the Core API may write anything under any type, so what does not parse is stored as bytes. */
+final class Bodies {
+    private static final byte PLAIN = 0;
+    private static final byte OBJECT = 2;
+    private static final byte TEXT = 3;
+    private static final byte BYTES = 4;
+    private static final byte MAP = 5;
+    private static final byte STREAM = 6;
+    private static final byte EMBEDDED = 7;
+    private static final byte LARGE_EMBEDDED = 8;
+
+    private static final int MAX_MAP_ENTRIES = 100_000;
+
+    private Bodies() {}
+
+    static void toGateway(byte type, ByteBuffer body, MessageFields fields, Extras extras) throws JMSException {
+        if (type == EMBEDDED || type == LARGE_EMBEDDED) {
+            throw new MessageFormatException("an embedded AMQP message, as a Core bridge sends it, is not supported");
+        } else if (type == MAP
+                && body.remaining() > Integer.BYTES
+                && body.getInt(body.position() + 1) > MAX_MAP_ENTRIES) {
+            throw new MessageFormatException("message not sent: a map may have " + MAX_MAP_ENTRIES + " entries");
+        } else if (!parses(type, new WireInput(body), fields)) {
+            fields.body(BodyType.BYTES, body);
+            extras.keepType(type);
+        }
+    }
+
+    private static boolean parses(byte type, WireInput in, MessageFields fields) {
+        try {
+            switch (type) {
+                case PLAIN -> fields.body(BodyType.NONE);
+                case OBJECT -> fields.body(BodyType.OBJECT, in.remaining() == 0 ? in.slice(0) : in.readSized());
+                case TEXT -> readText(in, fields);
+                case BYTES -> fields.body(BodyType.BYTES, in.slice(in.remaining()));
+                case MAP -> fields.body(BodyType.MAP, readMap(in));
+                case STREAM -> fields.body(BodyType.STREAM, readStream(in));
+                default -> {
+                    return false;
+                }
+            }
+            return in.remaining() == 0;
+        } catch (MalformedFrameException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static void readText(WireInput in, MessageFields fields) throws MalformedFrameException {
+        if (in.readBoolean()) {
+            fields.text(in.readText());
+        } else {
+            fields.nullText();
+        }
+    }
+
+    private static ByteBuffer readMap(WireInput in) throws MalformedFrameException {
+        ValueWriter out = new ValueWriter();
+        if (in.remaining() > 0) {
+            Values.readMap(in, MAX_MAP_ENTRIES).forEach(out::writeNamed);
+        }
+        return out.toBuffer();
+    }
+
+    private static ByteBuffer readStream(WireInput in) throws MalformedFrameException {
+        ValueWriter out = new ValueWriter();
+        while (in.remaining() > 0) {
+            out.writeValue(Values.read(in, true));
+        }
+        return out.toBuffer();
+    }
+
+    static byte typeOf(BodyType type) {
+        return switch (type) {
+            case NONE -> PLAIN;
+            case OBJECT -> OBJECT;
+            case TEXT -> TEXT;
+            case BYTES -> BYTES;
+            case MAP -> MAP;
+            case STREAM -> STREAM;
+        };
+    }
+
+    /** Core's form can be several times as large as the stored one, so it has the same limit. */
+    static ByteBuffer toWire(InboundMessage message, int maxBytes) throws OversizedException {
+        ByteBuffer body = message.body();
+        return switch (message.head().bodyType()) {
+            case NONE, BYTES -> body;
+            case OBJECT ->
+                body.hasRemaining()
+                        ? new WireOutput(Integer.BYTES + body.remaining())
+                                .writeSized(body)
+                                .toBuffer()
+                        : body;
+            case TEXT -> writeText(message.head().hasNullText() ? null : TextEncoding.decode(body), maxBytes);
+            case MAP -> writeMap(new ValueReader(body), maxBytes);
+            case STREAM -> writeStream(new ValueReader(body), maxBytes);
+        };
+    }
+
+    private static ByteBuffer writeText(@Nullable String text, int maxBytes) throws OversizedException {
+        return new WireOutput(checked(text == null ? 1 : 1 + Integer.BYTES + 2L * text.length(), maxBytes))
+                .writeNullableText(text)
+                .toBuffer();
+    }
+
+    private static ByteBuffer writeMap(ValueReader in, int maxBytes) throws OversizedException {
+        WireOutput out = new WireOutput(0);
+        int count = 0;
+        for (Values.beginMap(out, 0); in.hasNext(); count++) {
+            Values.writeEntry(out, in.nextName(), in.nextValue());
+            checked(out.size(), maxBytes);
+        }
+        return out.toBuffer().putInt(1, count);
+    }
+
+    private static ByteBuffer writeStream(ValueReader in, int maxBytes) throws OversizedException {
+        WireOutput out = new WireOutput(0);
+        while (in.hasNext()) {
+            Values.write(out, in.nextValue(), true);
+            checked(out.size(), maxBytes);
+        }
+        return out.toBuffer();
+    }
+
+    private static int checked(long bytes, int maxBytes) throws OversizedException {
+        if (bytes > maxBytes) {
+            throw new OversizedException("with two bytes for each character, its body has at least " + bytes
+                    + " bytes, and gateway.max-message-size and the heap allow " + maxBytes);
+        }
+        return (int) bytes;
+    }
+}

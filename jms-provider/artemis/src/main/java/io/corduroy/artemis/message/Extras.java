@@ -1,0 +1,83 @@
+package io.corduroy.artemis.message;
+
+import io.corduroy.artemis.wire.Values;
+import io.corduroy.artemis.wire.WireInput;
+import io.corduroy.artemis.wire.WireMessage;
+import io.corduroy.artemis.wire.WireOutput;
+import io.corduroy.protocol.message.ForeignHeader;
+import io.corduroy.transport.MalformedFrameException;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a Core message has and Corduroy's encoding lacks. It is stored as the data of a {@link ForeignHeader}: the byte 3 and,
+ * unless it is empty, a map of {@link Values} with these keys:
+ *
+ * <pre>
+ * t       the timestamp, if the broker stores another
+ * y       the type, if the body does not have that type's form and is stored as bytes
+ * pNAME   a property whose value is a char or a byte array
+ * </pre>
+ */
+record Extras(Map<String, @Nullable Object> values) {
+    private static final byte CORE = 3;
+    private static final String TIMESTAMP = "t";
+    private static final String TYPE = "y";
+    private static final String PROPERTY = "p";
+
+    Extras() {
+        this(new LinkedHashMap<>(0));
+    }
+
+    static boolean areIn(ForeignHeader header) {
+        return header.data().hasRemaining() && header.data().get(header.data().position()) == CORE;
+    }
+
+    /** Empty for a message of another protocol. */
+    static Extras of(@Nullable ForeignHeader header) throws MalformedFrameException {
+        if (header == null || !areIn(header) || header.data().remaining() == 1) {
+            return new Extras();
+        }
+        WireInput in = new WireInput(header.data());
+        in.slice(1);
+        return new Extras(Values.readMap(in, WireMessage.MAX_PROPERTIES + 2));
+    }
+
+    ByteBuffer encode() {
+        WireOutput out = new WireOutput(1).writeByte(CORE);
+        if (!values.isEmpty()) {
+            Values.writeMap(out, values);
+        }
+        return out.toBuffer();
+    }
+
+    void keepTimestamp(long timestampMs) {
+        values.put(TIMESTAMP, timestampMs);
+    }
+
+    long timestampOr(long storedMs) {
+        return values.get(TIMESTAMP) instanceof Long sentMs ? sentMs : storedMs;
+    }
+
+    void keepType(byte type) {
+        values.put(TYPE, type);
+    }
+
+    byte typeOr(byte ofBody) {
+        return values.get(TYPE) instanceof Byte sent ? sent : ofBody;
+    }
+
+    void keepProperty(String name, Object value) {
+        values.put(PROPERTY + name, value);
+    }
+
+    void addPropertiesTo(Map<String, @Nullable Object> properties) {
+        values.forEach((key, value) -> {
+            if (key.startsWith(PROPERTY)) {
+                properties.put(key.substring(PROPERTY.length()), value);
+            }
+        });
+    }
+}

@@ -1,0 +1,213 @@
+package io.corduroy.artemis.message;
+
+import io.corduroy.artemis.wire.Routing;
+import io.corduroy.artemis.wire.WireMessage;
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.gateway.InboundMessage;
+import io.corduroy.gateway.OutboundMessage;
+import io.corduroy.gateway.Zlib;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.message.DuplicateDetection;
+import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.ForeignHeader;
+import io.corduroy.protocol.message.SenderProperties;
+import io.corduroy.transport.MalformedFrameException;
+import jakarta.jms.JMSException;
+import jakarta.jms.MessageFormatException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Converts messages between Core and the gateway. The result may share the bytes of the argument. */
+public final class Messages {
+    /** The property with the address to reply to. */
+    public static final String REPLY_TO = "JMSReplyTo";
+
+    /** The property with the correlation ID, a string or bytes. */
+    public static final String CORRELATION_ID = "JMSCorrelationID";
+
+    /** The property with the size of a large body, which the client needs to read one. */
+    public static final String LARGE_SIZE = "_AMQ_LARGE_SIZE";
+
+    private static final String COMPRESSED = "_AMQ_LARGE_COMPRESSED";
+    private static final String ROUTING = "_AMQ_ROUTING_TYPE";
+    private static final String TYPE = "JMSType";
+    private static final String GROUP_ID = "_AMQ_GROUP_ID";
+    private static final String GROUP_SEQUENCE = "_AMQ_GROUP_SEQUENCE";
+    private static final String USER = "_AMQ_VALIDATED_USER";
+    private static final String DELIVERY_TIME = "_AMQ_SCHED_DELIVERY";
+
+    /** A client takes a message with this property for the end of a forced delivery, and would never acknowledge it. */
+    private static final String MARKER = "_hornetq.forced.delivery.seq";
+
+    private static final Pattern ID = Pattern.compile("ID:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+
+    private Messages() {}
+
+    /** Whether a client sends it to a queue or to a topic. */
+    public static Routing routingOf(WireMessage message) {
+        return Routing.of(message.properties().get(ROUTING));
+    }
+
+    /** Whether its body is deflated. */
+    public static boolean isCompressed(WireMessage message) {
+        return Boolean.TRUE.equals(message.properties().get(COMPRESSED));
+    }
+
+    /**
+     * Converts a client's message.
+     *
+     * @param maxBytes the limit of the uncompressed body
+     * @throws JMSException if the content is malformed, too large or not supported
+     */
+    public static OutboundMessage toGateway(WireMessage message, DestinationName destination, int maxBytes)
+            throws JMSException {
+        OutboundMessage out = new OutboundMessage(destination);
+        Extras extras = new Extras();
+        out.persistent = message.durable();
+        out.priority = message.priority();
+        out.expirationMs = Math.max(0, message.expirationMs()); // negative if a time to live overflowed
+        out.timestampMs = Math.max(0, message.timestampMs());
+        if (out.timestampMs == 0 || (out.expirationMs > 0 && out.expirationMs <= out.timestampMs)) {
+            extras.keepTimestamp(message.timestampMs());
+        }
+        try {
+            ByteBuffer body = isCompressed(message) ? Zlib.inflate(message.body(), maxBytes + 1) : message.body();
+            if (body.remaining() > maxBytes) {
+                throw new JMSException(tooLarge(maxBytes));
+            }
+            Bodies.toGateway(message.type(), body, out.fields, extras);
+            message.properties().forEach((name, value) -> copy(name, value, out, extras));
+        } catch (MalformedFrameException | IllegalArgumentException e) {
+            throw new MessageFormatException("message not sent: " + e.getMessage());
+        }
+        out.fields.opaque(
+                new ForeignHeader(message.id() == null ? "" : "ID:" + message.id(), false, extras.encode()).encode());
+        return out;
+    }
+
+    /** The refusal of a body beyond the limit. */
+    public static String tooLarge(int maxBytes) {
+        return "message not sent: its body has more than the " + maxBytes
+                + " bytes that gateway.max-message-size and the heap allow; a text has two bytes for each character";
+    }
+
+    private static void copy(String name, @Nullable Object value, OutboundMessage out, Extras extras) {
+        switch (name) {
+            case ROUTING, COMPRESSED, LARGE_SIZE -> {} // they describe this send
+            case REPLY_TO ->
+                Optional.ofNullable(value).ifPresent(to -> out.fields.replyTo(CoreNames.ofReply(textOf(to))));
+            case TYPE -> Optional.ofNullable(value).ifPresent(type -> out.fields.type(textOf(type)));
+            case GROUP_ID, "JMSXGroupID" -> Optional.ofNullable(value).ifPresent(id -> out.fields.groupId(textOf(id)));
+            case GROUP_SEQUENCE, "JMSXGroupSeq" ->
+                Optional.ofNullable(value)
+                        .ifPresent(number -> out.fields.groupSeq(Integer.parseInt(number.toString())));
+            case USER, SenderProperties.USER_ID ->
+                out.property(SenderProperties.USER_ID, value == null ? null : textOf(value));
+            case CORRELATION_ID -> {
+                if (value instanceof byte[] bytes) {
+                    out.fields.correlationIdBytes(bytes);
+                } else if (value != null) {
+                    out.fields.correlationId(value.toString());
+                }
+            }
+            default -> {
+                if (value instanceof Character || value instanceof byte[]) {
+                    extras.keepProperty(name, value);
+                    if (value instanceof Character || name.equals(DuplicateDetection.ARTEMIS_PROPERTY)) {
+                        out.property(name, textOf(value)); // for selectors, duplicate detection and other protocols
+                    }
+                } else {
+                    out.property(name, value);
+                }
+            }
+        }
+    }
+
+    private static String textOf(Object value) {
+        return value instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : value.toString();
+    }
+
+    /**
+     * Converts a delivery.
+     *
+     * @throws JMSException if the stored message is malformed, or too large in Core's form
+     */
+    public static WireMessage toWire(InboundMessage message, long number, int maxBytes) throws JMSException {
+        Delivery delivery = message.delivery();
+        try {
+            ForeignHeader header = ForeignHeader.of(message.head()).orElse(null);
+            Extras extras = Extras.of(header);
+            return new WireMessage(
+                    number,
+                    CoreNames.addressOf(message.destination()),
+                    idOf(message, header),
+                    extras.typeOr(Bodies.typeOf(message.head().bodyType())),
+                    delivery.sentPersistent(),
+                    message.expirationMs(),
+                    extras.timestampOr(delivery.timestampMs()),
+                    delivery.sentPriority(),
+                    propertiesOf(message, extras),
+                    Bodies.toWire(message, maxBytes));
+        } catch (MalformedFrameException e) {
+            throw new MessageFormatException(
+                    "message " + message.identity() + " cannot be delivered over Core: " + e.getMessage());
+        }
+    }
+
+    /** Core's ID has 16 bytes, so that of another protocol is replaced by its digest. */
+    private static @Nullable UUID idOf(InboundMessage message, @Nullable ForeignHeader header) {
+        String sent = header == null ? "" : header.messageId();
+        if (header != null && Extras.areIn(header) && sent.isEmpty()) {
+            return null;
+        }
+        return ID.matcher(sent).matches()
+                ? UUID.fromString(sent.substring("ID:".length()))
+                : UUID.nameUUIDFromBytes(message.messageId().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static Map<String, @Nullable Object> propertiesOf(InboundMessage message, Extras extras) {
+        EncodedMessage head = message.head();
+        Map<String, @Nullable Object> properties = message.properties();
+        extras.addPropertiesTo(properties);
+        // Another protocol's sender must not give the client instructions, or pose as a user.
+        properties.remove(MARKER);
+        properties.remove(COMPRESSED);
+        properties.remove(USER);
+        if (properties.remove(SenderProperties.USER_ID) instanceof String user) {
+            properties.put(USER, user);
+        }
+        properties.put(ROUTING, (message.destination().kind().isQueue() ? Routing.ANYCAST : Routing.MULTICAST).code());
+        head.correlationIdBytes().ifPresent(id -> properties.put(CORRELATION_ID, id));
+        head.correlationId().ifPresent(id -> properties.put(CORRELATION_ID, id));
+        head.replyTo().ifPresent(to -> properties.put(REPLY_TO, CoreNames.replyOf(to)));
+        head.type().ifPresent(type -> properties.put(TYPE, type));
+        head.groupId().ifPresent(id -> properties.put(GROUP_ID, id));
+        head.groupSeq().ifPresent(sequence -> properties.put(GROUP_SEQUENCE, sequence));
+        if (message.delivery().deliveryTimeMs() > message.delivery().timestampMs()) {
+            properties.putIfAbsent(DELIVERY_TIME, message.delivery().deliveryTimeMs());
+        }
+        String origin = message.origin().destination();
+        if (!origin.isEmpty()) {
+            DestinationName from = CoreNames.ofReply(origin);
+            properties.put("_AMQ_ORIG_ADDRESS", from.name());
+            if (from.kind().isQueue()) {
+                properties.put("_AMQ_ORIG_QUEUE", from.name());
+            }
+        }
+        return properties;
+    }
+
+    /** What ends a forced delivery. Its priority keeps it behind the messages in the client's buffer. */
+    public static WireMessage marker(String queue, long sequence) {
+        Map<String, @Nullable Object> properties = new HashMap<>(2);
+        properties.put(MARKER, sequence);
+        return new WireMessage(0, queue, null, (byte) 0, false, 0, 0, 0, properties, ByteBuffer.allocate(0));
+    }
+}

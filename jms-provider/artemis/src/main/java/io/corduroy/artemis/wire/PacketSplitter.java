@@ -1,0 +1,80 @@
+package io.corduroy.artemis.wire;
+
+import io.corduroy.gateway.GrowingBuffer;
+import io.corduroy.transport.ForeignProtocols;
+import io.corduroy.transport.MalformedFrameException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * Cuts a client's bytes into packets.
+ *
+ * <pre>
+ *   "ARTEMIS" { length:i32 | type:i8 | channel:i64 | fields }
+ * </pre>
+ *
+ * Numbers are big-endian. The length does not count itself.
+ */
+public final class PacketSplitter {
+    /** The length, type and channel. */
+    static final int HEADER_BYTES = 13;
+
+    /** Room for an access token as the password, at two bytes for each character. */
+    private static final int LOGIN_BYTES = 96 << 10;
+
+    private static final ByteBuffer GREETING = StandardCharsets.US_ASCII.encode("ARTEMIS");
+
+    private final GrowingBuffer arrived = new GrowingBuffer();
+    private Part part = Part.GREETING;
+    private int expectedBytes = GREETING.remaining();
+    private int maxBytes = LOGIN_BYTES;
+
+    private enum Part {
+        GREETING,
+        LENGTH,
+        PACKET
+    }
+
+    /** Expects the greeting first. */
+    public PacketSplitter() {}
+
+    /** Raises the limit of a packet. */
+    public void onLoggedIn(int maxPacketBytes) {
+        maxBytes = maxPacketBytes;
+    }
+
+    /** Reads up to the end of one packet, and returns a copy of it without its length. */
+    public Optional<ByteBuffer> read(ByteBuffer in) throws MalformedFrameException {
+        while (in.hasRemaining()) {
+            arrived.read(in, Math.min(in.remaining(), expectedBytes - arrived.size()));
+            if (arrived.size() < expectedBytes) {
+                break;
+            }
+            ByteBuffer whole = arrived.take();
+            Part ended = part;
+            part = ended == Part.LENGTH ? Part.PACKET : Part.LENGTH;
+            expectedBytes = ended == Part.LENGTH ? checked(whole.getInt()) : Integer.BYTES;
+            if (ended == Part.PACKET) {
+                return Optional.of(whole);
+            } else if (ended == Part.GREETING && !whole.equals(GREETING)) {
+                throw new MalformedFrameException(
+                        ForeignProtocols.describe(whole.getInt(), "this is the port of artemis.address"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private int checked(int length) throws MalformedFrameException {
+        if (length < HEADER_BYTES - Integer.BYTES || length > maxBytes) {
+            throw new MalformedFrameException("a packet has " + length + " bytes, and the limit is " + maxBytes
+                    + (maxBytes == LOGIN_BYTES ? " before the login" : "; see gateway.max-message-size"));
+        }
+        return length;
+    }
+
+    /** The size of the packet that has partly arrived. */
+    public int unfinishedBytes() {
+        return arrived.size();
+    }
+}

@@ -1,0 +1,78 @@
+package io.corduroy.artemis.wire;
+
+import io.corduroy.transport.MalformedFrameException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Core message.
+ *
+ * <pre>
+ *   whole   end:i32 body head                   the end is the body's length plus 13
+ *   head    number:i64 address:text? id:16? type:i8 durable expiration:i64 timestamp:i64 priority:i8 properties
+ * </pre>
+ *
+ * @param number names a delivery in acknowledgments; a sender's means nothing
+ * @param address empty for none
+ * @param id the JMSMessageID
+ * @param type the form of the body
+ */
+public record WireMessage(
+        long number,
+        String address,
+        @Nullable UUID id,
+        byte type,
+        boolean durable,
+        long expirationMs,
+        long timestampMs,
+        int priority,
+        Map<String, @Nullable Object> properties,
+        ByteBuffer body) {
+    /** The most properties that a client may send in a message. */
+    public static final int MAX_PROPERTIES = 10_000;
+
+    /** The same with another body. */
+    public WireMessage withBody(ByteBuffer other) {
+        return new WireMessage(
+                number, address, id, type, durable, expirationMs, timestampMs, priority, properties, other);
+    }
+
+    static WireMessage read(WireInput in) throws MalformedFrameException {
+        return readHead(in, in.slice(in.readInt() - PacketSplitter.HEADER_BYTES));
+    }
+
+    static WireMessage readHead(WireInput in, ByteBuffer body) throws MalformedFrameException {
+        return new WireMessage(
+                in.readLong(),
+                RequestReader.nullableName(in),
+                in.readBoolean() ? new UUID(in.readLong(), in.readLong()) : null,
+                in.readByte(),
+                in.readBoolean(),
+                in.readLong(),
+                in.readLong(),
+                in.readByte(),
+                Values.readMap(in, MAX_PROPERTIES),
+                body);
+    }
+
+    WireOutput write(WireOutput out) {
+        return writeHead(
+                out.writeInt(body.remaining() + PacketSplitter.HEADER_BYTES).write(body));
+    }
+
+    WireOutput writeHead(WireOutput out) {
+        out.writeLong(number).writeNullableText(address).writeBoolean(id != null);
+        if (id != null) {
+            out.writeLong(id.getMostSignificantBits()).writeLong(id.getLeastSignificantBits());
+        }
+        out.writeByte(type)
+                .writeBoolean(durable)
+                .writeLong(expirationMs)
+                .writeLong(timestampMs)
+                .writeByte(priority);
+        Values.writeMap(out, properties);
+        return out;
+    }
+}

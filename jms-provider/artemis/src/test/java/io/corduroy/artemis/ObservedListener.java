@@ -1,0 +1,29 @@
+package io.corduroy.artemis;
+
+import io.corduroy.gateway.Gateway;
+import io.corduroy.server.listener.ListenerContext;
+import io.corduroy.server.listener.ListenerService;
+import io.corduroy.transport.PortProtocol;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** The real listener, with its gateway in reach of tests. The service loader finds this one first. */
+public final class ObservedListener implements ListenerService {
+    private static final AtomicReference<Gateway> NEWEST = new AtomicReference<>();
+
+    static Gateway newest() {
+        return Objects.requireNonNull(NEWEST.get());
+    }
+
+    @Override
+    public String protocol() {
+        return "artemis";
+    }
+
+    @Override
+    public PortProtocol<?> open(ListenerContext context) throws IOException {
+        NEWEST.set(Gateway.of(context, protocol()));
+        return new ArtemisListener().open(context);
+    }
+}

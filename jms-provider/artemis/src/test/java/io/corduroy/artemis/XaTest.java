@@ -1,0 +1,133 @@
+package io.corduroy.artemis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.corduroy.protocol.AdminVerb;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XASession;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.apache.activemq.artemis.core.transaction.impl.XidImpl;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.jms.client.ActiveMQQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class XaTest extends CoreFixture {
+    private XASession xaSession() throws JMSException {
+        XAConnection connection = closing(factory("").createXAConnection());
+        connection.start();
+        return connection.createXASession();
+    }
+
+    private static Xid newXid() {
+        return new XidImpl(new byte[] {1}, 7, UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Receives one message and sends another, and ends the work. */
+    private Xid forward(XASession session, MessageConsumer consumer, String expected) throws Exception {
+        Xid xid = newXid();
+        session.getXAResource().start(xid, XAResource.TMNOFLAGS);
+        assertThat(show(next(consumer))).isEqualTo(expected);
+        send(session, new ActiveMQQueue(name + ".out"), expected);
+        session.getXAResource().end(xid, XAResource.TMSUCCESS);
+        return xid;
+    }
+
+    private List<String> forwarded() throws JMSException {
+        return available(session().createConsumer(new ActiveMQQueue(name + ".out")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRolledBackMessageComesFirstAndCountsOnce(boolean prepared) throws Exception {
+        send("a", "b");
+        XASession session = xaSession();
+        XAResource resource = session.getXAResource();
+        MessageConsumer consumer = session.createConsumer(queue());
+        Xid xid = forward(session, consumer, "a");
+        if (prepared) {
+            resource.prepare(xid);
+        }
+
+        resource.rollback(xid);
+
+        Message again = next(consumer);
+        assertThat(show(again)).isEqualTo("a*");
+        assertThat(again.getIntProperty("JMSXDeliveryCount")).isEqualTo(2);
+        resource.commit(forward(session, consumer, "b"), true);
+        assertThat(forwarded()).containsExactly("b");
+    }
+
+    @Test
+    void rollbacksOfPreparedBranchesEndInADeadLetter() throws Exception {
+        administer(
+                AdminVerb.QUEUE_CREATE,
+                Map.of("name", name, "max-deliveries", "2", "dead-letter-queue", name + ".dead"));
+        send("a");
+        XASession session = xaSession();
+        MessageConsumer consumer = session.createConsumer(queue());
+
+        for (String expected : List.of("a", "a*")) {
+            Xid xid = forward(session, consumer, expected);
+            session.getXAResource().prepare(xid);
+            session.getXAResource().rollback(xid);
+        }
+
+        assertThat(next(session().createConsumer(new ActiveMQQueue(name + ".dead")))
+                        .getBody(String.class))
+                .isEqualTo("a");
+    }
+
+    @Test
+    void anotherConnectionRecoversAPreparedBranch() throws Exception {
+        send("a");
+        XASession session = xaSession();
+        Xid xid = forward(session, session.createConsumer(queue()), "a");
+        session.getXAResource().prepare(xid);
+        session.close();
+        XAResource recovery = xaSession().getXAResource();
+
+        assertThat(recovery.recover(XAResource.TMSTARTRSCAN)).containsExactly(xid);
+        recovery.commit(xid, false);
+
+        assertThat(forwarded()).containsExactly("a");
+        assertThat(rest()).isEmpty();
+    }
+
+    @Test
+    void onlySessionsOfOneConnectionAreTheSameResourceManager() throws Exception {
+        ActiveMQConnectionFactory factory = factory("");
+        XAConnection connection = closing(factory.createXAConnection());
+        XAResource first = connection.createXASession().getXAResource();
+
+        assertThat(first.isSameRM(connection.createXASession().getXAResource())).isTrue();
+        assertThat(first.isSameRM(
+                        closing(factory.createXAConnection()).createXASession().getXAResource()))
+                .isFalse();
+    }
+
+    @Test
+    void workAfterATimeoutsRollbackIsNotCommitted() throws Exception {
+        XASession session = xaSession();
+        Xid xid = newXid();
+        session.getXAResource().start(xid, XAResource.TMNOFLAGS);
+        session.getXAResource().rollback(xid);
+
+        send(session, queue(), "late");
+
+        assertThatThrownBy(() -> session.getXAResource().end(xid, XAResource.TMSUCCESS))
+                .isInstanceOf(XAException.class);
+        assertThat(rest()).isEmpty();
+    }
+}
