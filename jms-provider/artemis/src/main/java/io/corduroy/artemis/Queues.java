@@ -145,10 +145,17 @@ final class Queues {
                 : client.temporaries.find(queue).orElse(null);
         created = null;
         Completion<Source> found = completion.after(source -> select(source, request, completion));
+        Source byName = Source.ofQueue(queue, CoreNames.of(Kind.QUEUE, queue), "", false);
         if (known != null) {
             found.onDone(known);
-        } else if (!CoreNames.queueOf(queue).equals(queue) || (request.browses() && client.isJms)) {
-            found.onDone(Source.ofQueue(queue, CoreNames.of(Kind.QUEUE, queue), "", false));
+        } else if (request.browses() && client.isJms) {
+            found.onDone(byName);
+        } else if (!CoreNames.queueOf(queue).equals(queue)) {
+            subscriptions.find(
+                    CoreNames.queueOf(queue),
+                    found.after(stored -> found.onDone(
+                            stored.filter(each -> queue.startsWith(each.info().address() + "::"))
+                                    .orElse(byName))));
         } else {
             find(
                     queue,

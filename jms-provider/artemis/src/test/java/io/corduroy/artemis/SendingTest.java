@@ -47,7 +47,7 @@ class SendingTest extends CoreFixture {
         session.createProducer(queue()).send(message);
         session.createProducer(queue()).send(message);
 
-        Session plain = ours("?prefetch=0").createSession();
+        Session plain = ours("&prefetch=0").createSession();
         assertThat(next(plain.createConsumer(plain.createQueue(name))).getBody(byte[].class))
                 .isEqualTo(body);
         assertThat(next(session.createConsumer(queue())).getBody(byte[].class)).isEqualTo(body);

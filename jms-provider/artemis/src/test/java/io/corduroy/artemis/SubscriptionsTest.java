@@ -36,7 +36,7 @@ class SubscriptionsTest extends CoreFixture {
             value = {
                 "\"\"|false",
                 "JMSPriority > 1 AND JMSDeliveryMode = 'PERSISTENT'|false",
-                "'NON_PERSISTENT' <> JMSDeliveryMode OR mode = 'DURABLE' OR text = 'JMSPriority'|true",
+                "('NON_PERSISTENT' <> JMSDeliveryMode OR mode = 'DURABLE' OR text = 'JMSPriority')|true",
                 "AMQPriority > 1|false",
                 "\"\"|true"
             })
@@ -54,7 +54,7 @@ class SubscriptionsTest extends CoreFixture {
 
     @Test
     void continuesASubscriptionOfCorduroysClient() throws JMSException {
-        try (Connection own = ours("?clientID=" + name)) {
+        try (Connection own = ours("&clientID=" + name)) {
             Session plain = own.createSession();
             plain.createDurableConsumer(plain.createTopic(name), "s", "JMSPriority = 4", true)
                     .close();

@@ -104,6 +104,9 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     /** Opens the socket's connection. Further input waits for the outcome. */
     public void logIn(Login login, Completion<GatewayConnection> completion) {
         GatewayConnection opening = new GatewayConnection(gateway, link, login, this);
+        if (connection != null) { // an earlier login was refused or is replaced
+            connection.close(Completion.ignored());
+        }
         connection = opening;
         gateway.awaitedLogins.remove(link);
         link.raiseFrameLimit(); // the client has done its part, and the login has its own timeout
