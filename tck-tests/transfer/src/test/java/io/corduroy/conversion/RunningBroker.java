@@ -116,6 +116,7 @@ record RunningBroker(
         users.write(directory.resolve(ConfigImport.USERS));
         NodeConfig config = NodeConfig.read(directory.resolve(ConfigImport.CONFIGURATION))
                 .withAssignment("listen.address=127.0.0.1:0")
+                .withAssignment("artemis.address=")
                 .withAssignment("openwire.address=127.0.0.1:0");
         Node node = Node.start(config);
         String url = node.listen();

@@ -19,12 +19,13 @@ import java.util.stream.Stream;
 
 /** Turns connectors into listeners. A TLS connector that cannot be converted opens no port. */
 final class Connectors {
-    /** The setting for each protocol.  */
+    /** The settings for each protocol. Corduroy's client shares a Core port, because it accepts the URLs of Artemis's client. */
     private static final List<Map.Entry<String, String>> LISTENERS = List.of(
             Map.entry("openwire", "openwire.address"),
             Map.entry("amqp", "amqp.address"),
             Map.entry("stomp", "stomp.address"),
             Map.entry("ws", "websocket.address"),
+            Map.entry("core", "artemis.address"),
             Map.entry("core", "listen.address"));
 
     /** Artemis's options that say what a listener does anyway. */
@@ -136,11 +137,10 @@ final class Connectors {
             connector.protocols.stream()
                     .filter(protocol -> served.stream()
                             .noneMatch(listener -> listener.getKey().equals(protocol)))
-                    .forEach(protocol -> connector.item.unsupported(protocol
-                            + " is not served; use OpenWire, AMQP, STOMP, Corduroy's client, Kafka or the HTTP API"));
-            if (connector.protocols.contains("core")) {
-                connector.item.unsupported("Artemis's own client cannot connect; replace it with corduroy-client");
-            }
+                    .forEach(
+                            protocol -> connector.item.unsupported(
+                                    protocol
+                                            + " is not served; use Core, OpenWire, AMQP, STOMP, Corduroy's client, Kafka or the HTTP API"));
         }
         shareLimit("listen.max-connections", Long::sum, "maximumConnections", "connectionsAllowed");
         shareLimit("message.max-size", Math::max, "wireFormat.maxFrameSize");
@@ -165,16 +165,14 @@ final class Connectors {
                     "browsers are refused until websocket.allowed-origins lists their pages; * admits every page, as the original does");
         }
         addresses.add(connector.address);
-        if (setting.equals("listen.address") && addresses.size() > 1) {
-            connector.item.unsupported("Corduroy's client has one port; point it at listen.address");
-        } else {
+        if (!setting.equals("listen.address") || addresses.size() == 1) { // Corduroy's client has one port
             target.set(connector.item, setting, String.join(",", addresses));
         }
     }
 
     private static void prefixes(Connector connector) {
         List<String> served = connector.protocols.stream()
-                .filter(protocol -> protocol.matches("amqp|stomp|openwire"))
+                .filter(protocol -> protocol.matches("amqp|stomp|openwire|core"))
                 .toList();
         connector.item.children.stream()
                 .filter(option -> served.size() == 1

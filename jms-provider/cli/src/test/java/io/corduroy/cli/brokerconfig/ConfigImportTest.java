@@ -220,6 +220,7 @@ class ConfigImportTest {
         assertThat(ports(result))
                 .containsExactly(
                         "amqp:5672,61616",
+                        "artemis:61616",
                         "listen:61616",
                         "openwire:61616",
                         "stomp:61613,5445,61616",
@@ -234,7 +235,14 @@ class ConfigImportTest {
                         "auto://127.0.0.1:1", "amqp+nio://127.0.0.1:2", "ws://127.0.0.1:3", "wss://127.0.0.1:4")))
                 .containsExactly("amqp:2,1", "openwire:1", "stomp:1", "websocket:3");
         assertThat(ports(acceptors("1?protocols=CORE", "2?protocols=CORE,OPENWIRE")))
-                .containsExactly("listen:1", "openwire:2");
+                .containsExactly("artemis:1,2", "listen:1", "openwire:2");
+    }
+
+    @Test
+    void coreAcceptorsAreConvertedWithoutReservation() {
+        assertThat(verdicts(acceptors("1?protocols=CORE", "2?protocols=CORE")))
+                .filteredOn(verdict -> verdict.contains("acceptor"))
+                .containsOnly("CONVERTED acceptor");
     }
 
     @Test
