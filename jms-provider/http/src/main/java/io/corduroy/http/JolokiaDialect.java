@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.management.ObjectName;
 
 /** How ActiveMQ Classic and Artemis name a queue's MBean, and what its attributes mean. Any broker name is accepted. */
@@ -30,10 +31,29 @@ enum JolokiaDialect {
                 .findFirst();
     }
 
+    /** Those whose queues a search can find. Unlike a read, it may have a pattern for the domain. */
+    static List<JolokiaDialect> searchedBy(ObjectName name) {
+        return Stream.of(values())
+                .filter(each -> each.isInDomain(name) && fits(name, each.keys()))
+                .toList();
+    }
+
+    private boolean isInDomain(ObjectName name) {
+        requireOnlyStars(name.getDomain());
+        return NamePattern.of(name.getDomain()).matches(domain);
+    }
+
     /** The name of Classic's health MBean, if the given one is that or a pattern for it. */
     static Optional<String> healthOf(ObjectName name, boolean canonical) {
+        return name.getDomain().equals(CLASSIC.domain) && name.getKeyProperty("service") != null
+                ? healthFoundBy(name, canonical)
+                : Optional.empty();
+    }
+
+    /** The same for a search, whose pattern need not name the service. */
+    static Optional<String> healthFoundBy(ObjectName name, boolean canonical) {
         Map<String, Object> keys = Json.object("type", "Broker", "brokerName", ANY, "service", "Health");
-        return name.getDomain().equals(CLASSIC.domain) && name.getKeyProperty("service") != null && fits(name, keys)
+        return CLASSIC.isInDomain(name) && fits(name, keys)
                 ? Optional.of(CLASSIC.format(name, keys, canonical))
                 : Optional.empty();
     }
@@ -87,8 +107,8 @@ enum JolokiaDialect {
         if (value == null) {
             return "*";
         }
-        if (name.isPropertyValuePattern(key) && value.contains("?")) {
-            throw ApiException.invalid("only * is supported as a wildcard");
+        if (name.isPropertyValuePattern(key)) {
+            requireOnlyStars(value);
         }
         if (value.startsWith("\"")) {
             return ObjectName.unquote(value.replaceAll("(?<!\\\\)\\*", "\\\\*"));
@@ -96,6 +116,12 @@ enum JolokiaDialect {
         return this == CLASSIC
                 ? value.replace("&qe;", "?").replace("&amp;", "=").replace("&ast;", "*")
                 : value;
+    }
+
+    private static void requireOnlyStars(String pattern) {
+        if (pattern.contains("?")) {
+            throw ApiException.invalid("only * is supported as a wildcard");
+        }
     }
 
     /** The name of a queue that a pattern has matched. */

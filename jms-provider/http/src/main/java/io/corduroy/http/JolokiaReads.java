@@ -10,14 +10,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Responds to the Jolokia reads of one HTTP request as ActiveMQ Classic and Artemis do, by running verbs as the caller. As
+ * Responds to the Jolokia reads and searches of one HTTP request as ActiveMQ Classic and Artemis do, by running verbs as the caller. As
  * with Jolokia's agent, a failed read has its status in the body of a successful response.
  */
 final class JolokiaReads {
@@ -71,7 +74,8 @@ final class JolokiaReads {
     private Map<String, Object> respond(Object json, Map<String, String> query) {
         Map<String, Object> response = Json.object("request", json);
         try {
-            response.put("value", read(JolokiaRequest.of(json, query)));
+            JolokiaRequest request = JolokiaRequest.of(json, query);
+            response.put("value", request.search() ? search(request) : read(request));
             response.put("status", 200);
         } catch (ApiException e) {
             outage = e.status() >= 500 ? e : outage;
@@ -93,6 +97,24 @@ final class JolokiaReads {
                         : "javax.management.InstanceNotFoundException";
             default -> "java.lang.IllegalStateException";
         };
+    }
+
+    /** The names of the MBeans that the caller can read. As with Jolokia's agent, finding none is no error. */
+    private List<String> search(JolokiaRequest request) {
+        ObjectName pattern = request.name();
+        Set<String> names = new LinkedHashSet<>();
+        JolokiaDialect.healthFoundBy(pattern, request.canonical()).ifPresent(names::add);
+        for (JolokiaDialect dialect : JolokiaDialect.searchedBy(pattern)) {
+            if (outage != null) {
+                throw outage;
+            }
+            for (Map<String, String> row : matching(request, dialect, List.of())) {
+                if (dialect.isPattern(pattern) || dialect.queueOf(pattern).equals(row.get("name"))) {
+                    names.add(nameOf(request, dialect, row));
+                }
+            }
+        }
+        return List.copyOf(names);
     }
 
     private Object read(JolokiaRequest request) {
@@ -121,15 +143,20 @@ final class JolokiaReads {
             if (!request.name().isPattern()) {
                 return plain(request, values);
             }
-            String name = dialect.nameOf(request.name(), row.getOrDefault("name", ""), request.canonical());
-            charactersLeft -= name.length();
-            require(charactersLeft >= 0, "the response is too large for this heap");
-            byName.put(name, values);
+            byName.put(nameOf(request, dialect, row), values);
         }
         if (byName.isEmpty()) {
             throw notFound("no queue matches " + request.name());
         }
         return byName;
+    }
+
+    /** Counts the name towards the size of the response. */
+    private String nameOf(JolokiaRequest request, JolokiaDialect dialect, Map<String, String> row) {
+        String name = dialect.nameOf(request.name(), row.getOrDefault("name", ""), request.canonical());
+        charactersLeft -= name.length();
+        require(charactersLeft >= 0, "the response is too large for this heap");
+        return name;
     }
 
     private static Object plain(JolokiaRequest request, Map<String, Object> values) {

@@ -9,18 +9,25 @@ import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
 
 /**
- * A read in Jolokia's protocol.
+ * A read or a search in Jolokia's protocol.
  *
+ * @param search whether the matching names are wanted, and no values
  * @param attributes empty for all
  * @param single whether the value of one attribute is wanted, and not an object
  * @param ignoresErrors whether an unknown attribute is left out
  * @param canonical whether the keys of returned names are sorted
  */
 record JolokiaRequest(
-        ObjectName name, List<String> attributes, boolean single, boolean ignoresErrors, boolean canonical) {
+        boolean search,
+        ObjectName name,
+        List<String> attributes,
+        boolean single,
+        boolean ignoresErrors,
+        boolean canonical) {
     private static final int MAX_NAME_LENGTH = 8_192;
     private static final int MAX_ATTRIBUTES = 100;
-    private static final Set<String> MEMBERS = Set.of("type", "mbean", "attribute", "config");
+    private static final Set<String> OF_READ = Set.of("type", "mbean", "attribute", "config");
+    private static final Set<String> OF_SEARCH = Set.of("type", "mbean", "config");
 
     /** All but the first two shape values and errors that these reads never return. */
     private static final Set<String> OPTIONS = Set.of(
@@ -64,10 +71,11 @@ record JolokiaRequest(
     static JolokiaRequest of(Object json, Map<String, String> query) {
         if (!(json instanceof Map<?, ?> request)
                 || !(request.get("type") instanceof String type)
-                || !type.equalsIgnoreCase("read")) {
-            throw ApiException.invalid("only requests of the type read are supported");
+                || !(type.equalsIgnoreCase("read") || type.equalsIgnoreCase("search"))) {
+            throw ApiException.invalid("only requests of the type read or search are supported");
         }
-        requireOnly(MEMBERS, request);
+        boolean search = type.equalsIgnoreCase("search");
+        requireOnly(search ? OF_SEARCH : OF_READ, request);
         Map<Object, Object> options = new LinkedHashMap<>(query);
         if (request.get("config") instanceof Map<?, ?> config) {
             options.putAll(config);
@@ -82,6 +90,7 @@ record JolokiaRequest(
             throw ApiException.invalid("a read has at most " + MAX_ATTRIBUTES + " attributes");
         }
         return new JolokiaRequest(
+                search,
                 nameOf(request),
                 attributes.stream()
                         .map(each -> Fields.scalar("attribute", each))

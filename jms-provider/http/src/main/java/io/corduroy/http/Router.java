@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -203,7 +204,9 @@ final class Router implements AutoCloseable {
         }
         return asCaller(
                 request,
-                posted || rest.contains("*") ? listThreads : depthThreads,
+                posted || rest.contains("*") || rest.toLowerCase(Locale.ROOT).startsWith("/search/")
+                        ? listThreads
+                        : depthThreads,
                 caller -> new JolokiaReads(depths, context.notReady(), caller)
                         .respond(request, posted ? parse(request, Json::parseValue) : JolokiaRequest.ofPath(rest)));
     }

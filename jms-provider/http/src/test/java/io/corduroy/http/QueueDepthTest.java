@@ -1,6 +1,7 @@
 package io.corduroy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 
 import io.corduroy.client.CorduroyConnectionFactory;
 import jakarta.jms.JMSConsumer;
@@ -135,6 +136,40 @@ class QueueDepthTest {
                 .isEqualTo(Map.of((ARTEMIS + "%22orders%22").replace("%22", "\""), Map.of("MessageCount", 6)));
     }
 
+    private static Object search(String pattern) {
+        return node.get("/api/jolokia/search/" + pattern).field("value");
+    }
+
+    @Test
+    void aSearchFindsWhatTheCallerMayRead() {
+        String all = CLASSIC + "*?canonicalNaming=false";
+        String health = "org.apache.activemq:brokerName=corduroy,service=Health,type=Broker";
+
+        assertThat(search(all))
+                .asInstanceOf(LIST)
+                .containsExactlyInAnyOrder(CLASSIC + "orders", CLASSIC + "a/b", CLASSIC + "x&amp;_y_");
+        assertThat(search(ARTEMIS + "*?canonicalNaming=false"))
+                .isEqualTo(List.of((ARTEMIS + "%22orders%22").replace("%22", "\"")));
+        assertThat(search(CLASSIC + "orders?canonicalNaming=false")).isEqualTo(List.of(CLASSIC + "orders"));
+        assertThat(search("org.apache.activemq:*"))
+                .asInstanceOf(LIST)
+                .hasSize(4)
+                .contains(health);
+        assertThat(search("*:*")).asInstanceOf(LIST).hasSize(7);
+        for (String nothing : List.of(CLASSIC + "secret", CLASSIC + "missing*", CLASSIC + "&ast;", "java.lang:*")) {
+            assertThat(search(nothing)).as(nothing).isEqualTo(List.of());
+        }
+    }
+
+    @Test
+    void searchesShareTheLimitOfPatterns() {
+        String search = "{\"type\":\"search\",\"mbean\":\"" + CLASSIC + "ord*\"}";
+
+        assertThat(node.postTo("/api/jolokia/", "[" + (search + ",").repeat(10) + search + "]")
+                        .text())
+                .containsSubsequence("destinationName=orders", "\"status\":200", "at most 10 patterns");
+    }
+
     @Test
     void eachReadOfABulkRequestHasItsOwnStatus() {
         String read = "{\"type\":\"READ\",\"mbean\":\"" + CLASSIC + "%s\",\"attribute\":[\"QueueSize\"]}";
@@ -154,6 +189,7 @@ class QueueDepthTest {
             read/QUEUEorders/QueueSize?other=1  | 400 | not supported
             read/java.lang:type=Memory          | 404 | only queues
             read/nonsense                       | 400 | not a valid name
+            search/QUEUEorders/QueueSize        | 400 | not supported
             exec/QUEUEorders/purge              | 400 | type read
             list                                | 400 | type read
             """)
