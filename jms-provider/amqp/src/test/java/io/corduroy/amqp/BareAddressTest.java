@@ -13,7 +13,18 @@ import org.junit.jupiter.api.Test;
 /** Addresses that state no kind, under Artemis's rules. */
 class BareAddressTest extends ListenerFixture {
     BareAddressTest() {
-        super(Map.of("gateway.name-syntax", "artemis"));
+        super(Map.of("gateway.name-syntax", "artemis", "gateway.default-kinds", "topic:news.*"));
+    }
+
+    @Test
+    void aRuleMakesANewAddressATopic() throws Exception {
+        AmqpClient one = attached(receiver(0, "news.eu"));
+        AmqpClient other = attached(receiver(0, "news.eu"));
+
+        send("news.eu", "a");
+
+        assertThat(drain(one, 0)).containsExactly("a");
+        assertThat(drain(other, 0)).containsExactly("a");
     }
 
     @Test

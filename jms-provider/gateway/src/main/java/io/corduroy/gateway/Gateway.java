@@ -131,6 +131,10 @@ public final class Gateway {
         return context.config().get(GatewaySettings.NAME_SYNTAX);
     }
 
+    boolean isTopicIfNew(String name) {
+        return context.config().get(GatewaySettings.DEFAULT_KINDS).isTopic(name);
+    }
+
     /** Whether an address that does not state its kind needs {@link GatewayConnection#resolveBare}. */
     public boolean hasBareTopics() {
         return nameSyntax() == NameSyntax.ARTEMIS;

@@ -157,7 +157,7 @@ public final class GatewayConnection {
 
     /** Yields the queue, or the topic of its name, for an address that does not state its kind. It waits for no earlier call. */
     public void resolveBare(DestinationName queue, Completion<DestinationName> completion) {
-        host.run(() -> host.names.resolveBare(queue, host.steps.outside(completion)));
+        host.run(() -> host.names.resolveBare(queue, host.gateway::isTopicIfNew, host.steps.outside(completion)));
     }
 
     /** Checks that a destination exists, and creates it if that is allowed. */

@@ -94,7 +94,10 @@ final class Send implements SendCompletion, Steps.Caller {
             submit(session, whole);
         }));
         if (envelope.bare()) {
-            host.names.resolveBare(envelope.destination(), resolved.after(to -> host.names.targetsOf(to, resolved)));
+            host.names.resolveBare(
+                    envelope.destination(),
+                    host.gateway::isTopicIfNew,
+                    resolved.after(to -> host.names.targetsOf(to, resolved)));
         } else {
             host.names.targetsOf(envelope.destination(), resolved);
         }

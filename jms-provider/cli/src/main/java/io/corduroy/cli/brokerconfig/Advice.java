@@ -18,7 +18,7 @@ final class Advice {
     static final String VIRTUAL_TOPICS =
             "every queue Consumer.*.VirtualTopic.> receives from its topic; rename one that must not";
     static final String NEW_NAMES =
-            "over AMQP and STOMP, a new name without a kind becomes a queue; declare topics, or prefix them with topic:// or /topic/";
+            "over AMQP and STOMP, a new name without a kind is a queue unless gateway.default-kinds makes it a topic";
 
     private record Row(Verdict verdict, Pattern names, String note) {}
 

@@ -26,11 +26,12 @@ final class ArtemisBroker {
                         .equals(".#*"));
         ArtemisAddresses addresses = new ArtemisAddresses(core, target);
         addresses.convert();
+        ArtemisSettings settings = new ArtemisSettings(core, addresses, target);
         if (dialect.isEmpty()) {
             core.named("wildcard-addresses").stream()
                     .filter(item -> Boolean.parseBoolean(item.value("routing-enabled", item.value("enabled", "true"))))
                     .forEach(item -> item.unnecessary("this syntax is built in"));
-            new ArtemisSettings(core, addresses, target).convert();
+            settings.convert();
         } else {
             target.settings.put(Target.DEFAULTS + "expiry-queue", "DLQ");
             Stream.concat(dialect.stream(), core.named("address-settings").stream())
@@ -42,7 +43,11 @@ final class ArtemisBroker {
         core.at("acceptors/acceptor").forEach(connectors::addArtemis);
         connectors.convert();
         new ArtemisSecurity(sources, target, addresses.aliases).convert(core, dialect);
-        if (target.settings.containsKey("amqp.address") || target.settings.containsKey("stomp.address")) {
+        boolean hasBareNames =
+                target.settings.containsKey("amqp.address") || target.settings.containsKey("stomp.address");
+        if (dialect.isEmpty()) {
+            settings.convertDefaultKinds(hasBareNames);
+        } else if (hasBareNames) {
             core.differsByDefault("default-address-routing-type", Advice.NEW_NAMES);
         }
         if (target.settings.containsKey("stomp.address")) {

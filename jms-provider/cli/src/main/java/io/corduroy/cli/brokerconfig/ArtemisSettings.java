@@ -27,10 +27,13 @@ final class ArtemisSettings {
             new Rule("default-exclusive-queue", "exclusive", flag -> flag),
             new Rule("id-cache-size", "duplicate-ids", ArtemisSettings::cacheSize));
 
+    private static final String ROUTING_TYPE = "default-address-routing-type";
+
     private final Item core;
     private final ArtemisAddresses addresses;
     private final Target target;
     private final List<Match> matches = new ArrayList<>();
+    private final List<Match> untranslated = new ArrayList<>();
 
     ArtemisSettings(Item core, ArtemisAddresses addresses, Target target) {
         this.core = core;
@@ -57,6 +60,7 @@ final class ArtemisSettings {
                         .forEach(use ->
                                 kept.put(use + "-queue", addresses.queueFor(item, item.value(use + "-address", ""))));
                 target.rules.leaveOut(item, kept);
+                untranslated.add(new Match(item, pattern));
             }
         }
         matches.sort(Comparator.comparing(Match::pattern, Wildcard.SPECIFIC_FIRST));
@@ -68,6 +72,50 @@ final class ArtemisSettings {
                 this::ofQueues);
         target.rules.add(
                 "topic", matches.stream().map(Match::pattern), region -> new Region(region).settings("addresses"));
+    }
+
+    /**
+     * Follows {@link #convert}. Where no match says otherwise, Artemis makes a new address multicast.
+     *
+     * @param needed whether a listener takes addresses without a kind; otherwise only a file that has the element gets rules
+     */
+    void convertDefaultKinds(boolean needed) {
+        List<Item> origins = new ArrayList<>();
+        List<String> rules = new ArrayList<>();
+        for (Match match : untranslated) { // a queue for too many names loses no message
+            if (match.item.value(ROUTING_TYPE, "").equalsIgnoreCase("ANYCAST")) {
+                rules.add(new Wildcard(match.pattern.words(), true, true).match("queue"));
+            }
+        }
+        for (Match match : matches) {
+            match.item.child(ROUTING_TYPE).ifPresent(type -> {
+                new Region(match.pattern).find(ROUTING_TYPE); // reports a tie
+                origins.add(type);
+                rules.add(match.pattern.match(type.value().equalsIgnoreCase("MULTICAST") ? "topic" : "queue"));
+            });
+        }
+        if (origins.isEmpty() && !needed) {
+            return;
+        }
+        rules.add("topic:*");
+        List<String> reached = new ArrayList<>();
+        for (String rule : rules) {
+            if (rule.equals("queue:*")) {
+                break;
+            }
+            reached.add(rule);
+            if (rule.equals("topic:*")) {
+                break;
+            }
+        }
+        for (Item origin : origins.isEmpty() ? List.of(core) : origins) {
+            target.set(origin, "gateway.default-kinds", String.join(",", reached));
+        }
+        if (needed && !reached.isEmpty()) {
+            core.differsByDefault(
+                    "reply-to",
+                    "a JMS client replies to a queue if an AMQP or STOMP reply address states no kind; declare that queue, or its subscriber may get a topic");
+        }
     }
 
     private Map<String, String> ofQueues(Wildcard names) {

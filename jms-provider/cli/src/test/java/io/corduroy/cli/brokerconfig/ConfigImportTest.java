@@ -225,7 +225,7 @@ class ConfigImportTest {
                         "openwire:61616",
                         "stomp:61613,5445,61616",
                         "websocket:5672,61613,5445,61616");
-        assertThat(report(result)).contains("websocket.allowed-origins", "a new name without a kind");
+        assertThat(report(result)).contains("websocket.allowed-origins").doesNotContain("corduroy-client");
         assertThat(yaml(result)).contains("name-syntax: \"artemis\"").doesNotContain("allowed-origins");
     }
 
@@ -258,6 +258,32 @@ class ConfigImportTest {
                     + matchesAndContent[i + 1].replaceAll("(\\S+)=(\\S*)", "<$1>$2</$1>") + "</address-setting>");
         }
         return xml + "</address-settings>";
+    }
+
+    private String defaultKinds(String... matchesAndContent) {
+        ConfigImport result = artemis(settings(matchesAndContent)
+                + "<acceptors><acceptor>tcp://127.0.0.1:1?protocols=STOMP</acceptor></acceptors>");
+        return yaml(result)
+                .lines()
+                .filter(line -> line.startsWith("gateway.default-kinds: "))
+                .map(line -> line.replaceAll(".*: |\"", ""))
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void theMostSpecificRoutingTypeGivesTheDefaultKind() {
+        String anycast = "default-address-routing-type=ANYCAST";
+        String multicast = "default-address-routing-type=MULTICAST";
+
+        assertThat(defaultKinds()).isEqualTo("topic:*");
+        assertThat(defaultKinds("#", anycast)).isEmpty();
+        assertThat(defaultKinds("#", anycast, "news.#", multicast)).isEqualTo("words:topic:news.#");
+        assertThat(defaultKinds("a.#", anycast, "a.b", multicast, "a.c", "max-delivery-attempts=1"))
+                .isEqualTo("topic:a.b,words:queue:a.#,topic:*");
+        assertThat(defaultKinds("a.b*", anycast))
+                .as("a pattern that is not translated keeps its messages")
+                .isEqualTo("words:queue:a.#,topic:*");
+        assertThat(verdicts(artemis(settings("#", multicast)))).contains("CONVERTED default-address-routing-type");
     }
 
     private static String policies(String entries) {

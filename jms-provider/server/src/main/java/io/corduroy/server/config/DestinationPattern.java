@@ -84,6 +84,10 @@ public final class DestinationPattern {
                 .anyMatch(type -> SettingTable.effectOf(setting, type) == SettingTable.Effect.APPLIES);
     }
 
+    boolean hasKind() {
+        return queues.isPresent();
+    }
+
     boolean matches(DestinationName destination) {
         return queues.map(queue -> queue == destination.kind().isQueue()).orElse(true) && name.test(destination.name());
     }

@@ -96,5 +96,11 @@ public final class GatewaySettings {
             NameSyntax.MIXED,
             "How OpenWire, AMQP, STOMP and Core names are read. classic: :: and # are ordinary characters. artemis: an address without a kind can be a topic. Use the same on all nodes.");
 
+    public static final Setting<DefaultKinds> DEFAULT_KINDS = Setting.of(
+            "gateway.default-kinds",
+            ValueType.defaultKinds(),
+            DefaultKinds.NONE,
+            "What an address without a kind becomes if no queue or topic has its name. The first match decides; without one it is a queue. Needs gateway.name-syntax=artemis. Use the same on all nodes.");
+
     private GatewaySettings() {}
 }

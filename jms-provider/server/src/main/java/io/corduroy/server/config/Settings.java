@@ -513,6 +513,7 @@ public final class Settings {
             GatewaySettings.MAX_MESSAGE_SIZE,
             GatewaySettings.OVERSIZED_GRACE,
             GatewaySettings.NAME_SYNTAX,
+            GatewaySettings.DEFAULT_KINDS,
             MirrorSettings.KEEP,
             MirrorSettings.INTERVAL,
             MirrorSettings.METRICS_ADDRESS,

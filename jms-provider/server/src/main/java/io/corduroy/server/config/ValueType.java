@@ -146,6 +146,10 @@ public final class ValueType<T> {
         return new ValueType<>("nodes, dns:NAME, or a URL jdbc:…", Discovery::parse, Discovery::toString);
     }
 
+    static ValueType<DefaultKinds> defaultKinds() {
+        return new ValueType<>(DefaultKinds.ALLOWED, DefaultKinds::parse, DefaultKinds::toString);
+    }
+
     static ValueType<Optional<URI>> urlOrNone() {
         return new ValueType<>(
                 "an https or http URL without credentials, or empty",

@@ -2,6 +2,7 @@ package io.corduroy.client.engine.routing;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.protocol.DestinationName;
+import java.util.function.Predicate;
 
 /** Decides whether an AMQP or STOMP address that does not state its kind is a queue or a topic. */
 final class BareNames {
@@ -15,7 +16,7 @@ final class BareNames {
         this.known = new NameCache<>(rules.maxCached());
     }
 
-    void resolve(DestinationName queue, Completion<DestinationName> completion) {
+    void resolve(DestinationName queue, Predicate<String> isTopicIfNew, Completion<DestinationName> completion) {
         DestinationName cached = syntax == NameSyntax.ARTEMIS ? known.get(queue) : queue;
         if (cached != null) {
             completion.onDone(cached);
@@ -29,9 +30,16 @@ final class BareNames {
         catalog.exists(queue, completion.after(isQueue -> {
             if (isQueue || ForeignName.isPattern(queue, syntax)) {
                 isTopic.onDone(!isQueue);
+            } else if (isPlain(queue) && isTopicIfNew.test(queue.name())) {
+                isTopic.onDone(true);
             } else {
                 catalog.exists(topic, isTopic);
             }
         }));
+    }
+
+    /** Any other name, such as {@code a::b}, can lead to an existing queue that is stored under a part of it. */
+    private static boolean isPlain(DestinationName name) {
+        return !ForeignName.isForeign(name) && !StreamOptions.areIn(name);
     }
 }

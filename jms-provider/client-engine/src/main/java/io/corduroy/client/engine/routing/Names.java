@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -127,9 +128,14 @@ public final class Names {
         }));
     }
 
-    /** Yields the queue, or the topic of its name, for an address that does not state its kind. */
-    public void resolveBare(DestinationName queue, Completion<DestinationName> completion) {
-        bare.resolve(queue, completion);
+    /**
+     * Yields the queue, or the topic of its name, for an address that does not state its kind.
+     *
+     * @param isTopicIfNew decides for a plain name that no destination has
+     */
+    public void resolveBare(
+            DestinationName queue, Predicate<String> isTopicIfNew, Completion<DestinationName> completion) {
+        bare.resolve(queue, isTopicIfNew, completion);
     }
 
     /** Whether a send to a valid name goes to that name, with nothing to look up. */
