@@ -2,19 +2,26 @@ package io.corduroy.gateway;
 
 import io.corduroy.client.engine.Route;
 import io.corduroy.client.engine.SendRequest;
+import io.corduroy.client.send.Repeats;
 import io.corduroy.client.send.ScheduleProperties;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.message.MessageEncoder;
+import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.protocol.message.SenderProperties;
 import jakarta.jms.JMSException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** A checked and encoded message, with the headers that a send carries beside it. */
+/**
+ * A checked and encoded message, with the headers that a send carries beside it.
+ *
+ * @param encodedRepeat what all repeats share. It lacks the sender's message ID, so that each gets its own from the broker
+ */
 record Envelope(
         DestinationName destination,
         boolean bare,
@@ -24,7 +31,9 @@ record Envelope(
         int priority,
         long timestampMs,
         long timeToLiveMs,
-        long delayMs) {
+        long delayMs,
+        Repeats repeats,
+        ByteBuffer encodedRepeat) {
 
     /** The broker counts times from the timestamp, which comes from the client's clock. */
     static Envelope of(OutboundMessage message, ServerFrame.Welcome welcome, long nowMs) throws JMSException {
@@ -37,6 +46,7 @@ record Envelope(
         }
         long delayMs =
                 ScheduleProperties.delayMs(message.scheduling::get, Times.until(nowMs, message.deliveryTimeMs), nowMs);
+        Repeats repeats = ScheduleProperties.repeats(message.scheduling::get);
         long timestampMs = message.timestampMs > 0 ? message.timestampMs : nowMs;
         if (delayMs > 0) { // it counts from the arrival, also if the client's clock is ahead
             timestampMs = Math.min(timestampMs, Times.plus(nowMs, delayMs) - 1);
@@ -64,7 +74,40 @@ record Envelope(
                 Math.max(0, Math.min(9, message.priority)),
                 timestampMs,
                 lifeMs,
-                delayMs);
+                delayMs,
+                repeats,
+                repeats.count() == 0 ? encoded : withoutSendersId(message.fields, encoded));
+    }
+
+    private static ByteBuffer withoutSendersId(MessageFields fields, ByteBuffer encoded) {
+        return ForeignHeader.of(encoded)
+                .map(header ->
+                        MessageEncoder.encode(fields.opaque(new ForeignHeader("", false, header.data()).encode())))
+                .orElse(encoded);
+    }
+
+    /** The memory that it holds. */
+    int sizeBytes() {
+        return (int) Math.min(Integer.MAX_VALUE, encoded.remaining() * (repeats.count() == 0 ? 1L : 2L));
+    }
+
+    /** A scheduled repeat, counted from 1; with 0, the message itself. */
+    Envelope repeat(int number) {
+        if (number == 0) {
+            return this;
+        }
+        return new Envelope(
+                destination,
+                bare,
+                encodedRepeat,
+                groupId,
+                persistent,
+                priority,
+                timestampMs,
+                timeToLiveMs == 0 ? 0 : repeats.shiftMs(timeToLiveMs, number),
+                repeats.shiftMs(delayMs, number),
+                Repeats.NONE,
+                encodedRepeat);
     }
 
     SendRequest request(

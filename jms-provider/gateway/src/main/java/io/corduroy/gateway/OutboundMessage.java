@@ -1,7 +1,9 @@
 package io.corduroy.gateway;
 
 import io.corduroy.client.message.VendorProperties;
+import io.corduroy.client.send.ScheduleProperties;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.protocol.message.SenderProperties;
 import io.corduroy.protocol.stream.Streams;
@@ -14,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** A message that a client sends. An adapter fills it in and passes it to a sender. */
 public final class OutboundMessage {
     /** Set for each delivery, so a forwarded message must not keep them. */
-    private static final Set<String> NOT_STORED = Set.of(
-            "JMSXDeliveryCount", Streams.PARTITION_PROPERTY, Streams.OFFSET_PROPERTY, VendorProperties.SCHEDULED_DELAY);
+    private static final Set<String> NOT_STORED =
+            Set.of("JMSXDeliveryCount", Streams.PARTITION_PROPERTY, Streams.OFFSET_PROPERTY);
 
     /** Headers and the uncompressed body. Properties go through {@link #property}. */
     public final MessageFields fields = new MessageFields();
@@ -44,6 +46,7 @@ public final class OutboundMessage {
      */
     public @Nullable Supplier<Runnable> withholdCredit;
 
+    /** The properties that {@link ScheduleProperties} reads. */
     final Map<String, @Nullable Object> scheduling = new HashMap<>(0);
 
     /** The application's JMSXUserID, which is stored only if it is true or the server has no authentication. */
@@ -56,12 +59,15 @@ public final class OutboundMessage {
 
     /** Like {@link MessageFields#property}, but applies or omits the properties that are addressed to the broker. */
     public void property(String name, @Nullable Object value) {
-        if (name.startsWith("AMQ_SCHED") || name.startsWith("_AMQ_SCHED")) {
+        if (name.startsWith("AMQ_SCHED")
+                || name.startsWith("_AMQ_SCHED")
+                || name.equals(DuplicateDetection.PROPERTY)
+                || name.equals(DuplicateDetection.ARTEMIS_PROPERTY)) {
             scheduling.put(name, value);
         }
         if (name.equals(SenderProperties.USER_ID)) {
             claimedUser = value;
-        } else if (!NOT_STORED.contains(name)) {
+        } else if (!NOT_STORED.contains(name) && !VendorProperties.SCHEDULE.contains(name)) {
             fields.property(name, value);
         }
     }

@@ -90,6 +90,12 @@ final class Send implements SendCompletion, Steps.Caller {
             host.engine.invalidateDestination(envelope.destination());
         }
         Completion<List<DestinationName>> resolved = host.steps.outside(whole.after(found -> {
+            try {
+                envelope.repeats().requireFitFor(found.size());
+            } catch (JMSException e) {
+                whole.onFailed(Failure.invalid(String.valueOf(e.getMessage())));
+                return;
+            }
             members = found;
             submit(session, whole);
         }));
@@ -108,13 +114,22 @@ final class Send implements SendCompletion, Steps.Caller {
         return transaction != null && envelope.destination().kind().isTemporary();
     }
 
-    /** Resends are recognized only outside transactions. A client that resends completes an interrupted composite itself. */
+    /** Each member gets the message and its repeats. */
+    private int copies() {
+        return members.size() * (1 + envelope.repeats().count());
+    }
+
+    /**
+     * Resends are recognized only outside transactions. A client that resends completes an interrupted composite itself. That
+     * would not work for repeats, which lack its message ID.
+     */
     private boolean hasOwnTransaction() {
         return transaction == null
-                && members.size() > 1
-                && ForeignHeader.of(envelope.encoded())
-                        .filter(ForeignHeader::detectsResends)
-                        .isEmpty();
+                && copies() > 1
+                && (envelope.repeats().count() > 0
+                        || ForeignHeader.of(envelope.encoded())
+                                .filter(ForeignHeader::detectsResends)
+                                .isEmpty());
     }
 
     /** Later calls do not wait for the commit: it may need the room that their acknowledgments make. */
@@ -141,8 +156,8 @@ final class Send implements SendCompletion, Steps.Caller {
 
     /** Starts over after each lookup, because a route is valid only until the engine's next event. */
     private void submit(SessionPool.Session session, Completion<Nothing> whole) {
-        for (; submitted < members.size(); submitted++) {
-            DestinationName name = members.get(submitted);
+        for (; submitted < copies(); submitted++) {
+            DestinationName name = members.get(submitted % members.size());
             Route route = sender.routes.get(name);
             if (route == null) {
                 sender.resolve(session.id(), name, host.steps.outside(whole.after(found -> submit(session, whole))));
@@ -166,7 +181,7 @@ final class Send implements SendCompletion, Steps.Caller {
                 return;
             }
             try {
-                transmit(session, target);
+                transmit(session, target, envelope.repeat(submitted / members.size()));
             } catch (JMSException e) {
                 whole.onFailed(Failure.refused(ErrorCode.MESSAGE_TOO_LARGE, String.valueOf(e.getMessage())));
                 return;
@@ -176,8 +191,8 @@ final class Send implements SendCompletion, Steps.Caller {
     }
 
     /** The broker rejects the message if it has rejected one of its chunks. */
-    private void transmit(SessionPool.Session session, Route.Target target) throws JMSException {
-        ChunkedBody body = ChunkedBody.of(envelope.encoded(), ConnectionCore.Limits.of(host.welcome()));
+    private void transmit(SessionPool.Session session, Route.Target target, Envelope copy) throws JMSException {
+        ChunkedBody body = ChunkedBody.of(copy.encoded(), ConnectionCore.Limits.of(host.welcome()));
         long sequence = session.sequences().merge(target.partition(), 1L, Long::sum);
         int chunks = 0;
         while (body != null && body.rest().hasRemaining()) {
@@ -186,7 +201,7 @@ final class Send implements SendCompletion, Steps.Caller {
                     target.partition(),
                     sequence,
                     chunks++,
-                    envelope.persistent(),
+                    copy.persistent(),
                     body.next(),
                     Completion.of(stored -> {}, this::remember));
         }
@@ -194,13 +209,13 @@ final class Send implements SendCompletion, Steps.Caller {
         awaited++;
         host.throttle.onSent();
         host.engine.send(
-                envelope.request(
+                copy.request(
                         session.id(),
                         target,
                         sequence,
                         transacted,
                         chunks,
-                        body == null ? envelope.encoded() : body.head()),
+                        body == null ? copy.encoded() : body.head()),
                 this);
     }
 

@@ -30,7 +30,7 @@ public final class Sender {
     private boolean closed;
     private boolean credited;
 
-    /** Whether the session commits the copies for a composite. The next send waits for that. */
+    /** Whether the session commits the copies for a composite or for repeats. The next send waits for that. */
     boolean committing;
 
     @Nullable
@@ -96,8 +96,8 @@ public final class Sender {
             return Optional.empty();
         }
         boolean paced = unfinished++ == 0 || (credited && !host.receivers.isEmpty());
-        Confirmation confirmation = new Confirmation(
-                host, envelope.encoded().remaining(), paced, plain.withholdCredit, completion.precededBy(() -> {
+        Confirmation confirmation =
+                new Confirmation(host, envelope.sizeBytes(), paced, plain.withholdCredit, completion.precededBy(() -> {
                     unfinished--;
                     releaseIfDone();
                 }));

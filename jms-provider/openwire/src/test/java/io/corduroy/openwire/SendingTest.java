@@ -84,16 +84,16 @@ class SendingTest extends ListenerFixture {
         connection.setExceptionListener(raised::complete);
         Session session = connection.createSession(Session.SESSION_TRANSACTED);
         Message refused = session.createMessage();
-        refused.setLongProperty("AMQ_SCHEDULED_PERIOD", 5);
+        refused.setStringProperty("AMQ_SCHEDULED_CRON", "* * * * *");
         session.createProducer(queue).send(session.createTextMessage("a"));
         session.createProducer(queue).send(refused);
         assertThatThrownBy(session::commit)
                 .isInstanceOf(TransactionRolledBackException.class)
-                .hasMessageContaining("AMQ_SCHEDULED_PERIOD");
+                .hasMessageContaining("AMQ_SCHEDULED_CRON");
 
         connection.createSession().createProducer(queue).send(refused);
 
-        assertThat(raised.get(WAIT_MS, TimeUnit.MILLISECONDS)).hasMessageContaining("AMQ_SCHEDULED_PERIOD");
+        assertThat(raised.get(WAIT_MS, TimeUnit.MILLISECONDS)).hasMessageContaining("AMQ_SCHEDULED_CRON");
         assertThat(rest()).isEmpty();
     }
 

@@ -29,7 +29,7 @@ class RefusalTest extends StompFixture {
         "SEND|destination:a|content-length:1||ab,longer than",
         "SEND|destination:a|transaction:t,not open",
         "SEND|destination:a|transformation:jms-map-xml,not supported",
-        "SEND|destination:a|AMQ_SCHEDULED_REPEAT:3,AMQ_SCHEDULED_REPEAT",
+        "SEND|destination:a|AMQ_SCHEDULED_REPEAT:101,AMQ_SCHEDULED_REPEAT",
         "SEND|destination:a|JMSDeliveryMode:3,JMSDeliveryMode",
         "SEND|destination:a|destination-type:multi,ANYCAST or MULTICAST",
         "SEND|destination:a|AMQ_SCHEDULED_TIME:noon,whole number",

@@ -94,6 +94,23 @@ abstract class ClassicFeatures extends CommonFeatures {
     }
 
     @Test
+    void aRepeatingScheduleDeliversMessagesWithTheirOwnIds() throws Exception {
+        send(queue, "later", Map.of("AMQ_SCHEDULED_PERIOD", 3_600_000L, "AMQ_SCHEDULED_REPEAT", 2));
+        send(queue, "soon", Map.of("AMQ_SCHEDULED_PERIOD", 1L, "AMQ_SCHEDULED_REPEAT", 2));
+        MessageConsumer consumer = session.createConsumer(queue);
+
+        List<String> ids = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            Message due = next(consumer);
+            assertThat(((TextMessage) due).getText()).isEqualTo("soon");
+            assertThat(due.propertyExists("AMQ_SCHEDULED_REPEAT")).isFalse();
+            ids.add(due.getJMSMessageID());
+        }
+
+        assertThat(ids).doesNotHaveDuplicates();
+    }
+
+    @Test
     void theUrlCanMakeConsumersExclusive() throws Exception {
         MessageConsumer first =
                 session("jms.exclusiveConsumer=true", Session.AUTO_ACKNOWLEDGE).createConsumer(queue);

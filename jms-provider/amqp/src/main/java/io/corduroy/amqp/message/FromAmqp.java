@@ -1,5 +1,6 @@
 package io.corduroy.amqp.message;
 
+import io.corduroy.client.message.VendorProperties;
 import io.corduroy.gateway.OutboundMessage;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
@@ -10,6 +11,7 @@ import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.message.SenderProperties;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,9 +75,9 @@ public final class FromAmqp {
         Values.require(
                 Stream.of("repeat", "period", "cron")
                         .noneMatch(name -> annotations.containsKey("x-opt-delivery-" + name)),
-                "repeating schedules are not supported");
-        sections.scalarsOf(Sections.Type.APPLICATION_PROPERTIES)
-                .forEach((name, value) -> copyProperty(name, value, out));
+                "x-opt-delivery-repeat, -period and -cron are not supported; use the application properties AMQ_SCHEDULED_REPEAT and AMQ_SCHEDULED_PERIOD");
+        Map<String, @Nullable Object> application = sections.scalarsOf(Sections.Type.APPLICATION_PROPERTIES);
+        application.forEach((name, value) -> copyProperty(name, value, out));
         if (annotations.get(ORIGIN)
                 instanceof String origin) { // or that queue would drop a dead letter that is sent back as a duplicate
             out.property(Origin.DESTINATION_PROPERTY, origin);
@@ -85,10 +87,10 @@ public final class FromAmqp {
                 .ifPresent(address -> out.fields.replyTo(addressOf(address, annotations.get(REPLY_KIND))));
 
         Original original = new Original();
-        for (Sections.Type type :
-                List.of(Sections.Type.ANNOTATIONS, Sections.Type.PROPERTIES, Sections.Type.APPLICATION_PROPERTIES)) {
+        for (Sections.Type type : List.of(Sections.Type.ANNOTATIONS, Sections.Type.PROPERTIES)) {
             sections.find(type).ifPresent(part -> original.addBytes(part.whole()));
         }
+        keepApplicationProperties(sections, application, original);
         Bodies.toGateway(
                 sections.parts.stream().filter(part -> part.type().isBody()).toList(),
                 chosen(Bodies.JMS_TYPES, annotations.get(BODY_TYPE)).orElse(null),
@@ -102,6 +104,20 @@ public final class FromAmqp {
         boolean storedOnce = out.persistent && !out.destination.name().contains(",") && identifiesResend.test(id);
         out.fields.opaque(new ForeignHeader(id, storedOnce, original.encode()).encode());
         return out;
+    }
+
+    /** A repeating schedule is left out, or a consumer that forwards the message would multiply it. */
+    private static void keepApplicationProperties(
+            Sections sections, Map<String, @Nullable Object> values, Original original) {
+        Sections.Type type = Sections.Type.APPLICATION_PROPERTIES;
+        if (values.containsKey(VendorProperties.SCHEDULED_REPEAT)
+                || values.containsKey(VendorProperties.SCHEDULED_PERIOD)) {
+            List<ByteBuffer> rest = new ArrayList<>();
+            ToAmqp.addMap(type, sections.entriesOf(type), VendorProperties.SCHEDULE, Map.of(), rest);
+            rest.forEach(original::addBytes);
+        } else {
+            sections.find(type).ifPresent(part -> original.addBytes(part.whole()));
+        }
     }
 
     private static void copyProperty(String name, @Nullable Object value, OutboundMessage out) {

@@ -6,6 +6,7 @@ import io.corduroy.gateway.InboundMessage;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.ForeignHeader;
 import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.protocol.message.SenderProperties;
 import jakarta.jms.JMSException;
@@ -69,7 +70,7 @@ public final class ToAmqp {
     }
 
     /** Writes a section of the sent entries, less the dropped keys, and the added ones. */
-    private static void addMap(
+    static void addMap(
             Sections.Type type,
             List<ByteBuffer> sent,
             Set<String> dropped,
@@ -98,7 +99,10 @@ public final class ToAmqp {
         }
     }
 
-    /** The bare message changes only if its user is not the checked one, or an expiry that no longer applies would make clients discard it. */
+    /**
+     * The bare message changes only if its user is not the checked one, if it is a scheduled repeat and needs its own ID, or if an
+     * expiry that no longer applies would make clients discard it.
+     */
     private static void addOriginal(InboundMessage message, Sections sections, List<ByteBuffer> out) {
         Map<String, Object> added = annotationsOf(message);
         if (added.isEmpty()) {
@@ -120,7 +124,12 @@ public final class ToAmqp {
         boolean namesUser = field.equals(user) || (field.isEmpty() && !claimed.isEmpty() && !falseClaim);
         boolean outlived = properties.getAbsoluteExpiryTime() > 0
                 && (message.expirationMs() == 0 || message.expirationMs() > properties.getAbsoluteExpiryTime());
-        if (outlived || !namesUser) {
+        boolean isRepeat = properties.getMessageId() != null
+                && ForeignHeader.messageIdOf(message.head()).isEmpty();
+        if (isRepeat) {
+            properties.setMessageId(Ids.ofText(message.messageId()));
+        }
+        if (outlived || !namesUser || isRepeat) {
             out.add(Values.encode(withUserAndExpiry(properties, message)));
         } else {
             sections.find(Sections.Type.PROPERTIES).ifPresent(part -> out.add(part.whole()));

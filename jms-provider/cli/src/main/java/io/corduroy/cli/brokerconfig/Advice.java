@@ -14,7 +14,7 @@ final class Advice {
     static final String PRIORITIES =
             "messages of higher priority are delivered first; send with one priority to keep the order of arrival";
     static final String DELAYS =
-            "AMQ_SCHEDULED_DELAY always delays a message, and a cron or repeated delivery is refused";
+            "AMQ_SCHEDULED_DELAY always delays a message, and a cron schedule or more than 100 repeats are refused";
     static final String VIRTUAL_TOPICS =
             "every queue Consumer.*.VirtualTopic.> receives from its topic; rename one that must not";
     static final String NEW_NAMES =

@@ -263,7 +263,7 @@ final class MessageProperties {
                 if (value != null) {
                     fields.groupSeq((Integer) value);
                 }
-            } else if (applies(name) && !name.equals(VendorProperties.SCHEDULED_DELAY)) { // sent as a delivery delay
+            } else if (applies(name) && !VendorProperties.SCHEDULE.contains(name)) {
                 // The encoding has no char properties.
                 fields.property(name, value instanceof Character ? value.toString() : value);
             }

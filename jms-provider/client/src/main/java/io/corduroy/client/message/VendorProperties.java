@@ -18,6 +18,15 @@ public final class VendorProperties {
     /** Classic removes it when the delay has passed, so that copying all properties does not delay the next message. */
     public static final String SCHEDULED_DELAY = "AMQ_SCHEDULED_DELAY";
 
+    /** The time from one delivery of a repeating schedule to the next. */
+    public static final String SCHEDULED_PERIOD = "AMQ_SCHEDULED_PERIOD";
+
+    /** The number of deliveries that follow the first. */
+    public static final String SCHEDULED_REPEAT = "AMQ_SCHEDULED_REPEAT";
+
+    /** A send turns these properties into delivery delays, and does not store them. */
+    public static final Set<String> SCHEDULE = Set.of(SCHEDULED_DELAY, SCHEDULED_PERIOD, SCHEDULED_REPEAT);
+
     private static final Log LOG = Log.of(VendorProperties.class);
 
     static final VendorProperties PROCESS =
@@ -35,8 +44,8 @@ public final class VendorProperties {
             "_AMQ_SCHED_DELIVERY",
             SCHEDULED_DELAY,
             "AMQ_SCHEDULED_CRON",
-            "AMQ_SCHEDULED_REPEAT",
-            "AMQ_SCHEDULED_PERIOD");
+            SCHEDULED_REPEAT,
+            SCHEDULED_PERIOD);
 
     /** Classic also treats these header fields as properties. */
     private static final Pattern HEADERS = Pattern.compile(

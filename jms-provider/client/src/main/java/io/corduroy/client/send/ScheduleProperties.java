@@ -4,6 +4,7 @@ import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.message.CorduroyMessage;
 import io.corduroy.client.message.VendorProperties;
 import io.corduroy.protocol.Times;
+import io.corduroy.protocol.message.DuplicateDetection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.util.HashMap;
@@ -11,24 +12,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scheduling properties of ActiveMQ Classic ({@code AMQ_SCHEDULED_DELAY}) and Artemis
- * ({@code _AMQ_SCHED_DELIVERY}), which predate the JMS delivery delay. The first is not sent and the second is an
- * absolute time, so neither delays a forwarded or copied message again.
+ * The scheduling properties of ActiveMQ Classic ({@code AMQ_SCHEDULED_DELAY}, {@code _PERIOD} and {@code _REPEAT}) and Artemis
+ * ({@code _AMQ_SCHED_DELIVERY}), which predate the JMS delivery delay. Classic's are not sent and Artemis's is an
+ * absolute time, so none delays a forwarded or copied message again.
  */
 public final class ScheduleProperties {
 
+    static final String REPEAT = VendorProperties.SCHEDULED_REPEAT;
+    private static final String PERIOD_MS = VendorProperties.SCHEDULED_PERIOD;
     private static final String DELAY_MS = VendorProperties.SCHEDULED_DELAY;
     private static final String DELIVERY_TIME_MS = "_AMQ_SCHED_DELIVERY";
-    /** Repeating schedules, which are not supported. */
-    private static final List<String> REPEATING =
-            List.of("AMQ_SCHEDULED_CRON", "AMQ_SCHEDULED_REPEAT", "AMQ_SCHEDULED_PERIOD");
+    private static final String CRON = "AMQ_SCHEDULED_CRON";
 
-    private static final List<String> ALL = Stream.concat(REPEATING.stream(), Stream.of(DELAY_MS, DELIVERY_TIME_MS))
-            .toList();
+    private static final List<String> OF_DELAY = List.of(CRON, PERIOD_MS, DELAY_MS, DELIVERY_TIME_MS);
+    private static final List<String> OF_REPEATS =
+            List.of(REPEAT, PERIOD_MS, DELAY_MS, DuplicateDetection.PROPERTY, DuplicateDetection.ARTEMIS_PROPERTY);
 
     private ScheduleProperties() {}
 
@@ -39,54 +40,86 @@ public final class ScheduleProperties {
      * @return the longer of that and the delay from the properties
      * @throws JMSException if a property is unsupported or not a number
      */
-    public static long delayMs(CorduroyMessage message, long delayMs, long nowMs) throws JMSException {
-        return message.hasPropertiesSetHere() ? delayMs(propertiesOf(message), delayMs, nowMs) : delayMs;
+    public static long delayMs(Message message, long delayMs, long nowMs) throws JMSException {
+        return maySchedule(message) ? delayMs(propertiesOf(message, OF_DELAY), delayMs, nowMs) : delayMs;
     }
 
     /** The same for a lookup that returns null for a missing property. */
     public static long delayMs(Function<String, @Nullable Object> properties, long delayMs, long nowMs)
             throws JMSException {
-        for (String name : REPEATING) {
-            if (properties.apply(name) != null) {
-                throw new JMSException(
-                        name
-                                + " asks for a delivery that repeats; send the message again when it is due, by a timer of the"
-                                + " application",
-                        "INVALID_ARGUMENT");
-            }
+        if (properties.apply(CRON) != null) {
+            throw invalid(CRON + " is not supported; send the message when it is due, by a timer of the application");
         }
-        long wanted = delayMs;
-        if (properties.apply(DELAY_MS) != null) {
-            wanted = Math.max(wanted, number(properties.apply(DELAY_MS), DELAY_MS));
-        }
+        long wanted = Math.max(delayMs, classicDelayMs(properties));
         if (properties.apply(DELIVERY_TIME_MS) != null) {
             wanted = Math.max(wanted, Times.until(nowMs, number(properties.apply(DELIVERY_TIME_MS), DELIVERY_TIME_MS)));
         }
         return wanted;
     }
 
-    /** The time to live from the send. With {@code AMQ_SCHEDULED_DELAY} it starts after the delay, as in ActiveMQ Classic. */
+    /** The time to live from the send. With ActiveMQ Classic's properties it starts after their delay, as there. */
     public static long timeToLiveMs(CorduroyMessage message, long timeToLiveMs) throws JMSException {
         return timeToLiveMs > 0 && message.hasPropertiesSetHere()
-                ? timeToLiveMs(propertiesOf(message), timeToLiveMs)
+                ? timeToLiveMs(propertiesOf(message, OF_DELAY), timeToLiveMs)
                 : timeToLiveMs;
     }
 
     /** The same for a lookup that returns null for a missing property. */
     public static long timeToLiveMs(Function<String, @Nullable Object> properties, long timeToLiveMs)
             throws JMSException {
-        boolean scheduled = timeToLiveMs > 0 && properties.apply(DELAY_MS) != null;
-        return scheduled
-                ? Times.plus(timeToLiveMs, Math.max(0, number(properties.apply(DELAY_MS), DELAY_MS)))
-                : timeToLiveMs;
+        return timeToLiveMs > 0 ? Times.plus(timeToLiveMs, classicDelayMs(properties)) : timeToLiveMs;
+    }
+
+    /**
+     * Returns the deliveries that follow a message's first. As in ActiveMQ Classic, there are none without a delay or a period.
+     *
+     * @throws JMSException if they are too many or endless, or the message has a duplicate ID
+     */
+    public static Repeats repeats(Message message) throws JMSException {
+        return maySchedule(message) && message.propertyExists(REPEAT)
+                ? repeats(propertiesOf(message, OF_REPEATS))
+                : Repeats.NONE;
+    }
+
+    /** The same for a lookup that returns null for a missing property. */
+    public static Repeats repeats(Function<String, @Nullable Object> properties) throws JMSException {
+        long count = numberOrZero(properties, REPEAT);
+        if (count < 0 || count > Repeats.MAX_COUNT) {
+            throw invalid(REPEAT + " is " + count + ", expected 0 to " + Repeats.MAX_COUNT
+                    + "; for more, send the message by a timer of the application");
+        }
+        if (count == 0 || (properties.apply(DELAY_MS) == null && properties.apply(PERIOD_MS) == null)) {
+            return Repeats.NONE;
+        }
+        if (properties.apply(DuplicateDetection.PROPERTY) != null
+                || properties.apply(DuplicateDetection.ARTEMIS_PROPERTY) != null) {
+            throw invalid(
+                    "the repeats of " + REPEAT + " would be dropped for their duplicate ID; remove one of the two");
+        }
+        return new Repeats((int) count, periodMs(properties));
+    }
+
+    /** Without a delay, Classic waits one period before the first delivery. */
+    private static long classicDelayMs(Function<String, @Nullable Object> properties) throws JMSException {
+        long delayMs = numberOrZero(properties, DELAY_MS);
+        long periodMs = periodMs(properties);
+        return delayMs > 0 ? delayMs : periodMs;
+    }
+
+    private static long periodMs(Function<String, @Nullable Object> properties) throws JMSException {
+        long periodMs = numberOrZero(properties, PERIOD_MS);
+        if (periodMs < 0) {
+            throw invalid(PERIOD_MS + " is " + periodMs + ", expected 0 or more milliseconds");
+        }
+        return periodMs;
     }
 
     /** Classic sends a scheduled message anew when its delay ends, and starts the delay at the commit. Warns where that shows. */
     public static void warnOfDifferences(Message message, List<CorduroyDestination> targets, boolean inTransaction)
             throws JMSException {
-        if ((message instanceof CorduroyMessage ours && !ours.hasPropertiesSetHere())
-                || !message.propertyExists(DELAY_MS)
-                || number(message.getObjectProperty(DELAY_MS), DELAY_MS) <= 0) {
+        if (!maySchedule(message)
+                || !(message.propertyExists(DELAY_MS) || message.propertyExists(PERIOD_MS))
+                || classicDelayMs(propertiesOf(message, OF_DELAY)) == 0) {
             return;
         }
         if (targets.stream().anyMatch(target -> !target.destinationName().kind().isQueue())) {
@@ -102,10 +135,16 @@ public final class ScheduleProperties {
         }
     }
 
+    /** The properties of a received message do not schedule it again. */
+    private static boolean maySchedule(Message message) {
+        return !(message instanceof CorduroyMessage ours) || ours.hasPropertiesSetHere();
+    }
+
     /** A property that is set to null is not missing. */
-    private static Function<String, @Nullable Object> propertiesOf(CorduroyMessage message) throws JMSException {
+    private static Function<String, @Nullable Object> propertiesOf(Message message, List<String> names)
+            throws JMSException {
         Map<String, Object> found = new HashMap<>();
-        for (String name : ALL) {
+        for (String name : names) {
             if (message.propertyExists(name)) {
                 found.put(name, Objects.requireNonNullElse(message.getObjectProperty(name), "null"));
             }
@@ -113,11 +152,21 @@ public final class ScheduleProperties {
         return found::get;
     }
 
+    private static long numberOrZero(Function<String, @Nullable Object> properties, String name) throws JMSException {
+        Object value = properties.apply(name);
+        return value == null ? 0 : number(value, name);
+    }
+
     private static long number(@Nullable Object value, String name) throws JMSException {
         try {
             return value instanceof Number number ? number.longValue() : Long.parseLong(String.valueOf(value));
         } catch (NumberFormatException e) {
-            throw new JMSException(name + " is \"" + value + "\", expected milliseconds", "INVALID_ARGUMENT");
+            throw invalid(
+                    name + " is \"" + value + "\", expected " + (name.equals(REPEAT) ? "a count" : "milliseconds"));
         }
+    }
+
+    static JMSException invalid(String text) {
+        return new JMSException(text, "INVALID_ARGUMENT");
     }
 }

@@ -16,6 +16,7 @@ import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.message.CorduroyBytesMessage;
 import io.corduroy.client.message.CorduroyMessage;
 import io.corduroy.client.message.ForeignMessages;
+import io.corduroy.client.send.Repeats;
 import io.corduroy.client.send.ScheduleProperties;
 import io.corduroy.client.send.SendCompletions;
 import io.corduroy.client.send.SendWindow;
@@ -139,23 +140,37 @@ public final class SessionSends {
             throws JMSException {
         commits.awaitPrevious();
         ScheduleProperties.warnOfDifferences(message, to.members, transacted);
-        if (to.members.size() == 1) {
+        Repeats repeats = ScheduleProperties.repeats(message);
+        if (to.members.size() == 1 && repeats.count() == 0) {
             sendTo(message, to, Origin.HERE, settings, listener);
         } else {
-            sendToAll(message, to, settings, listener);
+            sendToAll(message, to, repeats, settings, listener);
         }
     }
 
-    private void sendToAll(Message message, SendTarget to, SendSettings settings, @Nullable CompletionListener listener)
+    private void sendToAll(
+            Message message,
+            SendTarget to,
+            Repeats repeats,
+            SendSettings settings,
+            @Nullable CompletionListener listener)
             throws JMSException {
-        CompositeSend.Sender sender =
-                (member, origin) -> sendTo(message, new SendTarget(member, List.of(member)), origin, settings, null);
+        repeats.requireFitFor(to.members.size());
+        Message repeated = repeats.count() == 0
+                ? message
+                : ForeignMessages.toOurs(message, session.messages.allowList, options.strictPropertyNames());
+        CompositeSend.Sender sender = (member, repeat, origin) -> sendTo(
+                repeat == 0 ? message : repeated,
+                to.members.size() == 1 ? to : new SendTarget(member, List.of(member)),
+                origin,
+                repeat == 0 ? settings : ofRepeat(repeated, settings, repeats, repeat),
+                null);
         sendLock.lock();
         boolean inTransaction = transacted;
         try {
             requireNotClosing();
             transacted = true;
-            new CompositeSend(session, to.members, sender).run(message, inTransaction);
+            new CompositeSend(session, to.members, repeats.count(), sender).run(repeated, inTransaction);
             message.setJMSDestination(to.written);
             if (listener != null) {
                 completions.completeNow(listener, message);
@@ -164,6 +179,17 @@ public final class SessionSends {
             transacted = inTransaction;
             sendLock.unlock();
         }
+    }
+
+    /** The send adds the delay of the properties to the time to live, but not to the delivery delay. */
+    private SendSettings ofRepeat(Message message, SendSettings first, Repeats repeats, int repeat)
+            throws JMSException {
+        long delayMs = ScheduleProperties.delayMs(message, first.deliveryDelayMs(), core.localClockMs());
+        return new SendSettings(
+                first.persistent(),
+                first.priority(),
+                first.timeToLiveMs() == 0 ? 0 : repeats.shiftMs(first.timeToLiveMs(), repeat),
+                repeats.shiftMs(delayMs, repeat));
     }
 
     private MessageIdentity sendTo(
