@@ -155,7 +155,7 @@ final class FrameSplitterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"AMQP0100, amqp.address", "CONNECT, stomp.address", "STOMP, stomp.address"})
+    @CsvSource({"AMQP0100, amqp.address", "CONNECT, stomp.address", "STOMP, stomp.address", "ARTEMIS, artemis.address"})
     void namesTheListenerOfAnotherProtocol(String said, String setting) {
         assertThatThrownBy(() -> cut(said.getBytes(StandardCharsets.ISO_8859_1)))
                 .hasMessageEndingWith(setting);

@@ -252,7 +252,7 @@ class AmqpAndStompSecurityTest {
         }
     }
 
-    private static String http(Node node, String method, String path) throws Exception {
+    static String http(Node node, String method, String path) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create(node.httpUrl().orElseThrow()).resolve(path))
                 .method(method, HttpRequest.BodyPublishers.ofString(method.equals("GET") ? "" : "{}"))

@@ -70,7 +70,7 @@ class AuthorizationMatrixTest {
     /** Before the name of a user who has no rules, and gets the rights through the roles in an access token. */
     private static final String BEARER = "bearer-";
 
-    /** Before the name of a user's OpenWire or AMQP connection. */
+    /** Before the name of a user's OpenWire, AMQP or Core connection. */
     private static final String GATEWAY = "gateway-";
 
     private final TokenIssuer issuer = new TokenIssuer(0);
@@ -79,6 +79,7 @@ class AuthorizationMatrixTest {
                             "http.address=127.0.0.1:0",
                             "openwire.address=127.0.0.1:0",
                             "amqp.address=127.0.0.1:0",
+                            "artemis.address=127.0.0.1:0",
                             "websocket.address=127.0.0.1:0",
                             "stomp.address=127.0.0.1:0"),
                     TokenIssuer.settings(issuer.port()).stream())
@@ -332,6 +333,49 @@ class AuthorizationMatrixTest {
     }
 
     @Test
+    void messagingThroughCore() throws Exception {
+        for (String user : users) {
+            connections.put(GATEWAY + user, server.connectCore(user, SecuredNode.PASSWORD));
+            connections.put(
+                    GATEWAY + BEARER + user, server.connectCore("", Objects.requireNonNull(tokens.get(BEARER + user))));
+        }
+        Session owner = connection("admin").createSession();
+        Topic topic = owner.createTopic("app.a");
+        owner.createSharedDurableConsumer(topic, "core");
+        owner.createSharedConsumer(topic, "core");
+        unnamedCore(
+                "join a durable subscription",
+                "",
+                (session, user) -> session.createSharedDurableConsumer(session.createTopic("app.a"), "core"));
+        unnamedCore(
+                "join a shared subscription",
+                "",
+                (session, user) -> session.createSharedConsumer(session.createTopic("app.a"), "core"));
+        check("publish in pieces", "send", user -> {
+            try (Session session = connection(GATEWAY + user).createSession()) {
+                session.createProducer(session.createTopic("app.b"))
+                        .send(session.createTextMessage("x".repeat(200_000)));
+                return "";
+            } catch (JMSException e) { // the client keeps only the text of a large message's refusal
+                return e.toString();
+            }
+        });
+        messagingThroughGateway("artemis");
+    }
+
+    /** On a new connection without a client ID. */
+    private void unnamedCore(String name, String sufficient, JmsOperation operation) throws Exception {
+        check(name, sufficient, user -> {
+            try (Connection unnamed = server.coreFactory().createConnection(user, SecuredNode.PASSWORD)) {
+                operation.run(unnamed.createSession(), user);
+                return "";
+            } catch (JMSSecurityException e) {
+                return e.toString();
+            }
+        });
+    }
+
+    @Test
     void messagingThroughWebSocket() throws Exception {
         String url = "amqpws://" + server.node.webSocketAddress().orElseThrow();
         for (String user : users) {
@@ -447,9 +491,10 @@ class AuthorizationMatrixTest {
         Map<String, Connection> senders = Map.of(
                 "jms", server.connect("admin", "?routing=true"),
                 "openwire", server.connectOpenWire("admin", SecuredNode.PASSWORD),
-                "amqp", server.connectAmqp("admin", SecuredNode.PASSWORD));
+                "amqp", server.connectAmqp("admin", SecuredNode.PASSWORD),
+                "artemis", server.connectCore("admin", SecuredNode.PASSWORD));
         server.administer("acl grant role:consume consume --on topic:VirtualTopic.*");
-        for (String protocol : List.of("jms", "openwire", "amqp", "stomp")) {
+        for (String protocol : List.of("jms", "openwire", "amqp", "artemis", "stomp")) {
             check("bind by a send through " + protocol, "consume", user -> {
                 String queue = "Consumer." + user + ".VirtualTopic." + protocol;
                 Map<String, String> grant =
@@ -477,6 +522,7 @@ class AuthorizationMatrixTest {
     void xaBranchesBelongToTheirUser() throws Exception {
         xa("jms", new CorduroyXAConnectionFactory(server.url));
         xa("openwire", new ActiveMQXAConnectionFactory(openWireUrl()));
+        xa("artemis", server.coreFactory());
         assertThat(wrongCells).isEmpty();
     }
 

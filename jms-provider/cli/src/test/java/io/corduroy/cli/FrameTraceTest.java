@@ -47,7 +47,8 @@ class FrameTraceTest {
     private final TokenIssuer issuer = new TokenIssuer(0);
     private final String token = issuer.token("admin", List.of());
     private final SecuredNode server = new SecuredNode(Stream.concat(
-                    Stream.of("openwire", "amqp", "stomp", "kafka").map(name -> name + ".address=127.0.0.1:0"),
+                    Stream.of("openwire", "amqp", "stomp", "artemis", "kafka")
+                            .map(name -> name + ".address=127.0.0.1:0"),
                     TokenIssuer.settings(issuer.port()).stream())
             .toArray(String[]::new));
     private final Logger frames = (Logger) LoggerFactory.getLogger(FRAMES);
@@ -84,6 +85,7 @@ class FrameTraceTest {
             corduroy | Hello(          | name="traced.corduroy"    | credit=       | Deliver(
             openwire | ConnectionInfo( | name="traced.openwire"    | prefetchSize= | MessageDispatch(
             amqp     | SaslInit(       | address="traced.amqp"     | linkCredit=   | Transfer(
+            artemis  | CreateSession(  | address="traced.artemis"  | ConsumerCredit( | Deliver(
             """)
     void showsAJmsClientsFramesWithoutItsSecrets(
             String protocol, String login, String destination, String credit, String delivery) throws JMSException {
@@ -212,6 +214,7 @@ class FrameTraceTest {
         try (Connection connection = switch (protocol) {
             case "amqp" -> server.connectAmqp("admin", password);
             case "openwire" -> server.connectOpenWire("admin", password);
+            case "artemis" -> server.connectCore("admin", password);
             default -> server.connect("admin", password, "");
         }) {
             Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);

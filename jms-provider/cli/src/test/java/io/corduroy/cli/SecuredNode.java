@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import picocli.CommandLine;
 
@@ -124,6 +125,17 @@ final class SecuredNode implements AutoCloseable {
     Connection connectQpid(String server, String user, String password) throws JMSException {
         String address = server + "?jms.clientID=" + UUID.randomUUID();
         return started(new JmsConnectionFactory(address).createConnection(user, password));
+    }
+
+    /** The same through Artemis' Core client. */
+    Connection connectCore(String user, String password) throws JMSException {
+        Connection connection = coreFactory().createConnection(user, password);
+        connection.setClientID(UUID.randomUUID().toString());
+        return started(connection);
+    }
+
+    ActiveMQJMSConnectionFactory coreFactory() {
+        return new ActiveMQJMSConnectionFactory("tcp://" + node.artemisAddress().orElseThrow());
     }
 
     static InetSocketAddress socketOf(String address) {

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,11 +51,12 @@ class SharedPortTest {
     void everyClientIsServedAndAProtocolMayHaveASecondPort() throws Exception {
         int second = LocalPorts.reserve();
         NodeConfig stomp = NodeConfig.parse("test", "stomp.address: ['" + address + "', '127.0.0.1:" + second + "']");
-        try (Node node = Node.start(sharing(stomp, "listen", "openwire", "amqp", "websocket"))) {
+        try (Node node = Node.start(sharing(stomp, "listen", "openwire", "amqp", "artemis", "websocket"))) {
             assertThat(node.listen()).isEqualTo("corduroy://" + address);
             for (ConnectionFactory factory : List.of(
                     new CorduroyConnectionFactory("corduroy://" + address),
                     new ActiveMQConnectionFactory("tcp://" + address),
+                    new ActiveMQJMSConnectionFactory("tcp://" + address),
                     new JmsConnectionFactory("amqp://" + address),
                     new JmsConnectionFactory("amqpws://" + address))) {
                 try (Connection connection = factory.createConnection()) {
@@ -96,7 +98,7 @@ class SharedPortTest {
     void theLogNamesTheRemedyForOtherClients() throws Exception {
         try (Node node = Node.start(sharing(NodeConfig.defaults(), "openwire", "amqp"))) {
             node.listen();
-            assertLogged("ARTEMIS", "corduroy-client");
+            assertLogged("ARTEMIS", "needs artemis.address");
             assertLogged("HORNETQ", "corduroy-client");
             assertLogged("\20\14\0\4MQTT", "does not serve MQTT");
             assertLogged("CONNECT\n", "needs stomp.address, but this is the port of openwire.address, amqp.address");

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -60,6 +61,8 @@ class StoredUsersTest {
         for (ConnectionFactory factory : List.of(
                 new CorduroyConnectionFactory(nodes.url()),
                 new ActiveMQConnectionFactory("tcp://" + nodes.address(id, "openwire")),
+                new ActiveMQJMSConnectionFactory(
+                        "tcp://" + nodes.address(id, "artemis") + "?useTopologyForLoadBalancing=false"),
                 new JmsConnectionFactory("amqp://" + nodes.address(id, "amqp")))) {
             senders.add(senderOf(nodes.own(factory.createConnection(user, password))));
         }
@@ -138,13 +141,13 @@ class StoredUsersTest {
             nodes.must("user drop-old shop");
             assertRefused(nodes, "shop", first);
             sendAll(after);
-            sendAll(late.subList(0, 4)); // a Kafka client opens further connections, each with a login
+            sendAll(late.subList(0, 5)); // a Kafka client opens further connections, each with a login
 
             nodes.must("user remove shop");
             Await.until(
                     "the connections have ended",
                     () -> connectionsOf(nodes, "shop").stream().allMatch(line -> line.contains(" reconnecting ")));
-            for (Sender sender : after.subList(0, 4)) { // Kafka's producer retries for two minutes
+            for (Sender sender : after.subList(0, 5)) { // Kafka's producer retries for two minutes
                 assertThatThrownBy(sender::send).isNotNull();
             }
             assertRefused(nodes, "shop", second);

@@ -26,7 +26,8 @@ import java.util.stream.IntStream;
 
 /** Nodes with every listener and fixed ports, which share a users file that has "admin". */
 final class UserNodes implements AutoCloseable {
-    private static final List<String> LISTENERS = List.of("listen", "openwire", "amqp", "stomp", "kafka", "http");
+    private static final List<String> LISTENERS =
+            List.of("listen", "openwire", "amqp", "stomp", "artemis", "kafka", "http");
     private static final int PORTS = LISTENERS.size() + 2;
 
     final Path file;

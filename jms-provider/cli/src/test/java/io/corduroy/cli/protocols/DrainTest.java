@@ -25,7 +25,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -66,6 +68,13 @@ class DrainTest {
         List<Worker> workers = List.of(
                 new Worker(new ActiveMQConnectionFactory(openWire), "classic"),
                 new Worker(new JmsConnectionFactory(amqp), "qpid"));
+        Worker core = new Worker(
+                new ActiveMQJMSConnectionFactory(
+                        "tcp://" + first.artemisAddress().orElseThrow()
+                                + "?reconnectAttempts=-1&retryInterval=100&useTopologyForLoadBalancing=false"),
+                "core");
+        CompletableFuture<JMSException> reconnected = new CompletableFuture<>();
+        core.connection.setExceptionListener(reconnected::complete);
         StompClient stomp = stomp(first).connect("1.2");
 
         drain(second, 1, false);
@@ -80,6 +89,9 @@ class DrainTest {
         for (Worker worker : workers) {
             assertThat(worker.receiveAll()).containsExactly("0", "1", "2", "3", "4", "5");
         }
+        // Artemis' client tries its own node first, so it comes back until that has stopped.
+        assertThat(reconnected.get().getErrorCode()).isEqualTo("FAILOVER");
+        assertThat(core.receiveAll()).containsExactly("0", "1", "2", "3", "4", "5");
 
         drain(second, 1, true);
 
@@ -93,7 +105,7 @@ class DrainTest {
                 .withAssignment("node.data=" + directory.resolve("node-" + id))
                 .withAssignment("log.segment-size=8MiB")
                 .withAssignment("cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d".formatted(peerPort, peerPort + 2));
-        for (String port : List.of("listen", "http", "openwire", "amqp", "stomp")) {
+        for (String port : List.of("listen", "http", "openwire", "amqp", "stomp", "artemis")) {
             config = config.withAssignment(port + ".address=127.0.0.1:0");
         }
         Node node = Node.start(config);
@@ -140,10 +152,11 @@ class DrainTest {
     private final class Worker {
         private final List<String> seen = new ArrayList<>();
 
+        private final Connection connection;
         private final MessageConsumer consumer;
 
         Worker(ConnectionFactory factory, String queue) throws JMSException {
-            Connection connection = factory.createConnection();
+            connection = factory.createConnection();
             open.push(connection);
             connection.start();
             Session sending = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);

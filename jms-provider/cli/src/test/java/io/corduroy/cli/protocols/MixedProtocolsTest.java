@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -60,6 +61,8 @@ class MixedProtocolsTest {
                 ANY_PORT,
                 "stomp.address",
                 ANY_PORT,
+                "artemis.address",
+                ANY_PORT,
                 "kafka.address",
                 ANY_PORT));
         clients.put("Kafka", new KafkaEndpoint(broker.kafkaAddress().orElseThrow()));
@@ -73,6 +76,10 @@ class MixedProtocolsTest {
                 "Qpid",
                 new JmsEndpoint(new JmsConnectionFactory(
                         "amqp://" + broker.amqpAddress().orElseThrow())));
+        clients.put(
+                "Core",
+                new JmsEndpoint(new ActiveMQJMSConnectionFactory(
+                        "tcp://" + broker.artemisAddress().orElseThrow())));
         clients.put("AMQP", amqp);
         clients.put("STOMP", new StompEndpoint(portOf(broker.stompAddress())));
     }
@@ -136,7 +143,7 @@ class MixedProtocolsTest {
                 member.commitSync(Map.of(new TopicPartition(Endpoint.STREAM, 0), new OffsetAndMetadata(offset)));
             }
             AdminConnection admin = (AdminConnection) ours.connection;
-            List<String> protocols = List.of("corduroy", "openwire", "amqp", "stomp", "kafka");
+            List<String> protocols = List.of("corduroy", "openwire", "amqp", "stomp", "artemis", "kafka");
 
             assertThat(admin.administer(AdminVerb.PRODUCER_LIST, Map.of("pattern", Endpoint.STREAM)))
                     .hasSize(clients.size())
@@ -166,7 +173,11 @@ class MixedProtocolsTest {
                     Object id = requester.request(queue);
                     service.serve(queue);
 
-                    assertThat(requester.reply()).as(queue).containsExactly("pong", id);
+                    // Core's message IDs have 16 bytes, so its client cannot quote those of other protocols.
+                    boolean mayDiffer = to.getKey().equals("Core") && requester != service;
+                    assertThat(requester.reply())
+                            .as(queue)
+                            .startsWith(mayDiffer ? new Object[] {"pong"} : new Object[] {"pong", id});
                 }
             }
         }
