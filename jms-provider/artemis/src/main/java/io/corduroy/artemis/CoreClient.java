@@ -3,11 +3,13 @@ package io.corduroy.artemis;
 import io.corduroy.artemis.wire.Request;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Nothing;
+import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.GatewayConnection;
 import io.corduroy.gateway.XaBranches;
 import io.corduroy.transport.MalformedFrameException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What the sessions of a socket share, once it has logged in. */
@@ -23,6 +25,7 @@ final class CoreClient {
     final Temporaries temporaries;
     final Uploads uploads;
     private final Map<Long, CoreSession> sessions = new HashMap<>();
+    private final Map<Long, Integer> handlesByChannel = new HashMap<>();
     private @Nullable XaBranches branches;
     private long lastNumber;
 
@@ -58,17 +61,29 @@ final class CoreClient {
     }
 
     void openSession(Request.CreateSession request) {
-        sessions.put(request.channel(), new CoreSession(this, request));
-        clientIds.current().addHandles(SESSION_HANDLES);
+        sessions.put(request.channel(), new CoreSession(this, request.withoutCredentials()));
+        chargeSession(request.channel(), request.defaultAddress().length());
+    }
+
+    /**
+     * A session remembers the texts of its latest creation, each in up to two forms, for the consumer that follows. It is charged
+     * for the longest so far.
+     */
+    void chargeSession(long channel, int textBytes) {
+        int more = SESSION_HANDLES + 2 * textBytes / Gateway.HANDLE_BYTES - handlesByChannel.getOrDefault(channel, 0);
+        if (more > 0 && hasSession(channel)) {
+            handlesByChannel.merge(channel, more, Integer::sum);
+            clientIds.current().addHandles(more);
+        }
     }
 
     void removeSession(long channel) {
         sessions.remove(channel);
-        clientIds.current().addHandles(-SESSION_HANDLES);
+        clientIds.current().addHandles(-Objects.requireNonNull(handlesByChannel.remove(channel)));
     }
 
     void claimClientId(String clientId, Completion<Nothing> completion) {
-        clientIds.claim(clientId, () -> clientIds.current().addHandles(SESSION_HANDLES * sessions.size()), completion);
+        clientIds.claim(clientId, () -> handlesByChannel.values().forEach(clientIds.current()::addHandles), completion);
     }
 
     /** A client's threads may still send credit for a session that it has closed. */
@@ -76,6 +91,9 @@ final class CoreClient {
         CoreSession session = sessions.get(packet.channel());
         if (session != null) {
             session.execute(packet.request(), sizeBytes);
+            if (packet.request() instanceof Request.CreateQueue || packet.request() instanceof Request.CreateAddress) {
+                chargeSession(packet.channel(), sizeBytes);
+            }
         } else if (packet.request() instanceof Request.Send || packet.request() instanceof Request.SendLarge) {
             throw new MalformedFrameException(
                     "a message was sent on the channel " + packet.channel() + ", which is not open");

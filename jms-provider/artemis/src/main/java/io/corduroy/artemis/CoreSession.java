@@ -57,7 +57,7 @@ final class CoreSession {
                     .end(() ->
                             consumers.find(force.consumer()).ifPresent(consumer -> consumer.force(force.sequence())));
         } else if (request instanceof Request.SendLarge large) {
-            producer.beginLarge(large.message(), sizeBytes);
+            producer.beginLarge(large.message());
         } else if (request instanceof Request.SendChunk chunk) {
             producer.continueLarge(chunk);
         } else if (request instanceof Request.Xa call) {

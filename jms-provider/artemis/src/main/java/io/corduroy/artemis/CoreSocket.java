@@ -16,6 +16,7 @@ import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -187,6 +188,11 @@ final class CoreSocket extends StreamSocket {
         if (subscribed && slot >= 0) {
             write(PINGS, members.entryOfSlot(slot, version));
         }
+    }
+
+    /** Counts memory of a client that has logged in. */
+    void addHandles(int count) {
+        Objects.requireNonNull(client).connection().addHandles(count);
     }
 
     /** Returns the packet's size. */

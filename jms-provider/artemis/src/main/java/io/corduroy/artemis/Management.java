@@ -95,12 +95,16 @@ record Management(CoreSession session, Consumer<OutboundMessage> replier) {
             Map<String, String> arguments = argumentsOf(request.body(), createsQueue);
             String address = arguments.getOrDefault("address", arguments.getOrDefault("name", ""));
             String routing = arguments.getOrDefault("routing-type", "MULTICAST");
+            // Further input waits, because the reply keeps the whole request in memory.
+            Completion<Nothing> held = session.client.socket.holding(created);
             if (createsQueue) {
-                session.queues.create(queueOf(address, routing, arguments), created);
+                session.queues.create(queueOf(address, routing, arguments), held);
+                session.client.chargeSession(
+                        session.mode.channel(), request.body().remaining());
             } else if (routing.contains("MULTICAST")) {
-                session.client.connection().create(CoreNames.of(Kind.TOPIC, address), created);
+                session.client.connection().create(CoreNames.of(Kind.TOPIC, address), held);
             } else {
-                created.onDone(Nothing.NOTHING);
+                held.onDone(Nothing.NOTHING);
             }
         } catch (IOException | MalformedFrameException e) {
             completion.onFailed(

@@ -134,7 +134,7 @@ final class Producer {
             return converted;
         };
         if (Messages.isCompressed(message)) {
-            sender().sendInflated(message.body().remaining(), plain, transaction, sent);
+            sender().sendInflated(message.heapBytes(), plain, transaction, sent);
         } else {
             sender().send(plain, transaction, sent);
         }
@@ -155,9 +155,9 @@ final class Producer {
     // Large messages
 
     /** A client abandons a message whose body it fails to read, and reports that to the application. */
-    void beginLarge(WireMessage head, int headBytes) throws MalformedFrameException {
+    void beginLarge(WireMessage head) throws MalformedFrameException {
         endUpload();
-        upload = client.uploads.begin(head, headBytes, () -> grantCredit(addressOf(head)));
+        upload = client.uploads.begin(head, () -> grantCredit(addressOf(head)));
     }
 
     void continueLarge(Request.SendChunk chunk) {

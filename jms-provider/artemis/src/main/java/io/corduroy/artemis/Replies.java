@@ -5,6 +5,7 @@ import io.corduroy.artemis.wire.Response;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
+import io.corduroy.gateway.Gateway;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,9 @@ final class Replies {
     /** The socket is not read while a session has so many unfinished requests. */
     private static final int MAX_WAITING = 4_096;
 
+    /** What a request takes on the heap while it waits for earlier ones, beside its response. */
+    private static final int SLOT_BYTES = 96;
+
     private final CoreSocket socket;
     private final long channel;
     private final int windowBytes;
@@ -25,19 +29,39 @@ final class Replies {
     private long confirmedCount;
     private long unconfirmedBytes;
 
+    /** The memory of the requests that have ended and wait for earlier ones. The gateway limits the others. */
+    private long endedBytes;
+
     /** A request's place in the order. */
     final class Slot {
         private final long keptBefore = keptCount;
         private @Nullable Runnable action;
+        private int chargedBytes;
 
         /** The action runs when the earlier requests have ended. */
         void end(Runnable whenFirst) {
             action = whenFirst;
+            if (waiting.peek() != this) {
+                charge(SLOT_BYTES);
+            }
             advance();
         }
 
         void respond(Response response) {
+            if (waiting.peek() != this) {
+                charge(new Response.Packet(channel, response).encode().remaining());
+            }
             end(() -> write(response));
+        }
+
+        private void charge(int bytes) {
+            long handlesBefore = endedBytes / Gateway.HANDLE_BYTES;
+            chargedBytes += bytes;
+            endedBytes += bytes;
+            int handles = (int) (endedBytes / Gateway.HANDLE_BYTES - handlesBefore);
+            if (handles != 0) {
+                socket.addHandles(handles);
+            }
         }
 
         /** A failure of the whole connection gets no response, because the request may have taken effect. */
@@ -84,6 +108,7 @@ final class Replies {
         for (Slot first = waiting.peek(); first != null && first.action != null; first = waiting.peek()) {
             Runnable due = first.action;
             waiting.remove();
+            first.charge(-first.chargedBytes);
             due.run();
         }
         confirm();

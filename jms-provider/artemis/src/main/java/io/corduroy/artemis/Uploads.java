@@ -85,8 +85,9 @@ final class Uploads {
     }
 
     /** The action runs whenever another message has ended. */
-    Upload begin(WireMessage head, int headBytes, Runnable onRoom) throws MalformedFrameException {
-        if (totalBytes + headBytes > 3L * maxMessageBytes) {
+    Upload begin(WireMessage head, Runnable onRoom) throws MalformedFrameException {
+        int headBytes = head.heapBytes();
+        if (!open.isEmpty() && totalBytes + headBytes > 3L * maxMessageBytes) {
             throw new MalformedFrameException("the unfinished large messages of this connection have too many bytes");
         }
         Upload upload = new Upload(head, onRoom);

@@ -41,6 +41,22 @@ public sealed interface Request {
             boolean preAcknowledges,
             String defaultAddress)
             implements Request {
+        /** What a session keeps. An access token would cost more than all the rest. */
+        public CreateSession withoutCredentials() {
+            return new CreateSession(
+                    channel,
+                    version,
+                    "",
+                    "",
+                    minLargeBytes,
+                    xa,
+                    commitsSends,
+                    commitsAcknowledgments,
+                    confirmationWindowBytes,
+                    preAcknowledges,
+                    defaultAddress);
+        }
+
         @Override
         public String toString() {
             return "CreateSession[channel=" + channel + "]";

@@ -33,6 +33,23 @@ public record WireMessage(
     /** The most properties that a client may send in a message. */
     public static final int MAX_PROPERTIES = 10_000;
 
+    /** What an entry of the properties takes on the heap beside its texts. */
+    private static final int ENTRY_BYTES = 128;
+
+    /** An estimate of the memory that a client's message keeps reachable. Its body is a part of its packet. */
+    public int heapBytes() {
+        long bytes = body.array().length + 2L * address.length();
+        for (Map.Entry<String, @Nullable Object> property : properties.entrySet()) {
+            bytes += ENTRY_BYTES + 2L * property.getKey().length();
+            if (property.getValue() instanceof String text) {
+                bytes += 2L * text.length();
+            } else if (property.getValue() instanceof byte[] array) {
+                bytes += array.length;
+            }
+        }
+        return (int) Math.min(Integer.MAX_VALUE, bytes);
+    }
+
     /** The same with another body. */
     public WireMessage withBody(ByteBuffer other) {
         return new WireMessage(

@@ -15,6 +15,7 @@ interface Catalogue {
             new OpenWireInputs(),
             new AmqpInputs(),
             new StompInputs(),
+            new CoreInputs(),
             new WebSocketInputs(),
             new HttpInputs(),
             new VerbInputs());

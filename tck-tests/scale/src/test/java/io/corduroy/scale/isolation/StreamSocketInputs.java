@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The inputs that AMQP and STOMP have in common: messages of unknown length, and clients that stall or leave. */
+/** The inputs that AMQP, STOMP and Core have in common: messages of unknown length, and clients that stall or leave. */
 abstract class StreamSocketInputs implements Catalogue {
     /** A sixteenth of the server's heap. */
     static final int LARGEST_BYTES = 8 << 20;

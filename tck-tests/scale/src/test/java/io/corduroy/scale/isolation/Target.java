@@ -39,6 +39,7 @@ final class Target implements AutoCloseable {
     private final int openWirePort = LocalPorts.reserve();
     private final int amqpPort = LocalPorts.reserve();
     private final int stompPort = LocalPorts.reserve();
+    private final int artemisPort = LocalPorts.reserve();
     private final int sharedPort = LocalPorts.reserve();
     private final BrokerProcess process;
 
@@ -56,6 +57,7 @@ final class Target implements AutoCloseable {
         options.addAll(List.of("--set", "openwire.address=" + HOST + ":" + openWirePort));
         options.addAll(List.of("--set", "amqp.address=" + HOST + ":" + amqpPort));
         options.addAll(List.of("--set", "stomp.address=" + HOST + ":" + stompPort + "," + HOST + ":" + sharedPort));
+        options.addAll(List.of("--set", "artemis.address=" + HOST + ":" + artemisPort));
         options.addAll(List.of("--set", "websocket.address=" + HOST + ":" + sharedPort));
         settings.forEach(setting -> options.addAll(List.of("--set", setting)));
         List<String> jvmOptions = new ArrayList<>(JVM_OPTIONS);
@@ -96,6 +98,10 @@ final class Target implements AutoCloseable {
 
     InetSocketAddress stompAddress() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), stompPort);
+    }
+
+    InetSocketAddress artemisAddress() {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), artemisPort);
     }
 
     /** A port that WebSocket shares with STOMP. */
