@@ -1,0 +1,68 @@
+package io.corduroy.artemis.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.artemis.wire.WireMessage;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.ForeignHeader;
+import io.corduroy.protocol.message.MessageEncoder;
+import jakarta.jms.JMSException;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** These bytes are in logs, so every later release must read them. */
+class ExtrasGoldenTest {
+    private static final ByteBuffer STORED = hex("""
+            03 01 00000004                       # Core, and a map of four entries
+            00000002 7400     07 fffffffffffffffe # the timestamp
+            00000002 7900     03 09               # the type
+            00000004 70006300 0b 00e9             # the char property "c"
+            00000004 70006200 04 00000002 0102    # the bytes property "b"
+            """);
+
+    @Test
+    void anOrdinaryMessageStoresOnlyItsIdAndTheProtocol() throws JMSException {
+        assertThat(stored(4, 1, Map.of()))
+                .isEqualTo(new ForeignHeader("ID:00000000-0000-0001-0000-000000000002", false, hex("03")));
+    }
+
+    @Test
+    void writesTheStoredBytes() throws JMSException {
+        Map<String, @Nullable Object> properties = new LinkedHashMap<>();
+        properties.put("c", 'é');
+        properties.put("b", new byte[] {1, 2});
+
+        assertThat(stored(9, -2, properties).data()).isEqualTo(STORED);
+    }
+
+    @Test
+    void readsTheStoredBytes() throws Exception {
+        Extras extras = Extras.of(new ForeignHeader("", false, STORED));
+        Map<String, @Nullable Object> properties = new LinkedHashMap<>();
+
+        extras.addPropertiesTo(properties);
+
+        assertThat(extras.timestampOr(1)).isEqualTo(-2);
+        assertThat(extras.typeOr((byte) 4)).isEqualTo((byte) 9);
+        assertThat(properties).hasSize(2).containsEntry("c", 'é').containsEntry("b", new byte[] {1, 2});
+    }
+
+    private static ForeignHeader stored(int type, long timestampMs, Map<String, @Nullable Object> properties)
+            throws JMSException {
+        WireMessage message = new WireMessage(
+                0, "q", new UUID(1, 2), (byte) type, true, 0, timestampMs, 4, properties, ByteBuffer.allocate(1));
+        DestinationName queue = new DestinationName(DestinationName.Kind.QUEUE, "q");
+        return ForeignHeader.of(EncodedMessage.of(MessageEncoder.encode(Messages.toGateway(message, queue, 99).fields)))
+                .orElseThrow();
+    }
+
+    private static ByteBuffer hex(String text) {
+        return ByteBuffer.wrap(HexFormat.of().parseHex(text.replaceAll("#.*|\\s", "")));
+    }
+}
