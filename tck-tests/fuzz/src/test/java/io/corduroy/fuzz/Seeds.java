@@ -43,6 +43,8 @@ final class Seeds {
             KafkaParsers.batchSeeds().forEach(seed -> seeds.add(array(seed)));
         } else if (target == Target.AMQP) {
             AmqpParsers.seeds().forEach(seed -> seeds.add(array(seed)));
+        } else if (target == Target.CORE_PACKET) {
+            seeds.addAll(CoreParsers.seeds());
         } else if (target == Target.OPENWIRE) {
             OpenWireParsers.seeds().forEach(seed -> seeds.add(array(seed)));
         }

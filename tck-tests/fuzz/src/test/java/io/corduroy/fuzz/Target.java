@@ -25,6 +25,8 @@ public enum Target {
     OPENWIRE,
     AMQP,
     STOMP,
+    CORE_PACKET,
+    CORE_FILTER,
     WEBSOCKET;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -76,6 +78,8 @@ public enum Target {
             case OPENWIRE -> OpenWireParsers.frame(input);
             case AMQP -> AmqpParsers.input(input);
             case STOMP -> StompParsers.frames(input);
+            case CORE_PACKET -> CoreParsers.packets(input);
+            case CORE_FILTER -> CoreParsers.filter(new String(input, StandardCharsets.UTF_8));
             case WEBSOCKET -> WebSocketParsers.input(input);
         };
     }
