@@ -85,6 +85,13 @@ record Contender(
             corduroy("corduroy-spread-4", "", "node.partitions=4", "destinations.defaults.partitions=4"),
             artemis("artemis-nio", "NIO"),
             artemis("artemis-aio", "ASYNCIO"),
+            artemis(
+                    "corduroy-core",
+                    "tcp://127.0.0.1:%d",
+                    "tcp://127.0.0.1:%d?reconnectAttempts=-1",
+                    1,
+                    (index, ports, data, durability) ->
+                            corduroy(data, ports.get(0) + 1, durability, "artemis.address=127.0.0.1:" + ports.get(0))),
             corduroyCluster("corduroy-cluster", ""),
             corduroyCluster("corduroy-cluster-unshared", "?multiplex=false"),
             corduroyCluster("corduroy-cluster-6", "", "node.partitions=6"),
@@ -364,7 +371,7 @@ record Contender(
         if (factory.endsWith(".ClassicProvider")) {
             return "jms.prefetchPolicy.all=10&jms.redeliveryPolicy.initialRedeliveryDelay=0&jms.redeliveryPolicy.redeliveryDelay=0";
         }
-        return name.startsWith("artemis") ? "consumerWindowSize=4096" : "prefetch=10";
+        return factory.contains(".artemis.") ? "consumerWindowSize=4096" : "prefetch=10";
     }
 
     /** Whether it supports the scenario. */
