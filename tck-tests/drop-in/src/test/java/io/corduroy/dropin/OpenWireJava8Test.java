@@ -20,13 +20,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** An application with activemq-client 5.15, on the JVM in the environment variable {@code JAVA8_HOME}. */
 @Tag("full")
 @ParameterizedClass
-@MethodSource(OpenWireBroker.BOTH)
+@MethodSource(Target.OPENWIRE)
 class OpenWireJava8Test {
     private static final Path SOURCE = Path.of("src/test/resources/java8/OldApplication.java");
 
-    private final OpenWireBroker broker;
+    private final Target broker;
 
-    OpenWireJava8Test(OpenWireBroker broker) {
+    OpenWireJava8Test(Target broker) {
         this.broker = broker;
     }
 

@@ -3,7 +3,7 @@ package io.corduroy.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.corduroy.harness.OpenWireCluster;
+import io.corduroy.harness.ListenerCluster;
 import jakarta.jms.Message;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OpenWireJoinTest {
     @Test
     void aBranchOnTwoNodesRollsBackInsteadOfCommittingHalf(@TempDir Path directory) throws Exception {
-        try (OpenWireCluster cluster = new OpenWireCluster(directory);
+        try (ListenerCluster cluster = new ListenerCluster(directory, "openwire");
                 XAConnection first =
                         new ActiveMQXAConnectionFactory(cluster.urls().get(0)).createXAConnection();
                 XAConnection second =

@@ -3,7 +3,7 @@ package io.corduroy.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Delay;
-import io.corduroy.harness.OpenWireCluster;
+import io.corduroy.harness.ListenerCluster;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.io.IOException;
@@ -25,8 +25,8 @@ class OpenWireLoginTest {
     @Test
     void aLoginWaitsForALeader(@TempDir Path directory) throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
-        try (OpenWireCluster cluster = new OpenWireCluster(directory)) {
-            List<String> ids = OpenWireBroker.numbers(6);
+        try (ListenerCluster cluster = new ListenerCluster(directory, "openwire")) {
+            List<String> ids = Target.numbers(6);
             String url = cluster.urls().get(0);
             for (String id : ids) {
                 logIn(url, id);
@@ -46,7 +46,7 @@ class OpenWireLoginTest {
         }
     }
 
-    private static void signalOthers(OpenWireCluster cluster, String signal) throws IOException {
+    private static void signalOthers(ListenerCluster cluster, String signal) throws IOException {
         cluster.node(2).signal(signal);
         cluster.node(3).signal(signal);
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.camel.CamelContext;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.builder.LambdaRouteBuilder;
@@ -21,27 +20,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.messaginghub.pooled.jms.JmsPoolConnectionFactory;
 
-/** Camel routes on Classic's client. The caller and the service use different nodes. */
+/** Camel routes on Classic's and Artemis' clients. The caller and the service use different nodes. */
 @Tag("full")
 @ParameterizedClass
-@MethodSource(OpenWireBroker.BOTH)
-class OpenWireCamelTest {
-    private static final List<String> TEXTS = OpenWireBroker.numbers(30);
+@MethodSource(Target.ALL)
+class UnchangedCamelTest {
+    private static final List<String> TEXTS = Target.numbers(30);
 
     private final CamelContext camel = new DefaultCamelContext();
     private final JmsPoolConnectionFactory pool = new JmsPoolConnectionFactory();
-    private final OpenWireBroker broker;
+    private final Target broker;
 
-    OpenWireCamelTest(OpenWireBroker broker) {
+    UnchangedCamelTest(Target broker) {
         this.broker = broker;
     }
 
     private ProducerTemplate start(LambdaRouteBuilder routes) throws Exception {
-        pool.setConnectionFactory(new ActiveMQConnectionFactory(broker.failoverUrl()));
+        pool.setConnectionFactory(broker.client().factory(broker.failoverUrl()));
         JmsComponent caller = JmsComponent.jmsComponent(pool);
-        caller.getConfiguration().setRequestTimeout(OpenWireBroker.WAIT_MS);
+        caller.getConfiguration().setRequestTimeout(Target.WAIT_MS);
         camel.addComponent("caller", caller);
-        camel.addComponent("service", JmsComponent.jmsComponent(new ActiveMQConnectionFactory(broker.url(2))));
+        camel.addComponent("service", JmsComponent.jmsComponent(broker.client().factory(broker.url(2))));
         RouteBuilder.addRoutes(camel, routes);
         camel.start();
         return camel.createProducerTemplate();

@@ -8,8 +8,6 @@ import jakarta.transaction.TransactionManager;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.activemq.ActiveMQConnectionFactory;
-import org.apache.activemq.ActiveMQXAConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,28 +19,28 @@ import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.jms.listener.SessionAwareMessageListener;
 import org.springframework.transaction.jta.JtaTransactionManager;
 
-/** Spring's listeners in Narayana's transactions, with two pools of Classic's client on different nodes. */
+/** Spring's listeners in Narayana's transactions, with two pools of Classic's or Artemis' client on different nodes. */
 @Tag("full")
 @ParameterizedClass
-@MethodSource(OpenWireBroker.BOTH)
-class OpenWireJtaTest {
-    private static final List<String> TEXTS = OpenWireBroker.numbers(30);
+@MethodSource(Target.ALL)
+class UnchangedJtaTest {
+    private static final List<String> TEXTS = Target.numbers(30);
 
     private final TransactionManager manager = Narayana.manager();
-    private final OpenWireBroker broker;
+    private final Target broker;
 
-    OpenWireJtaTest(OpenWireBroker broker) {
+    UnchangedJtaTest(Target broker) {
         this.broker = broker;
     }
 
     private JmsPoolXAConnectionFactory pool(String url) {
         JmsPoolXAConnectionFactory pool = new JmsPoolXAConnectionFactory();
-        pool.setConnectionFactory(new ActiveMQXAConnectionFactory(url));
+        pool.setConnectionFactory(broker.client().xaFactory(url));
         pool.setTransactionManager(manager);
         return pool;
     }
 
-    /** On Classic the second connection joins the first one's branch; on Corduroy it gets its own. */
+    /** On those brokers the second connection joins the first one's branch; on Corduroy it gets its own. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void movesEachMessageOnceThoughSomeFail(boolean twoConnections) throws JMSException {
@@ -62,7 +60,7 @@ class OpenWireJtaTest {
             }
         });
         container.afterPropertiesSet();
-        JmsTemplate sender = new JmsTemplate(new ActiveMQConnectionFactory(broker.url(3)));
+        JmsTemplate sender = new JmsTemplate(broker.client().factory(broker.url(3)));
         TEXTS.forEach(text -> sender.convertAndSend("in", text));
 
         try {

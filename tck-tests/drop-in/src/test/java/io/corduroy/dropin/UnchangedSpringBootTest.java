@@ -16,6 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.jms.activemq.ActiveMQAutoConfiguration;
+import org.springframework.boot.autoconfigure.jms.artemis.ArtemisAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jms.annotation.JmsListener;
@@ -23,16 +25,16 @@ import org.springframework.jms.connection.JmsTransactionManager;
 import org.springframework.jms.core.JmsTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Applications of Spring Boot's ActiveMQ starter, with each kind of connection factory that it configures. */
+/** Applications of Spring Boot's ActiveMQ and Artemis starters, with each kind of connection factory that they configure. */
 @Tag("full")
 @ParameterizedClass
-@MethodSource(OpenWireBroker.BOTH)
-class OpenWireSpringBootTest {
-    private static final List<String> TEXTS = OpenWireBroker.numbers(30);
+@MethodSource(Target.ALL)
+class UnchangedSpringBootTest {
+    private static final List<String> TEXTS = Target.numbers(30);
 
-    private final OpenWireBroker broker;
+    private final Target broker;
 
-    OpenWireSpringBootTest(OpenWireBroker broker) {
+    UnchangedSpringBootTest(Target broker) {
         this.broker = broker;
     }
 
@@ -60,14 +62,19 @@ class OpenWireSpringBootTest {
         }
     }
 
-    private static ConfigurableApplicationContext start(Class<?> application, String url, String factory) {
+    private ConfigurableApplicationContext start(Class<?> application, String url, String factory) {
+        boolean classic = broker.client() == Target.Client.CLASSIC;
+        String starter = classic ? "spring.activemq" : "spring.artemis";
+        Class<?> other = classic ? ArtemisAutoConfiguration.class : ActiveMQAutoConfiguration.class;
         return new SpringApplicationBuilder(application)
                 .properties(
                         "spring.main.banner-mode=off",
-                        "spring.activemq.broker-url=" + url,
-                        "spring.activemq.pool.enabled=" + factory.equals("JmsPool"),
+                        "spring.autoconfigure.exclude=" + other.getName(),
+                        "spring.artemis.mode=native",
+                        starter + ".broker-url=" + url,
+                        starter + ".pool.enabled=" + factory.equals("JmsPool"),
                         "spring.jms.cache.enabled=" + factory.equals("Caching"),
-                        "spring.jms.template.receive-timeout=" + OpenWireBroker.WAIT_MS)
+                        "spring.jms.template.receive-timeout=" + Target.WAIT_MS)
                 .run();
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
-import io.corduroy.harness.OpenWireCluster;
+import io.corduroy.harness.ListenerCluster;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -49,7 +49,7 @@ class KilledGatewayTest {
     @Test
     @Tag("full")
     void inACluster(@TempDir Path directory) throws Exception {
-        try (OpenWireCluster cluster = new OpenWireCluster(directory)) {
+        try (ListenerCluster cluster = new ListenerCluster(directory, "openwire")) {
             everyOrderArrives(cluster.urls(), cluster.node(1)::kill);
         }
     }

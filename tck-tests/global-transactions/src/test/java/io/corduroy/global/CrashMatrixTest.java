@@ -8,6 +8,7 @@ import io.corduroy.global.CrashPoint.Victim;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -45,6 +46,7 @@ class CrashMatrixTest {
     private static final List<String> QUICK_TO_START =
             List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
+    private final String coreAddress = "127.0.0.1:" + LocalPorts.reserve();
     private final Path directory;
     private final BrokerProcess broker;
     private final Set<String> sent = new TreeSet<>();
@@ -56,7 +58,13 @@ class CrashMatrixTest {
         broker = new BrokerProcess(
                 directory.resolve("first"),
                 QUICK_TO_START,
-                List.of("--set", "node.partitions=2", "--set", "delivery.grace-period=3s"));
+                List.of(
+                        "--set",
+                        "node.partitions=2",
+                        "--set",
+                        "delivery.grace-period=3s",
+                        "--set",
+                        "artemis.address=" + coreAddress));
     }
 
     private static List<CrashPoint> points() {
@@ -72,14 +80,22 @@ class CrashMatrixTest {
     void twoBrokersAgreeAfterEveryCrash() throws Exception {
         try (BrokerProcess second = new BrokerProcess(directory.resolve("second"), QUICK_TO_START, List.of())) {
             second.start();
-            run(second.url(), () -> textsIn(second.url(), "out"), () -> inDoubt(second.url()), false);
+            run(broker.url(), second.url(), () -> textsIn(second.url(), "moved"), () -> inDoubt(second.url()), false);
         }
+    }
+
+    @Test
+    @Tag("full")
+    void twoConnectionsOfArtemisClientAgreeAfterEveryCrash() throws Exception {
+        String url = Worker.CORE + "tcp://" + coreAddress + "?reconnectAttempts=-1&retryInterval=200";
+        run(url, url, () -> textsIn(broker.url(), "moved"), List::of, false);
     }
 
     @Test
     void brokerAndDatabaseAgreeAfterEveryCrash() throws Exception {
         String url = "jdbc:h2:file:" + directory.resolve("second").toAbsolutePath();
         run(
+                broker.url(),
                 url,
                 () -> rows(url, "select text from moved"),
                 () -> rows(url, "select transaction_name from information_schema.in_doubt"),
@@ -90,10 +106,11 @@ class CrashMatrixTest {
         List<String> at() throws Exception;
     }
 
-    private void run(String secondUrl, Look second, Look secondInDoubt, boolean stopsForJudgment) throws Exception {
+    private void run(String firstUrl, String secondUrl, Look second, Look secondInDoubt, boolean stopsForJudgment)
+            throws Exception {
         List<String> wrong = new ArrayList<>();
         int runs = 0;
-        try (WorkerProcess worker = new WorkerProcess(directory, List.of(broker.url(), secondUrl))) {
+        try (WorkerProcess worker = new WorkerProcess(directory, List.of(firstUrl, secondUrl))) {
             broker.start();
             int each = points().size() * Victim.values().length;
             fill(REPETITIONS * each);

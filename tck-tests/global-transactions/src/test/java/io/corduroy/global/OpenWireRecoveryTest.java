@@ -2,7 +2,7 @@ package io.corduroy.global;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.harness.OpenWireCluster;
+import io.corduroy.harness.ListenerCluster;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -50,7 +50,7 @@ class OpenWireRecoveryTest {
 
     @Test
     void recoversThroughAnotherNode(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        try (OpenWireCluster cluster = new OpenWireCluster(directory)) {
+        try (ListenerCluster cluster = new ListenerCluster(directory, "openwire")) {
             crashAndRecover(directory, cluster.urls());
         }
     }

@@ -42,7 +42,7 @@ interface SecondResource {
 
                 @Override
                 public void put(String text) throws JMSException {
-                    session.createProducer(session.createQueue("out")).send(session.createTextMessage(text));
+                    session.createProducer(session.createQueue("moved")).send(session.createTextMessage(text));
                 }
 
                 @Override

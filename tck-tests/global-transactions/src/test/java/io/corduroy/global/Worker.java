@@ -35,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import javax.transaction.xa.XAResource;
 import org.apache.activemq.ActiveMQXAConnectionFactory;
+import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +48,8 @@ import org.slf4j.LoggerFactory;
  * <p>Arguments: directory of the transaction log, URL of the first broker, and URL of the second or {@code jdbc:h2:…}.
  */
 final class Worker {
+
+    static final String CORE = "core:";
 
     private static final String NODE = "corduroy-crash-test";
 
@@ -66,8 +69,11 @@ final class Worker {
         second = SecondResource.of(secondUrl);
     }
 
-    /** Corduroy's client for its own URLs, otherwise ActiveMQ Classic's. */
+    /** Corduroy's client for its own URLs, Artemis' for those after {@link #CORE}, otherwise ActiveMQ Classic's. */
     static XAConnectionFactory factoryOf(String url) {
+        if (url.startsWith(CORE)) {
+            return new ActiveMQJMSConnectionFactory(url.substring(CORE.length()));
+        }
         return url.startsWith("corduroy:")
                 ? new CorduroyXAConnectionFactory(url)
                 : new ActiveMQXAConnectionFactory(url);

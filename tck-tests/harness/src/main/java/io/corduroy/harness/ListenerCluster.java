@@ -13,15 +13,15 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three server processes with three log partitions and OpenWire listeners. */
-public final class OpenWireCluster implements AutoCloseable {
+/** Three server processes with three log partitions and listeners for another broker's clients. */
+public final class ListenerCluster implements AutoCloseable {
     private static final int NODES = 3;
 
     private final List<BrokerProcess> nodes = new ArrayList<>();
     private final List<String> urls = new ArrayList<>();
 
-    /** Starts the nodes, and waits until all listen. */
-    public OpenWireCluster(Path directory) throws IOException, InterruptedException {
+    /** Starts the nodes with a listener, {@code openwire} or {@code artemis}, and waits until all listen. */
+    public ListenerCluster(Path directory, String listener) throws IOException, InterruptedException {
         String peers = IntStream.rangeClosed(1, NODES)
                 .mapToObj(id -> id + "=127.0.0.1:" + LocalPorts.reserve(2))
                 .collect(Collectors.joining(","));
@@ -35,7 +35,7 @@ public final class OpenWireCluster implements AutoCloseable {
                             "--set=node.id=" + id,
                             "--set=cluster.nodes=" + peers,
                             "--set=node.partitions=" + NODES,
-                            "--set=openwire.address=" + address)));
+                            "--set=" + listener + ".address=" + address)));
         }
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
@@ -51,7 +51,7 @@ public final class OpenWireCluster implements AutoCloseable {
         }
     }
 
-    /** Each node's URL for ActiveMQ Classic's client. */
+    /** Each node's URL for Classic's or Artemis' client. */
     public List<String> urls() {
         return List.copyOf(urls);
     }
