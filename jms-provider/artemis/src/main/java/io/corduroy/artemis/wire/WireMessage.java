@@ -37,6 +37,7 @@ public record WireMessage(
     private static final int ENTRY_BYTES = 128;
 
     /** An estimate of the memory that a client's message keeps reachable. Its body is a part of its packet. */
+    @SuppressWarnings("ByteBufferBackingArray") // the whole array stays in memory
     public int heapBytes() {
         long bytes = body.array().length + 2L * address.length();
         for (Map.Entry<String, @Nullable Object> property : properties.entrySet()) {
