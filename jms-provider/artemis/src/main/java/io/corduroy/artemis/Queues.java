@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * and that request states the kind. Any other name is a subscription, if there is one.
  */
 final class Queues {
-    private final CoreSession session;
     private final CoreClient client;
     private final Subscriptions subscriptions;
 
@@ -37,7 +36,6 @@ final class Queues {
     private String createdAddress = "";
 
     Queues(CoreSession session) {
-        this.session = session;
         client = session.client;
         subscriptions = new Subscriptions(session);
     }

@@ -172,14 +172,16 @@ class ConsumingTest extends CoreFixture {
         Map<String, String> arguments = Map.of();
         AdminConnection admin = (AdminConnection) ours("");
         admin.administer(AdminVerb.NODE_STAT, arguments);
-        List<String> before = endPositions(admin);
 
-        for (int poll = 0; poll < 50; poll++) {
-            assertThat(consumer.receive(1)).isNull();
-            session.commit();
-        }
-
-        assertThat(endPositions(admin)).isEqualTo(before);
+        // The end of a producer or of an earlier test's connection may still be written.
+        Await.until("50 polls have written nothing", () -> {
+            List<String> before = endPositions(admin);
+            for (int poll = 0; poll < 50; poll++) {
+                assertThat(consumer.receive(1)).isNull();
+                session.commit();
+            }
+            return endPositions(admin).equals(before);
+        });
     }
 
     private static List<String> endPositions(AdminConnection admin) throws JMSException {
