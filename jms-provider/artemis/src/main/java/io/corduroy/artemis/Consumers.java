@@ -32,6 +32,10 @@ final class Consumers {
         open.values().forEach(CoreConsumer::grantCredit);
     }
 
+    void endPauses() {
+        open.values().forEach(CoreConsumer::endPause);
+    }
+
     Optional<CoreConsumer> find(long id) {
         return Optional.ofNullable(open.get(id));
     }
@@ -79,7 +83,7 @@ final class Consumers {
         CoreConsumer consumer = open.get(request.consumer());
         List<Unsettled> messages = consumer == null ? List.of() : consumer.take(request.number(), request.individual());
         if (consumer != null && !messages.isEmpty()) {
-            session.transactions.accept(consumer.receiver(), messages, outcome);
+            session.transactions.accept(consumer, messages, outcome);
         } else if (consumer != null && consumer.isRepeated(request.number())) {
             outcome.onDone(Nothing.NOTHING);
         } else {

@@ -24,6 +24,7 @@ final class CoreClient {
     final Addresses addresses;
     final Temporaries temporaries;
     final Uploads uploads;
+    final OpenWork openWork = new OpenWork(this);
     private final Map<Long, CoreSession> sessions = new HashMap<>();
     private final Map<Long, Integer> handlesByChannel = new HashMap<>();
     private @Nullable XaBranches branches;

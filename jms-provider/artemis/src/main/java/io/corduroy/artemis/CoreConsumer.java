@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class CoreConsumer implements Receiver.Listener {
     private static final int MIN_CHUNK_BYTES = 1 << 10;
     private static final int MAX_CHUNK_BYTES = 512 << 10;
+    private static final int MAX_PAUSE_MS = 2_000;
 
     private final CoreSession session;
     private final CoreSocket socket;
@@ -48,6 +49,10 @@ final class CoreConsumer implements Receiver.Listener {
     private boolean unlimited;
     private long latestBytes = Integer.MAX_VALUE;
     private long grantedCount;
+    private boolean hasGroups;
+    private boolean closed;
+    private boolean paused;
+    private long pauseCount;
 
     /** The numbers of the deliveries since the latest rollback. */
     private long firstNumber = Long.MAX_VALUE;
@@ -79,6 +84,11 @@ final class CoreConsumer implements Receiver.Listener {
         return session.mode.xa() ? Redelivery.BY_BROKER_IN_BRANCHES : Redelivery.BY_BROKER;
     }
 
+    @Override
+    public boolean browsesHeld() {
+        return false;
+    }
+
     // Credit
 
     void onCredit(int bytes) {
@@ -95,7 +105,7 @@ final class CoreConsumer implements Receiver.Listener {
 
     void grantCredit() {
         boolean active = browses || session.consumers.isStarted();
-        long count = !active || transfer != null
+        long count = !active || transfer != null || paused
                 ? 0
                 : unlimited
                         ? Integer.MAX_VALUE
@@ -116,6 +126,32 @@ final class CoreConsumer implements Receiver.Listener {
         }
     }
 
+    /**
+     * From its prepare to its decision, a branch keeps its groups from this consumer too, and other messages would pass them. The
+     * pause is limited, because another connection may decide the branch.
+     */
+    void awaitDecision() {
+        if (hasGroups && !closed) {
+            paused = true;
+            long number = ++pauseCount;
+            LoopTasks.schedule(socket.link.loop(), MAX_PAUSE_MS, () -> {
+                if (number == pauseCount) {
+                    endPause();
+                }
+            });
+            grantCredit();
+        }
+    }
+
+    void endPause() {
+        if (paused) {
+            paused = false;
+            if (!closed && socket.link.isOpen()) {
+                grantCredit();
+            }
+        }
+    }
+
     /** The marker is free of charge. */
     private void endForced() {
         forced.ifPresent(
@@ -131,6 +167,7 @@ final class CoreConsumer implements Receiver.Listener {
         int deliveryCount = browses ? 0 : inbound.delivery().deliveryCount();
         int chunkBytes = Math.max(MIN_CHUNK_BYTES, Math.min(MAX_CHUNK_BYTES, session.mode.minLargeBytes()));
         grantedCount--;
+        hasGroups |= message.properties().containsKey(Messages.GROUP_ID);
         lastNumber = message.number();
         firstNumber = Math.min(firstNumber, lastNumber);
         if (!browses) {
@@ -251,6 +288,7 @@ final class CoreConsumer implements Receiver.Listener {
 
     /** The client has acknowledged what the application has seen. */
     void close(Completion<Nothing> completion) {
+        closed = true;
         stopTransfer();
         forced = OptionalLong.empty();
         receiver().close(List.of(), Outcome.UNSEEN, completion);
@@ -264,6 +302,7 @@ final class CoreConsumer implements Receiver.Listener {
     /** Only for a deleted queue does Artemis end a consumer without telling the application. */
     @Override
     public void onClosed(Failure failure) {
+        closed = true;
         stopTransfer();
         held.clear();
         firstNumber = Long.MAX_VALUE;

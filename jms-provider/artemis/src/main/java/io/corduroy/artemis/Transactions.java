@@ -65,7 +65,8 @@ final class Transactions {
         return current(session.mode.commitsSends());
     }
 
-    void accept(Receiver receiver, List<Unsettled> messages, Completion<Nothing> completion) {
+    void accept(CoreConsumer consumer, List<Unsettled> messages, Completion<Nothing> completion) {
+        Receiver receiver = consumer.receiver();
         Transaction work;
         try {
             work = current(session.mode.commitsAcknowledgments());
@@ -78,6 +79,9 @@ final class Transactions {
         } else {
             hasAcknowledged = true;
             messages.forEach(work::accept);
+            if (branch != null) {
+                session.client.openWork.onAcknowledged(branch, consumer);
+            }
             completion.onDone(Nothing.NOTHING);
         }
     }
@@ -145,6 +149,7 @@ final class Transactions {
             local.rollback(all.part());
         } else if (branch != null && session.client.branches().find(branch).isPresent()) {
             Completion<Nothing> undone = all.part();
+            session.client.openWork.onEnded(branch);
             session.client.branches().rollback(branch, outcome -> undone.onDone(Nothing.NOTHING));
         }
         local = null;
@@ -166,6 +171,9 @@ final class Transactions {
         switch (call.step()) {
             case SUSPEND -> {
                 slot.respond(branch == null ? error(XAException.XAER_PROTO, "the session works in no branch") : XA_OK);
+                if (branch != null && session.client.branches().find(branch).isPresent()) {
+                    session.client.openWork.setSuspended(branch, true);
+                }
                 branch = null;
             }
             case RECOVER -> recover(slot);
@@ -187,8 +195,21 @@ final class Transactions {
     private void execute(Step step, BranchId id, Replies.Slot slot) {
         XaBranches branches = session.client.branches();
         boolean open = branches.find(id).isPresent();
-        Consumer<XAOutcome> respond =
-                outcome -> slot.respond(new Response.XaDone(outcome.isError(), outcome.code(), outcome.text()));
+        OpenWork openWork = session.client.openWork;
+        Consumer<XAOutcome> respond = outcome -> {
+            if (!branches.has(id)) {
+                openWork.onEnded(id);
+            }
+            slot.respond(new Response.XaDone(outcome.isError(), outcome.code(), outcome.text()));
+        };
+        if (step == Step.PREPARE || step == Step.COMMIT || step == Step.COMMIT_ONE_PHASE || step == Step.ROLLBACK) {
+            if (open && (id.equals(branch) || (step != Step.ROLLBACK && openWork.isSuspended(id)))) {
+                refuseUnended(step, id, slot);
+                return;
+            } else if (open && (step == Step.PREPARE || step == Step.COMMIT_ONE_PHASE)) {
+                openWork.onSealed(id);
+            }
+        }
         switch (step) {
             case START, JOIN -> {
                 if (step == Step.START ? branches.has(id) : !open) {
@@ -199,10 +220,14 @@ final class Transactions {
                 }
                 branches.begin(id);
                 branch = id;
+                openWork.setSuspended(id, false);
+                session.consumers.endPauses(); // its application does not wait for the decision
+                openWork.onStarted(id, step == Step.START ? timeoutSeconds : 0);
                 slot.respond(XA_OK);
             }
             case END, END_FAILED -> {
                 branch = id.equals(branch) ? null : branch;
+                openWork.setSuspended(id, false);
                 hasAcknowledged = false;
                 if (step == Step.END_FAILED) {
                     fail(id, "its work was ended with TMFAIL");
@@ -222,6 +247,16 @@ final class Transactions {
             case FORGET -> branches.forget(id, respond);
             default -> throw new IllegalStateException(step + " names no branch");
         }
+    }
+
+    /** The client empties its buffers before a rollback, whatever the response. */
+    private void refuseUnended(Step step, BranchId id, Replies.Slot slot) {
+        Tally returned = new Tally();
+        if (step == Step.ROLLBACK) {
+            session.consumers.returnHeld(false, returned);
+        }
+        Response refusal = error(XAException.XAER_PROTO, "the work in " + id + " has not ended");
+        returned.then(Completion.<Nothing>ignored().precededBy(() -> slot.respond(refusal)));
     }
 
     private void fail(BranchId id, String why) {

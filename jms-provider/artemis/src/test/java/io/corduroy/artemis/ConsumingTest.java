@@ -64,6 +64,20 @@ class ConsumingTest extends CoreFixture {
     }
 
     @Test
+    void aBrowserOmitsWhatATransactionHasReceived() throws JMSException {
+        send("a", "b");
+        Session session = session("", Session.SESSION_TRANSACTED);
+        try (MessageConsumer consumer = session.createConsumer(queue())) {
+            next(consumer);
+        }
+
+        Enumeration<?> browsed = session().createBrowser(queue()).getEnumeration();
+
+        assertThat(show((Message) browsed.nextElement())).isEqualTo("b");
+        assertThat(browsed.hasMoreElements()).isFalse();
+    }
+
+    @Test
     void acknowledgesMessagesOfAConsumerThatIsClosed() throws JMSException {
         send("a", "b");
         Session session = session("", Session.CLIENT_ACKNOWLEDGE);

@@ -7,6 +7,7 @@ import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import javax.transaction.xa.Xid;
 import org.apache.activemq.artemis.core.transaction.impl.XidImpl;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.activemq.artemis.jms.client.ActiveMQQueue;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -118,11 +120,95 @@ class XaTest extends CoreFixture {
     }
 
     @Test
-    void workAfterATimeoutsRollbackIsNotCommitted() throws Exception {
+    void refusesToDecideABranchWhoseWorkHasNotEnded() throws Exception {
         XASession session = xaSession();
+        XAResource resource = session.getXAResource();
+        Xid xid = newXid();
+        resource.start(xid, XAResource.TMNOFLAGS);
+        send(session, queue(), "a");
+
+        assertMisplaced(() -> resource.prepare(xid));
+        assertMisplaced(() -> resource.commit(xid, true));
+        assertMisplaced(() -> resource.rollback(xid));
+        resource.end(xid, XAResource.TMSUSPEND);
+        assertMisplaced(() -> resource.prepare(xid));
+        assertMisplaced(() -> resource.commit(xid, true));
+
+        resource.start(xid, XAResource.TMRESUME);
+        send(session, queue(), "b");
+        resource.end(xid, XAResource.TMSUCCESS);
+        resource.commit(xid, true);
+        assertThat(rest()).containsExactly("a", "b");
+    }
+
+    private static void assertMisplaced(ThrowingCallable call) {
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        XAException.class, e -> assertThat(e.errorCode).isEqualTo(XAException.XAER_PROTO));
+    }
+
+    @Test
+    void aTimeoutRollsBackOnlyWhatIsNotPrepared() throws Exception {
+        send("a", "b");
+        XASession session = xaSession();
+        XAResource resource = session.getXAResource();
+        MessageConsumer consumer = session.createConsumer(queue());
+        resource.setTransactionTimeout(3);
+        Xid prepared = forward(session, consumer, "a");
+        resource.prepare(prepared);
+        Xid forgotten = forward(session, consumer, "b");
+        consumer.close();
+
+        assertThat(show(next(session().createConsumer(queue())))).isEqualTo("b*");
+
+        assertThatThrownBy(() -> resource.commit(forgotten, true)).isInstanceOf(XAException.class);
+        resource.commit(prepared, false);
+        assertThat(forwarded()).containsExactly("a");
+    }
+
+    @Test
+    void otherMessagesDoNotPassTheGroupOfAPreparedBranch() throws Exception {
+        sendInGroup("first");
+        XASession session = xaSession();
+        MessageConsumer consumer = session.createConsumer(queue());
+        Xid xid = forward(session, consumer, "first");
+        session.getXAResource().prepare(xid);
+
+        sendInGroup("second");
+        send("other");
+        session.getXAResource().commit(xid, false);
+
+        assertThat(available(consumer)).containsExactly("second", "other");
+    }
+
+    @Test
+    void aConsumerOfGroupsGoesOnIfAnotherConnectionDecidesItsBranch() throws Exception {
+        sendInGroup("first");
+        XASession session = xaSession();
+        MessageConsumer consumer = session.createConsumer(queue());
+        Xid xid = forward(session, consumer, "first");
+        session.getXAResource().prepare(xid);
+
+        xaSession().getXAResource().commit(xid, false);
+        sendInGroup("second");
+
+        assertThat(show(next(consumer))).isEqualTo("second");
+    }
+
+    private void sendInGroup(String text) throws JMSException {
+        Session session = session();
+        Message message = session.createTextMessage(text);
+        message.setStringProperty("JMSXGroupID", "g");
+        session.createProducer(queue()).send(message);
+    }
+
+    @Test
+    void workAfterATimeoutsRollbackIsNotCommitted() throws Exception {
+        XAConnection connection = closing(factory("").createXAConnection());
+        XASession session = connection.createXASession();
         Xid xid = newXid();
         session.getXAResource().start(xid, XAResource.TMNOFLAGS);
-        session.getXAResource().rollback(xid);
+        connection.createXASession().getXAResource().rollback(xid);
 
         send(session, queue(), "late");
 

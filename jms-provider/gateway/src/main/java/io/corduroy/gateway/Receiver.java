@@ -47,6 +47,11 @@ public final class Receiver {
         default Redelivery redelivery() {
             return Redelivery.BY_CLIENT;
         }
+
+        /** Whether a browser also gets the messages that consumers hold. */
+        default boolean browsesHeld() {
+            return true;
+        }
     }
 
     final BranchMessages inBranches;
@@ -156,7 +161,7 @@ public final class Receiver {
         sourceKey = competes ? List.of(target.name(), target.subscription()) : this;
         ConsumerOptions options = new ConsumerOptions(target.streamOptions());
         if (browses) {
-            options = options.withBrowsesHeld().withStrictByteLimit();
+            options = (listener.browsesHeld() ? options.withBrowsesHeld() : options).withStrictByteLimit();
         } else if (redelivery != Redelivery.BY_BROKER_IN_BRANCHES) {
             options = options.withKeepsCopies();
         }
