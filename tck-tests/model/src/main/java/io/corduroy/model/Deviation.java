@@ -79,7 +79,9 @@ enum Deviation {
      * When a transaction that a failover has interrupted rolls back, the client drops its prefetch without releasing it, or releases
      * it without dropping it. A stalled session is then reopened, and its commits may consume nothing.
      */
-    FAILOVER_SPLITS_PREFETCH;
+    FAILOVER_SPLITS_PREFETCH,
+    /** A failover fails every call that awaits a response. The driver replaces the connection, and repeats what it was opening. */
+    FAILOVER_FAILS_CALLS;
 
     /** The given deviations, without those that {@code model.strict} names, which shows that a provider needs them. */
     static Set<Deviation> unlessStrict(Deviation... deviations) {

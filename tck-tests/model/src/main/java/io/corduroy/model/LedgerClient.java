@@ -52,7 +52,13 @@ final class LedgerClient {
         ledger = driver.ledger;
         mode = client.mode();
         sources = client.sources();
+        // After a failover, a commit or an acknowledgment rolls back by itself.
+        boolean blocks = sources.size() > 1
+                && !mode.isAutomatic()
+                && driver.options.has(Effect.FAILOVER)
+                && deviates(Deviation.ROLLBACK_BLOCKS_SESSION);
         listens = client.listens()
+                && !blocks
                 && !driver.options.has(Effect.NO_LISTENERS)
                 && !driver.options.has(Effect.PULLS)
                 && (sources.size() == 1 || driver.client.serializesListeners());
@@ -73,6 +79,18 @@ final class LedgerClient {
 
     /** Opens what is not open. */
     void open() throws JMSException {
+        while (true) {
+            try {
+                tryToOpen();
+                return;
+            } catch (JMSException e) {
+                driver.requireInterrupted(e);
+                closeConnection();
+            }
+        }
+    }
+
+    private void tryToOpen() throws JMSException {
         if (!consumers.isEmpty()) {
             return;
         }
@@ -100,8 +118,9 @@ final class LedgerClient {
         if (open == null || consumers.isEmpty()) {
             return;
         }
-        if (listens) {
-            open.connection.stop();
+        if (listens && !stop(open.connection)) {
+            closeConnection();
+            return;
         }
         boolean forgetsClose = mode == Mode.TRANSACTED && driver.isDisrupted() && transactsIndividually();
         try {
@@ -124,10 +143,20 @@ final class LedgerClient {
         held.clear();
     }
 
+    private boolean stop(Connection running) {
+        try {
+            running.stop();
+            return true;
+        } catch (JMSException e) {
+            driver.tolerate(e);
+            return false;
+        }
+    }
+
     void closeConnection() {
         try {
             if (connection != null && listens) {
-                connection.stop();
+                stop(connection);
             }
             if (connection != null) {
                 connection.close();
@@ -237,6 +266,9 @@ final class LedgerClient {
                     ledger.acknowledging(ids);
                 }
                 mayHavePrefetchDropped |= !ids.isEmpty() && splitsPrefetch();
+                if (mode != Mode.TRANSACTED) {
+                    waiveChargesOfRecovery();
+                }
                 open.rollBack();
                 return;
             }
@@ -256,6 +288,12 @@ final class LedgerClient {
         }
     }
 
+    private void waiveChargesOfRecovery() {
+        if (deviates(Deviation.RECOVER_COUNTS_PREFETCH)) {
+            sources.forEach(source -> ledger.waiveCharges(source.name()));
+        }
+    }
+
     private boolean splitsPrefetch() {
         return mode == Mode.TRANSACTED && driver.isDisrupted() && deviates(Deviation.FAILOVER_SPLITS_PREFETCH);
     }
@@ -267,7 +305,10 @@ final class LedgerClient {
     }
 
     private void onMessage(Consumer consumer, Message message) {
-        boolean fails = !driver.finishing && script.nextInt(6) == 0 && !driver.stallsAfterRecovery(mode);
+        boolean fails = !driver.finishing
+                && script.nextInt(6) == 0
+                && !driver.stallsAfterRecovery(mode)
+                && !(sources.size() > 1 && deviates(Deviation.ROLLBACK_BLOCKS_SESSION));
         if (fails
                 && driver.options.has(Effect.FAILOVER)
                 && driver.options.has(Effect.TIMING)
@@ -279,6 +320,9 @@ final class LedgerClient {
             take(consumer, message);
             if (fails && mode.isAutomatic()) {
                 driver.trace.add(name + " throws");
+                if (driver.history.traits().contains(History.Trait.PRIORITIES)) {
+                    waiveChargesOfRecovery();
+                }
                 if (driver.options.query().contains("ScheduledAckInterval")
                         && deviates(Deviation.TIMER_ACKNOWLEDGES_CURRENT)) {
                     ledger.acknowledging(held.stream().map(Held::id).toList());

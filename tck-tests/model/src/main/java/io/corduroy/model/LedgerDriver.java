@@ -31,6 +31,9 @@ final class LedgerDriver extends Run {
     /** Stopping a listener races with its rollback, so only a history that is idle for this long tries it. */
     private static final int STALLED_MS = 3_000;
 
+    /** A history meets one fault, which interrupts a call or two of each connection. */
+    private static final int MAX_INTERRUPTIONS = 10;
+
     /** Returns whether a message came. */
     interface Poll {
         boolean receive(int timeoutMs) throws JMSException;
@@ -43,6 +46,7 @@ final class LedgerDriver extends Run {
     private final List<Connection> connections = new ArrayList<>();
     private @Nullable MessageConsumer deadLetters;
     private int nextId;
+    private int interruptions;
     private boolean faulting;
 
     /** Listeners no longer fail. */
@@ -71,8 +75,7 @@ final class LedgerDriver extends Run {
             // A restart loses the asynchronous sends that are not confirmed, and only a commit tells which.
             boolean transacted =
                     history.producers().get(0) != Mode.AUTO || (failsOver && options.has(Effect.ASYNCHRONOUS_SEND));
-            Session sending = connect(options, null)
-                    .createSession(transacted, transacted ? Session.SESSION_TRANSACTED : Session.AUTO_ACKNOWLEDGE);
+            Session sending = openSession(transacted ? Session.SESSION_TRANSACTED : Session.AUTO_ACKNOWLEDGE);
             MessageProducer producer = sending.createProducer(null);
             for (History.Client each : history.clients()) {
                 clients.add(new LedgerClient(this, "c" + clients.size(), each));
@@ -99,10 +102,23 @@ final class LedgerDriver extends Run {
         }
     }
 
+    private Session openSession(int mode) throws JMSException {
+        while (true) {
+            try {
+                return connect(options, null).createSession(mode == Session.SESSION_TRANSACTED, mode);
+            } catch (JMSException e) {
+                requireInterrupted(e);
+            }
+        }
+    }
+
     @Override
     synchronized void onFault(boolean crash) {
         super.onFault(crash);
         faulting = true;
+        if (crash) { // what was dispatched may then count as delivered (3.5.11)
+            history.targets().forEach(target -> ledger.waiveCharges(target.get(0)));
+        }
     }
 
     @Override
@@ -264,11 +280,26 @@ final class LedgerDriver extends Run {
     Connection connect(Options with, @Nullable String clientId) throws JMSException {
         Connection connection = client.connect(with);
         connections.add(connection);
-        if (clientId != null) {
-            connection.setClientID(clientId);
+        try {
+            if (clientId != null) {
+                connection.setClientID(clientId);
+            }
+            connection.start();
+        } catch (JMSException e) {
+            connection.close();
+            throw e;
         }
-        connection.start();
         return connection;
+    }
+
+    /** Throws the exception unless a failover explains it. */
+    void requireInterrupted(JMSException cause) throws JMSException {
+        if (!isDisrupted()
+                || !provider.deviations().contains(Deviation.FAILOVER_FAILS_CALLS)
+                || ++interruptions > MAX_INTERRUPTIONS) {
+            throw cause;
+        }
+        trace.add("the call fails, and is repeated: " + cause);
     }
 
     /** A restart may fail a send, an acknowledgment or a commit, whose outcome is then unknown. */

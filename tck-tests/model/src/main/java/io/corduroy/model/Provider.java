@@ -54,7 +54,7 @@ interface Provider extends AutoCloseable {
         return Optional.empty();
     }
 
-    default boolean sendsAsynchronously() {
+    default boolean sendsAsynchronously(Options options) {
         return true;
     }
 

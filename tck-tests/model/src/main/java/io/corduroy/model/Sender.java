@@ -49,7 +49,9 @@ final class Sender implements CompletionListener {
 
     private void sendAndEnd(List<Sent> messages, boolean commit)
             throws JMSException, XAException, InterruptedException {
-        boolean async = !transacted && messages.size() > SYNCHRONOUS_COUNT && driver.provider.sendsAsynchronously();
+        boolean async = !transacted
+                && messages.size() > SYNCHRONOUS_COUNT
+                && driver.provider.sendsAsynchronously(driver.options);
         long[] sentAtMs = new long[messages.size()];
         int pending = 0;
         work.begin();

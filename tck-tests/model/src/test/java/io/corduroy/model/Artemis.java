@@ -61,6 +61,13 @@ final class Artemis implements Provider {
         return new QpidClient(this, List.of(address), "&amqp.maxFrameSize=" + FRAME_BYTES);
     }
 
+    /** Starts the acceptor, and returns Artemis' own client for it. */
+    CoreClient withCoreClient() throws Exception {
+        address = "127.0.0.1:" + LocalPorts.reserve();
+        listen();
+        return new CoreClient(this, List.of(address));
+    }
+
     void restart() throws Exception {
         server.getActiveMQServer().stop();
         server.getActiveMQServer().start();
@@ -72,7 +79,8 @@ final class Artemis implements Provider {
                 .getRemotingService()
                 .createAcceptor(
                         "amqp",
-                        "tcp://" + address + "?protocols=AMQP&amqpMinLargeMessageSize=-1&maxFrameSize=" + FRAME_BYTES)
+                        "tcp://" + address + "?protocols=AMQP,CORE&amqpMinLargeMessageSize=-1&maxFrameSize="
+                                + FRAME_BYTES)
                 .start();
         Future<?> unused = server.getActiveMQServer() // ends with the server
                 .getScheduledPool()

@@ -90,7 +90,7 @@ final class Classic implements Provider {
     }
 
     @Override
-    public boolean sendsAsynchronously() {
+    public boolean sendsAsynchronously(Options options) {
         return false;
     }
 

@@ -139,7 +139,7 @@ record ClassicClient(Provider broker, List<String> addresses) implements Foreign
     }
 
     @Override
-    public boolean sendsAsynchronously() {
+    public boolean sendsAsynchronously(Options options) {
         return false;
     }
 

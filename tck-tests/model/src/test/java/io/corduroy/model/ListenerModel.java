@@ -108,6 +108,21 @@ abstract class ListenerModel {
         findings.assertNone();
     }
 
+    /** Any options on three nodes, which all have clients. One is killed in every wave. */
+    final void killNodes(Findings findings) throws Exception {
+        List<History> all = Findings.forLedger(5_000_000, WITH_OPTIONS / 2);
+        int round = 0;
+        try (Corduroy servers = start(NODES, 4)) {
+            ForeignClient client = client(servers, addresses);
+            for (List<History> wave : CorduroyModelTest.split(all, PER_FAULT)) {
+                servers.startMissing();
+                new Runner(history -> new LedgerDriver(history, client, true), findings)
+                        .run(wave, servers.fault(round++, true), true);
+            }
+        }
+        findings.assertNone();
+    }
+
     final Findings findings(String method, String options) {
         return new Findings(getClass().getSimpleName() + "#" + method, options);
     }

@@ -38,7 +38,15 @@ class PeersModelTest {
                 () -> new Artemis(directory, false).withQpidClient());
     }
 
-    /** Shows which options fail on the peer too. It loses and buries messages, so these two run only when asked for. */
+    @Test
+    void coreOnArtemis() throws Exception {
+        compare(
+                "coreOnArtemis",
+                CoreClient.histories(0, HISTORIES / 4),
+                () -> new Artemis(directory, false).withCoreClient());
+    }
+
+    /** Shows which options fail on the peer too. It loses and buries messages, so these run only when asked for. */
     @Test
     @EnabledIfSystemProperty(named = "model.survey", matches = "true")
     void anyOptionsOnClassic() throws Exception {
@@ -53,6 +61,14 @@ class PeersModelTest {
     void anyOptionsOnArtemis() throws Exception {
         try (Artemis peer = new Artemis(directory, true)) {
             survey("anyOptionsOnArtemis", peer.withQpidClient(), peer::restart);
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "model.survey", matches = "true")
+    void anyOptionsOfCoreOnArtemis() throws Exception {
+        try (Artemis peer = new Artemis(directory, true)) {
+            survey("anyOptionsOfCoreOnArtemis", peer.withCoreClient(), peer::restart);
         }
     }
 
