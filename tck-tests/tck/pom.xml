@@ -96,6 +96,17 @@
             <version>${artemis-amqp.version}</version>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-artemis</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.artemis</groupId>
+            <artifactId>artemis-jakarta-client</artifactId>
+            <version>${artemis-amqp.version}</version>
+            <scope>test</scope>
+        </dependency>
         <!-- After Artemis, which needs the newer proton-j. -->
         <dependency>
             <groupId>org.apache.qpid</groupId>
@@ -132,7 +143,7 @@
         <test.jvm.args>-XX:+UseSerialGC</test.jvm.args>
         <!-- Folder of compiled TCK classes, or of the kit's jars. -->
         <tck.classes />
-        <!-- tcp, embedded, openwire, amqp or artemis -->
+        <!-- tcp, embedded, openwire, amqp, artemis, core or core_on_artemis -->
         <tck.over>tcp</tck.over>
         <tck.only />
         <tck.runs>1</tck.runs>

@@ -65,6 +65,19 @@ final class AdministeredObjects {
         return properties;
     }
 
+    /** A factory's type decides which interfaces its connections have. */
+    static Properties ofArtemis(String url) {
+        Properties properties = destinations(org.apache.activemq.artemis.jndi.ActiveMQInitialContextFactory.class, url);
+        properties.remove(Context.PROVIDER_URL);
+        for (String name : FACTORIES) {
+            String type =
+                    name.matches(".*(Queue|QCF).*") ? "QUEUE_CF" : name.matches(".*(Topic|TCF).*") ? "TOPIC_CF" : "CF";
+            properties.setProperty("connectionFactory." + name, url + "?type=" + type);
+        }
+        properties.setProperty("connectionFactory." + DURABLE_FACTORY, url + "?clientID=" + CLIENT_ID);
+        return properties;
+    }
+
     /**
      * Three tests leave a second consumer on a connection that they never start. Qpid JMS prefetches for it nevertheless, so it
      * would take their message on any broker.

@@ -43,6 +43,11 @@ class JoramTest {
     }
 
     @Test
+    void passesOverCore(@TempDir Path folder) throws Exception {
+        new TckHarness(new TckClasses(List.of(), CLASSES), folder).judge(Provider.CORE);
+    }
+
+    @Test
     void passesOverAmqpOnWebSocket(@TempDir Path folder) throws Exception {
         new TckHarness(new TckClasses(List.of(), CLASSES), folder).judge(Provider.AMQPWS);
     }

@@ -45,7 +45,13 @@ enum Provider {
     AMQPWS,
 
     /** Qpid JMS on Artemis. */
-    ARTEMIS;
+    ARTEMIS,
+
+    /** Artemis' client on Corduroy. */
+    CORE,
+
+    /** Artemis' client on its own broker. */
+    CORE_ON_ARTEMIS;
 
     /** A running broker, and the JNDI properties that lead to it. */
     record Broker(Properties jndi, AutoCloseable stop) {}
@@ -77,6 +83,11 @@ enum Provider {
                         AdministeredObjects.ofQpid("amqpws://" + address),
                         node(folder, "websocket.address=" + address));
             case ARTEMIS -> new Broker(AdministeredObjects.ofQpid("amqp://" + address), artemis(folder, address));
+            case CORE ->
+                new Broker(
+                        AdministeredObjects.ofArtemis("tcp://" + address), node(folder, "artemis.address=" + address));
+            case CORE_ON_ARTEMIS ->
+                new Broker(AdministeredObjects.ofArtemis("tcp://" + address), artemis(folder, address));
         };
     }
 
@@ -126,7 +137,8 @@ enum Provider {
                 .setPersistenceEnabled(false)
                 .setJMXManagementEnabled(false)
                 .addAcceptorConfiguration(
-                        "amqp", "tcp://" + address + "?protocols=AMQP;useEpoll=false;remotingThreads=1;quietPeriod=0");
+                        "amqp",
+                        "tcp://" + address + "?protocols=AMQP,CORE;useEpoll=false;remotingThreads=1;quietPeriod=0");
         config.setBrokerInstance(folder.toFile());
         EmbeddedActiveMQ artemis = new EmbeddedActiveMQ()
                 .setConfiguration(config)
