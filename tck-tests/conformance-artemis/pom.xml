@@ -10,10 +10,9 @@
     <artifactId>corduroy-conformance-artemis</artifactId>
 
     <name>Corduroy: what Artemis says to the tests by section</name>
-    <description>For rules that are doubtful. Built with -Partemis only; prints a table and fails for nothing.</description>
+    <description>For rules that are doubtful. Built with -Partemis only; also runs Artemis' client on Corduroy.</description>
 
     <properties>
-        <artemis.version>2.56.0</artemis.version>
         <!-- What Artemis depends on is Artemis' own. -->
         <enforcer.skip>true</enforcer.skip>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
@@ -24,7 +23,7 @@
         <dependency>
             <groupId>org.apache.artemis</groupId>
             <artifactId>artemis-jakarta-server</artifactId>
-            <version>${artemis.version}</version>
+            <version>${artemis-amqp.version}</version>
             <scope>test</scope>
             <exclusions>
                 <!-- For sockets, of which there are none within the VM; the version of Netty here has them under other names. -->
@@ -37,6 +36,11 @@
                     <artifactId>netty-transport-native-kqueue</artifactId>
                 </exclusion>
             </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-artemis</artifactId>
+            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>jakarta.jms</groupId>
@@ -113,6 +117,7 @@
                 <configuration>
                     <includes>
                         <include>**/ArtemisTableTest.java</include>
+                        <include>**/CoreSectionsTest.java</include>
                     </includes>
                 </configuration>
             </plugin>

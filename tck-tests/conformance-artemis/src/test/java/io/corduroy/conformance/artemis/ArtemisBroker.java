@@ -1,7 +1,5 @@
 package io.corduroy.conformance.artemis;
 
-import io.corduroy.conformance.provider.RestartableBroker;
-import jakarta.jms.JMSException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -11,15 +9,10 @@ import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.security.CheckType;
 import org.apache.activemq.artemis.core.security.Role;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
-import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
-import org.apache.activemq.artemis.jms.client.ActiveMQXAConnectionFactory;
 import org.apache.activemq.artemis.spi.core.security.ActiveMQSecurityManager;
 
 /** An embedded Artemis that is reached within the VM. */
-final class ArtemisBroker implements RestartableBroker {
-
-    static final String USER = "alice";
-    static final String PASSWORD = "wonder";
+final class ArtemisBroker implements CoreBroker {
 
     private static final AtomicInteger LAST_ID = new AtomicInteger();
 
@@ -72,16 +65,8 @@ final class ArtemisBroker implements RestartableBroker {
     }
 
     @Override
-    public ActiveMQJMSConnectionFactory connectionFactory() throws JMSException {
-        ActiveMQJMSConnectionFactory factory = new ActiveMQJMSConnectionFactory("vm://" + id);
-        factory.setReconnectAttempts(0);
-        return factory;
-    }
-
-    ActiveMQXAConnectionFactory xaConnectionFactory() {
-        ActiveMQXAConnectionFactory factory = new ActiveMQXAConnectionFactory("vm://" + id);
-        factory.setReconnectAttempts(0);
-        return factory;
+    public String url() {
+        return "vm://" + id;
     }
 
     @Override
