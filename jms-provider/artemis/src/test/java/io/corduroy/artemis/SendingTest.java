@@ -54,6 +54,23 @@ class SendingTest extends CoreFixture {
     }
 
     @Test
+    void eachScheduledRepeatHasItsOwnId() throws JMSException {
+        Session session = session("", Session.AUTO_ACKNOWLEDGE);
+        Message message = session.createMessage();
+        message.setLongProperty("AMQ_SCHEDULED_PERIOD", 1);
+        message.setIntProperty("AMQ_SCHEDULED_REPEAT", 2);
+        session.createProducer(queue()).send(message);
+
+        MessageConsumer consumer = session.createConsumer(queue());
+        List<String> ids = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            ids.add(next(consumer).getJMSMessageID());
+        }
+
+        assertThat(ids).doesNotContainNull().doesNotHaveDuplicates().startsWith(message.getJMSMessageID());
+    }
+
+    @Test
     void sessionsOfOneConnectionSendMoreLargeMessagesThanFitAtOnce() throws Exception {
         Connection connection = connect("");
         List<CompletableFuture<?>> sends = new ArrayList<>();

@@ -31,7 +31,7 @@ record Extras(Map<String, @Nullable Object> values) {
         this(new LinkedHashMap<>(0));
     }
 
-    static boolean areIn(ForeignHeader header) {
+    private static boolean areIn(ForeignHeader header) {
         return header.data().hasRemaining() && header.data().get(header.data().position()) == CORE;
     }
 

@@ -161,12 +161,9 @@ public final class Messages {
         }
     }
 
-    /** Core's ID has 16 bytes, so that of another protocol is replaced by its digest. */
-    private static @Nullable UUID idOf(InboundMessage message, @Nullable ForeignHeader header) {
+    /** Core's ID has 16 bytes, so that of another protocol, or the broker's own, is replaced by its digest. */
+    private static UUID idOf(InboundMessage message, @Nullable ForeignHeader header) {
         String sent = header == null ? "" : header.messageId();
-        if (header != null && Extras.areIn(header) && sent.isEmpty()) {
-            return null;
-        }
         return ID.matcher(sent).matches()
                 ? UUID.fromString(sent.substring("ID:".length()))
                 : UUID.nameUUIDFromBytes(message.messageId().getBytes(StandardCharsets.UTF_8));
