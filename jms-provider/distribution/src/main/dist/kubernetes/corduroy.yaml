@@ -121,6 +121,9 @@ spec:
             # Remove the protocols that no application uses.
             - {name: CORDUROY_KAFKA_ADDRESS, value: "0.0.0.0:9093"}
             - {name: CORDUROY_KAFKA_ADVERTISED, value: "corduroy-$(CORDUROY_NODE_ID).$(DOMAIN):9093"}
+            # Artemis' clients share OpenWire's port, and stay with the address of the service.
+            - {name: CORDUROY_ARTEMIS_ADDRESS, value: "0.0.0.0:61617"}
+            - {name: CORDUROY_ARTEMIS_ADVERTISED, value: none}
             - {name: CORDUROY_OPENWIRE_ADDRESS, value: "0.0.0.0:61617"}
             - {name: CORDUROY_AMQP_ADDRESS, value: "0.0.0.0:5671"}
             - {name: CORDUROY_STOMP_ADDRESS, value: "0.0.0.0:61612"}
