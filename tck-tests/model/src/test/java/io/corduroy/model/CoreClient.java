@@ -108,7 +108,7 @@ final class CoreClient implements ForeignClient {
                         + "?ha=true&reconnectAttempts=-1&initialConnectAttempts=-1&retryInterval=200"
                 : "tcp://" + addresses.get(0) + "?useTopologyForLoadBalancing=false";
         return factories.computeIfAbsent(
-                start + "&callTimeout=" + Run.TIMEOUT_MS + options.query(), ActiveMQConnectionFactory::new);
+                start + "&callTimeout=" + Run.TIMEOUT_MS + options.query(), url -> new ActiveMQConnectionFactory(url));
     }
 
     /** Without a confirmation window, the client reports a send as complete before the broker has it. */
