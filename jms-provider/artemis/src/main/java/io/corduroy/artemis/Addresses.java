@@ -9,6 +9,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +30,25 @@ final class Addresses {
         /** Whether a search for a subscription with the queue's name has found none. */
         boolean isOnlyQueue;
 
+        /**
+         * Whether each send looks it up again. After a reconnect, the owner of a temporary destination may create a lasting one
+         * with its name. A queue that a send without a routing type has made may be meant as a topic.
+         */
+        boolean mayChange;
+
         Found(@Nullable DestinationName queue, @Nullable DestinationName topic) {
             this.queue = queue;
             this.topic = topic;
             isOnlyQueue = queue != null && queue.kind().isTemporary();
+            mayChange = isOnlyQueue || (topic != null && topic.kind().isTemporary());
+        }
+
+        @Nullable
+        DestinationName targetOf(Routing routing) {
+            if (routing == Routing.UNSTATED && queue != null && topic != null) {
+                return new DestinationName(Kind.QUEUE, queue.name() + ",topic://" + topic.name());
+            }
+            return routing == Routing.MULTICAST || (routing == Routing.UNSTATED && queue == null) ? topic : queue;
         }
 
         static Found of(DestinationName only) {
@@ -122,19 +138,28 @@ final class Addresses {
         return cached(address).map(found -> found.topic).orElseGet(() -> CoreNames.of(Kind.TOPIC, address));
     }
 
-    /** Further input waits for a lookup. A message without a routing type goes to a queue, unless only a topic has the name. */
+    /**
+     * Further input waits for a lookup. A message without a routing type goes to the queue and the topic of its address, and
+     * makes a queue if there is neither.
+     */
     void resolveForSend(String address, Routing routing, Completion<DestinationName> completion) {
         DestinationName plain = CoreNames.of(routing == Routing.MULTICAST ? Kind.TOPIC : Kind.QUEUE, address);
         if (routing != Routing.UNSTATED && !CoreNames.mayBeTemporary(address)) {
             completion.onDone(plain);
             return;
         }
+        Found earlier = known.get(address);
+        if (earlier != null && earlier.mayChange) {
+            forget(address);
+        }
         Completion<Found> found = completion.after(result -> {
-            DestinationName existing =
-                    routing == Routing.MULTICAST || (routing == Routing.UNSTATED && result.queue == null)
-                            ? result.topic
-                            : result.queue;
-            completion.onDone(existing == null ? plain : existing);
+            Found present = result.exists() ? result : Objects.requireNonNullElse(earlier, Found.of(plain));
+            boolean isGuess = earlier == null ? !result.exists() : earlier.mayChange;
+            present.mayChange |= isGuess && routing == Routing.UNSTATED && present.topic == null;
+            if (!result.exists() && present.mayChange && address.length() <= DestinationName.MAX_NAME_LENGTH) {
+                remember(address, present);
+            }
+            completion.onDone(Objects.requireNonNullElse(present.targetOf(routing), plain));
         });
         find(address, cached(address).isPresent() ? found : client.socket.holding(found));
     }

@@ -1,5 +1,6 @@
 package io.corduroy.artemis;
 
+import io.corduroy.artemis.message.CoreNames;
 import io.corduroy.artemis.message.Messages;
 import io.corduroy.artemis.wire.Request;
 import io.corduroy.artemis.wire.Response;
@@ -43,11 +44,17 @@ final class Producer {
     private Uploads.@Nullable Upload upload;
     private boolean usesCredit;
     private int beyondLimit;
+    private int latestBytes;
 
     private static final class Account {
         int beyondLimit;
         long requestedBytes;
         boolean rejected;
+
+        /** Whether the client has been told of the rejection. From then on, it gets credit only if the queue has room. */
+        boolean told;
+
+        boolean checking;
     }
 
     Producer(CoreSession session) {
@@ -125,10 +132,12 @@ final class Producer {
             DestinationName to,
             @Nullable Transaction transaction,
             Completion<Nothing> outcome) {
+        latestBytes = message.heapBytes();
         Completion<Nothing> sent = to.kind().isTemporary() ? droppingIfGone(outcome) : outcome;
         Sender.Inflation plain = () -> {
             OutboundMessage converted = Messages.toGateway(message, to, maxBytes);
-            converted.bare = to.kind() == DestinationName.Kind.QUEUE && Messages.routingOf(message) == Routing.UNSTATED;
+            converted.bare = to.equals(CoreNames.of(DestinationName.Kind.QUEUE, address))
+                    && Messages.routingOf(message) == Routing.UNSTATED;
             converted.withholdCredit =
                     usesCredit && beyondLimit < MAX_BEYOND_LIMIT ? () -> withholdCredit(address) : null;
             return converted;
@@ -216,14 +225,45 @@ final class Producer {
         Account account = accounts.get(address);
         if (account == null
                 || account.beyondLimit > 0
+                || account.checking
                 || (upload != null && !upload.mayGrow() && address.equals(addressOf(upload.head)))) {
             return;
         }
+        if (account.told && account.requestedBytes > 0) {
+            checkRoom(address, account);
+        } else {
+            respond(address, account);
+        }
+    }
+
+    /** Where the room is unknown, as for a topic, the next sends find out. */
+    private void checkRoom(String address, Account account) {
+        Consumer<Boolean> onKnown = isFull -> {
+            account.checking = false;
+            account.rejected = isFull;
+            account.told = isFull;
+            respond(address, account);
+        };
+        account.checking = true;
+        client.connection()
+                .lookups()
+                .queue(
+                        CoreNames.of(DestinationName.Kind.QUEUE, address),
+                        Completion.of(
+                                found -> onKnown.accept(
+                                        found.filter(queue -> queue.messages() > 0 && queue.roomBytes() <= latestBytes)
+                                                .isPresent()),
+                                unknown -> onKnown.accept(false)));
+    }
+
+    private void respond(String address, Account account) {
         if (account.requestedBytes > 0) {
             int bytes = (int) Math.min(Integer.MAX_VALUE, account.requestedBytes);
             session.replies.write(new Response.ProducerCredit(bytes, address, account.rejected));
+            account.requestedBytes = 0;
+            account.told = account.rejected;
         }
-        if (account.requestedBytes > 0 || !account.rejected) {
+        if (!account.rejected && account.beyondLimit == 0) {
             accounts.remove(address);
         }
     }

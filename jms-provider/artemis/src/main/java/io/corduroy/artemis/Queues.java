@@ -15,6 +15,7 @@ import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -170,11 +171,23 @@ final class Queues {
             completion.onDone(source);
         } else if (source.isQueue()
                 || (source.info().filter().isEmpty() && !source.info().durable())) {
-            completion.onDone(source.withSelector(Filters.toSelector(filter, true)));
+            String selector = Filters.toSelector(source.isQueue() ? Filters.withStoredNames(filter) : filter, true);
+            if (!refuses(selector, completion)) {
+                completion.onDone(source.withSelector(selector));
+            }
         } else {
             completion.onFailed(Errors.unsupported(
                     "a consumer with another filter than its subscription's", "give the filter to the subscription"));
         }
+    }
+
+    /** Fails the request if its filter could never match. */
+    private static boolean refuses(String filter, Completion<?> completion) {
+        Optional<String> name = Filters.nameWithoutValue(filter);
+        name.ifPresent(found -> completion.onFailed(Errors.unsupported(
+                "this use of " + found + " in a filter",
+                "use JMSXGroupID, JMS_CORDUROY_OriginalDestination or a property that the sender sets")));
+        return name.isPresent();
     }
 
     // Changes
@@ -198,13 +211,15 @@ final class Queues {
         boolean isForReply = queue.equals(createdAddress);
         created = null;
         createdAddress = "";
+        if (refuses(request.filter(), completion)) {
+            return;
+        }
         if (request.temporary() && ofOwnAddress) {
             createTemporary(request, isForReply, completion);
         } else if (request.routing() == Routing.ANYCAST) {
             createAnycast(request, completion);
         } else if (request.temporary()
-                || Subscriptions.isSharedByJms(queue)
-                || (request.shared() && !request.durable())) {
+                || (!request.durable() && (request.shared() || Subscriptions.isSharedByJms(queue)))) {
             subscribe(request, completion);
         } else {
             client.addresses.forget(queue);
@@ -242,12 +257,32 @@ final class Queues {
         } else {
             Source source = Source.ofQueue(queue, name, request.options(), true);
             created = source;
-            if (request.automatic() || !request.options().isEmpty()) {
+            if (request.options().equals("exclusive=true")) {
+                createExclusive(name, request.automatic(), completion);
+            } else if (request.automatic() || !request.options().isEmpty()) {
                 client.connection().resolve(source.target().name(), completion);
             } else {
                 client.connection().create(name, completion);
             }
         }
+    }
+
+    /** As on Artemis, a queue that exists keeps its settings. */
+    private void createExclusive(DestinationName name, boolean automatic, Completion<Nothing> completion) {
+        Completion<Nothing> made = Completion.of(completion::onDone, failure -> {
+            if (automatic && failure.code() == ErrorCode.DESTINATION_CONFLICT) {
+                completion.onDone(Nothing.NOTHING);
+            } else {
+                completion.onFailed(failure);
+            }
+        });
+        client.addresses.find(name.name(), made.after(found -> {
+            if (automatic && found.queue != null) {
+                made.onDone(Nothing.NOTHING);
+            } else {
+                client.connection().create(name, Map.of("exclusive", "true"), made);
+            }
+        }));
     }
 
     private void subscribe(Request.CreateQueue request, Completion<Nothing> completion) {
@@ -256,7 +291,7 @@ final class Queues {
             client.temporaries.restoreTopic(request.address(), steps.part());
         }
         Source source = subscriptions.nonDurable(request);
-        if (Subscriptions.isSharedByJms(request.queue()) || !request.temporary()) {
+        if (Subscriptions.isSharedByJms(request.queue()) || (client.isJms && !request.temporary())) {
             created = source; // it lasts as long as its consumers
         } else {
             client.temporaries.subscribe(source, steps.part());
@@ -264,7 +299,7 @@ final class Queues {
         steps.then(completion);
     }
 
-    /** A JMS client deletes only what it takes for a subscription, and must not hit a queue of that name. */
+    /** A JMS client deletes only what it takes for a subscription, and must not hit a queue of that name. After a reconnect, it may have created its temporary queue again as a lasting one. */
     void delete(String name, Completion<Nothing> completion) {
         String queue = CoreNames.queueOf(name);
         if (client.temporaries.find(queue).isPresent()) {
@@ -282,7 +317,8 @@ final class Queues {
                 client.connection().unsubscribe(target.subscription(), completion);
             } else if (!target.name().kind().isQueue()) {
                 completion.onDone(Nothing.NOTHING); // it ends with its consumers
-            } else if (client.isJms || target.name().kind().isTemporary()) {
+            } else if ((client.isJms && !(client.clientIds.reconnects && CoreNames.mayBeTemporary(queue)))
+                    || target.name().kind().isTemporary()) {
                 completion.onFailed(Failure.refused(
                         ErrorCode.SUBSCRIPTION_UNKNOWN,
                         '"' + queue + "\" is a queue, and not a subscription or a temporary queue of this connection"));

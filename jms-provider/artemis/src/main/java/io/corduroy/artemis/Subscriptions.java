@@ -37,11 +37,12 @@ record Subscriptions(CoreSession session) {
     /** Finds a durable subscription by JMS's name or by the whole name, or another socket's temporary one. */
     void find(String queue, Completion<Optional<Source>> completion) {
         Set<SubscriptionSpec> candidates = new LinkedHashSet<>();
-        if (!queue.isEmpty() && !isSharedByJms(queue)) {
+        if (!queue.isEmpty()) {
             candidates.add(CoreNames.subscriptionOf(Kind.SHARED_DURABLE, queue));
             candidates.add(new SubscriptionSpec(Kind.SHARED_DURABLE, "", queue, false));
         }
-        if (CoreNames.mayBeTemporary(queue) && !session.rewritesSelectors()) {
+        if (!queue.isEmpty()
+                && (!session.client.isJms || (CoreNames.mayBeTemporary(queue) && !session.rewritesSelectors()))) {
             candidates.add(new SubscriptionSpec(Kind.SHARED, "", queue, false));
         }
         candidates.removeIf(each -> each.name().length() > DestinationName.MAX_NAME_LENGTH);

@@ -2,6 +2,7 @@ package io.corduroy.artemis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;
@@ -144,6 +145,28 @@ class SendingTest extends CoreFixture {
         Await.until("all are reported", () -> outcomes.size() == 4);
         assertThat(outcomes).containsExactlyInAnyOrder(true, true, false, false);
         assertThat(rest()).containsExactly("m0", "m1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"max-messages=2", "max-bytes=4KiB"})
+    void sendsThatWaitForNothingThrowUntilAFullQueueHasRoom(String limit) throws JMSException {
+        String[] setting = limit.split("=", 2);
+        administer(AdminVerb.QUEUE_CREATE, Map.of("name", name, setting[0], setting[1], "overflow", "reject"));
+        Session session = session("producerWindowSize=4000&blockOnDurableSend=false", Session.AUTO_ACKNOWLEDGE);
+        MessageProducer producer = session.createProducer(queue());
+        Message message = session.createTextMessage("x".repeat(500));
+        Await.until("a send throws", () -> catchThrowable(() -> producer.send(message)) != null);
+
+        long returned = IntStream.range(0, 200)
+                .filter(i -> catchThrowable(() -> producer.send(message)) == null)
+                .count();
+
+        assertThat(returned)
+                .as("a race in the client can keep the credit of a refusal")
+                .isLessThan(20);
+        assertThat(rest()).isNotEmpty();
+        Await.until("a send returns", () -> catchThrowable(() -> producer.send(message)) == null);
+        next(session.createConsumer(queue()));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -147,11 +148,18 @@ public final class GatewayConnection {
 
     /** Creates a queue or topic, also if that is not done automatically. It fails with DESTINATION_CONFLICT if the name exists. */
     public void create(DestinationName name, Completion<Nothing> completion) {
+        create(name, Map.of(), completion);
+    }
+
+    /** The same with settings of the destination. */
+    public void create(DestinationName name, Map<String, String> settings, Completion<Nothing> completion) {
+        Map<String, String> arguments = new HashMap<>(settings);
+        arguments.put(AdminArgument.NAME.key(), name.name());
         host.steps.await(
                 completion,
                 done -> host.names.administer(
                         name.kind().isQueue() ? AdminVerb.QUEUE_CREATE : AdminVerb.TOPIC_CREATE,
-                        Map.of(AdminArgument.NAME.key(), name.name()),
+                        arguments,
                         done.after(rows -> done.onDone(Nothing.NOTHING))));
     }
 

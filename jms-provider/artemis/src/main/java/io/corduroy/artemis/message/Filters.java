@@ -1,7 +1,10 @@
 package io.corduroy.artemis.message;
 
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,7 +48,35 @@ public final class Filters {
 
     private static final String NO_LOCAL_OR_FOREIGN = "(__AMQ_CID IS NULL OR ";
 
+    /** A string literal, which is skipped, or a name that has a value only in Artemis' selectors. */
+    private static final Pattern OF_BROKER = Pattern.compile("'[^']*+'|"
+            + APART.formatted("(AMQSize|AMQAddress|_AMQ_(?:GROUP_ID|ROUTING_TYPE|ORIG_ADDRESS|ORIG_QUEUE))"));
+
+    private static final Pattern TRANSLATABLE = Pattern.compile(
+            "'[^']*+'|" + APART.formatted("(?:(_AMQ_GROUP_ID)|_AMQ_ORIG_(ADDRESS|QUEUE)\\s*+=\\s*+'([^']*+)'(?!'))"));
+
     private Filters() {}
+
+    /** Translates a group's name and tests of a dead letter's origin. This is not reversible, so it is not for subscriptions. */
+    public static String withStoredNames(String filter) {
+        return TRANSLATABLE.matcher(filter).replaceAll(found -> {
+            if (found.group(2) == null) {
+                return found.group(1) == null ? "$0" : "JMSXGroupID";
+            }
+            return Origin.DESTINATION_PROPERTY + " IN ('queue://$3'"
+                    + (found.group(2).equals("ADDRESS") ? ", 'topic://$3')" : ")");
+        });
+    }
+
+    /** The first name in a filter that the broker gives no value. */
+    public static Optional<String> nameWithoutValue(String filter) {
+        return OF_BROKER
+                .matcher(filter)
+                .results()
+                .map(found -> found.group(1))
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
 
     /** The selector to store for a filter. */
     public static String toSelector(String filter, boolean ofJms) {
