@@ -59,6 +59,7 @@ class KubernetesNodesTest {
         List<Integer> listening = environment.values().stream()
                 .filter(value -> value.startsWith("0.0.0.0:"))
                 .map(value -> Integer.valueOf(value.substring("0.0.0.0:".length())))
+                .distinct()
                 .toList();
 
         assertThat(environment.keySet()).allMatch(name -> known.contains(name.replaceFirst("_FILE$", "")));
