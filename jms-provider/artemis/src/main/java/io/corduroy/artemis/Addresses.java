@@ -11,11 +11,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the destinations of an address, and remembers those that exist: a JMS client asks before every send. */
 final class Addresses {
     private static final int REMEMBERED = 100;
+
+    /** What would have a meaning in a list of destinations. */
+    private static final Pattern SYNTAX = Pattern.compile("[,?*>#]|::|://|^\\s|\\s$");
 
     private final CoreClient client;
 
@@ -159,8 +163,17 @@ final class Addresses {
             if (!result.exists() && present.mayChange && address.length() <= DestinationName.MAX_NAME_LENGTH) {
                 remember(address, present);
             }
-            completion.onDone(Objects.requireNonNullElse(present.targetOf(routing), plain));
+            if (routing == Routing.UNSTATED
+                    && present.queue != null
+                    && present.topic != null
+                    && SYNTAX.matcher(address).find()) {
+                completion.onFailed(Errors.unsupported(
+                        "sending to both the queue and the topic \"" + address + '"',
+                        "give the message a routing type"));
+            } else {
+                completion.onDone(Objects.requireNonNullElse(present.targetOf(routing), plain));
+            }
         });
-        find(address, cached(address).isPresent() ? found : client.socket.holding(found));
+        find(address, cached(address).isPresent() ? found : client.socket.holdingSend(found));
     }
 }

@@ -64,6 +64,7 @@ final class Consumers {
         }
         CoreConsumer consumer = new CoreConsumer(session, request);
         open.put(id, consumer);
+        session.client.temporaries.onConsumerOpened(request.queue());
         consumer.attach(session.client
                 .connection()
                 .receiver(
@@ -100,8 +101,10 @@ final class Consumers {
     }
 
     void close(long id, Completion<Nothing> completion) {
-        Optional.ofNullable(open.remove(id))
-                .ifPresentOrElse(consumer -> consumer.close(completion), () -> completion.onDone(Nothing.NOTHING));
+        Tally closed = new Tally();
+        Optional.ofNullable(open.remove(id)).ifPresent(consumer -> consumer.close(closed.part()));
+        session.client.temporaries.endUnusedShared(closed.part());
+        closed.then(completion);
     }
 
     void closeAll(Tally closed) {

@@ -172,7 +172,7 @@ final class Queues {
         } else if (source.isQueue()
                 || (source.info().filter().isEmpty() && !source.info().durable())) {
             String selector = Filters.toSelector(source.isQueue() ? Filters.withStoredNames(filter) : filter, true);
-            if (!refuses(selector, completion)) {
+            if (!refuses(filter, source.isQueue(), completion)) {
                 completion.onDone(source.withSelector(selector));
             }
         } else {
@@ -182,8 +182,8 @@ final class Queues {
     }
 
     /** Fails the request if its filter could never match. */
-    private static boolean refuses(String filter, Completion<?> completion) {
-        Optional<String> name = Filters.nameWithoutValue(filter);
+    private static boolean refuses(String filter, boolean ofQueue, Completion<?> completion) {
+        Optional<String> name = Filters.nameWithoutValue(filter, ofQueue);
         name.ifPresent(found -> completion.onFailed(Errors.unsupported(
                 "this use of " + found + " in a filter",
                 "use JMSXGroupID, JMS_CORDUROY_OriginalDestination or a property that the sender sets")));
@@ -211,7 +211,7 @@ final class Queues {
         boolean isForReply = queue.equals(createdAddress);
         created = null;
         createdAddress = "";
-        if (refuses(request.filter(), completion)) {
+        if (refuses(request.filter(), false, completion)) {
             return;
         }
         if (request.temporary() && ofOwnAddress) {

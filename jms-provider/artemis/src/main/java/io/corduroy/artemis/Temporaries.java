@@ -9,14 +9,18 @@ import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.InboundMessage;
 import io.corduroy.gateway.Outcome;
 import io.corduroy.gateway.Receiver;
+import io.corduroy.gateway.Tally;
 import io.corduroy.gateway.Unsettled;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
+import io.corduroy.protocol.ErrorCode;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The Core queues that end with their socket: temporary queues and topics, and non-durable subscriptions. */
@@ -26,6 +30,7 @@ final class Temporaries {
 
     private final CoreClient client;
     private final Map<String, Entry> own = new HashMap<>(0);
+    private final Set<String> used = new HashSet<>(0);
 
     /** @param holder keeps a shared subscription while it has no consumer */
     private record Entry(Source source, @Nullable Receiver holder, int handles) {
@@ -86,6 +91,7 @@ final class Temporaries {
     }
 
     private @Nullable Entry remove(String queue) {
+        used.remove(queue);
         Entry entry = own.remove(queue);
         if (entry != null) {
             client.connection().addHandles(-entry.handles);
@@ -126,7 +132,10 @@ final class Temporaries {
     /** An unshared subscription begins with its consumer. A shared one, which several sockets of a bean read, begins now. */
     void subscribe(Source source, Completion<Nothing> completion) {
         String queue = source.info().queue();
-        if (own.containsKey(queue)) {
+        if (find(queue).filter(held -> !held.target().equals(source.target())).isPresent()) {
+            completion.onFailed(Failure.refused(
+                    ErrorCode.SUBSCRIPTION_CONFLICT, "queue \"" + queue + "\" has another address or filter"));
+        } else if (own.containsKey(queue)) {
             completion.onDone(Nothing.NOTHING);
         } else if (source.target().subscription().kind().isShared()) {
             add(source, null);
@@ -144,6 +153,23 @@ final class Temporaries {
         Entry entry = own.get(queue);
         if (entry != null && !entry.isDestination() && entry.holder == null) {
             remove(queue);
+        }
+    }
+
+    /** A shared queue that is not temporary is held only until it has had consumers. */
+    void endUnusedShared(Completion<Nothing> completion) {
+        Tally ended = new Tally();
+        for (String queue : List.copyOf(used)) {
+            if (client.consumersOf(queue) == 0) {
+                delete(queue, ended.part());
+            }
+        }
+        ended.then(completion);
+    }
+
+    void onConsumerOpened(String queue) {
+        if (find(queue).filter(source -> !source.info().temporary()).isPresent()) {
+            used.add(queue);
         }
     }
 

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.Connection;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import java.util.Map;
@@ -44,11 +46,18 @@ class AddressesTest extends CoreFixture {
                 resumed.countDown();
             }
         });
-        ((NettyConnection) artemis.getSessionFactory().getConnection().getTransportConnection())
+        cut(connection);
+        resumed.await();
+    }
+
+    private static void cut(Connection connection) throws InterruptedException {
+        ((NettyConnection) ((ActiveMQConnection) connection)
+                        .getSessionFactory()
+                        .getConnection()
+                        .getTransportConnection())
                 .getChannel()
                 .close()
                 .sync();
-        resumed.await();
     }
 
     @ParameterizedTest
@@ -75,6 +84,64 @@ class AddressesTest extends CoreFixture {
         replies.delete();
 
         assertThat(exists(replies)).isFalse();
+    }
+
+    @Test
+    void theLastReplyBeforeAnExitIsDelivered() throws Exception {
+        Session requester = session();
+        TemporaryQueue replies = requester.createTemporaryQueue();
+        MessageConsumer consumer = requester.createConsumer(replies);
+        for (int i = 0; i < 12; i++) {
+            Connection replier = connect("");
+            Session session = replier.createSession();
+            MessageProducer producer = session.createProducer(replies);
+            producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+            producer.send(session.createTextMessage("r" + i));
+            cut(replier);
+
+            assertThat(show(next(consumer))).isEqualTo("r" + i);
+        }
+    }
+
+    @Test
+    void aNameWithACommaIsNoListOfDestinations() throws Exception {
+        String address = name + "," + name + "b";
+        administer(AdminVerb.QUEUE_CREATE, Map.of("name", address));
+        administer(AdminVerb.TOPIC_CREATE, Map.of("name", address));
+
+        assertThatThrownBy(() -> sendWithoutRoutingType(coreSession(), address, "a"))
+                .hasMessageContaining("routing type");
+        assertThat(rest()).isEmpty();
+    }
+
+    @Test
+    void aSharedQueueOfTheCoreApiEndsWithItsLastConsumer() throws Exception {
+        ClientSession owner = coreSession();
+        QueueConfiguration queue =
+                QueueConfiguration.of(name + "-queue").setAddress(name).setDurable(false);
+        owner.createSharedQueue(queue);
+        assertThatThrownBy(() ->
+                        owner.createSharedQueue(QueueConfiguration.of(queue).setFilterString("i = 1")))
+                .hasMessageContaining("another");
+        owner.createConsumer(queue.getName()).close();
+
+        sendWithoutRoutingType(owner, name, "stale");
+        owner.createSharedQueue(queue);
+
+        assertThat(owner.createConsumer(queue.getName()).receiveImmediate()).isNull();
+    }
+
+    @Test
+    void selectsAnOriginThatTheSenderHasSet() throws JMSException {
+        Session session = session();
+        Message message = session.createTextMessage("a");
+        message.setStringProperty("_AMQ_ORIG_ADDRESS", "own");
+        session.createProducer(queue()).send(message);
+
+        assertThat(available(session.createConsumer(queue(), "NOT _AMQ_ORIG_ADDRESS = 'own'")))
+                .isEmpty();
+        assertThat(available(session.createConsumer(queue(), "_AMQ_ORIG_ADDRESS = 'own'")))
+                .containsExactly("a");
     }
 
     private boolean exists(TemporaryQueue queue) {

@@ -46,6 +46,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     private final Upload upload;
     private @Nullable GatewayConnection connection;
     private int holds;
+    private int heldSends;
     private long unreadBytes;
     private long loginBytes;
     private long lastReadNs;
@@ -95,6 +96,9 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     }
 
     private void onInputEnded() {
+        if (heldSends > 0) {
+            return;
+        }
         if (leaves && !ended) {
             closeConsumers();
         }
@@ -122,6 +126,22 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
         return Completion.of(
                 value -> release(() -> completion.onDone(value)),
                 failure -> release(() -> completion.onFailed(failure)));
+    }
+
+    /** The same for a lookup that a send needs. The connection of a client that has disconnected ends only after it. */
+    public <T> Completion<T> holdingSend(Completion<T> completion) {
+        heldSends++;
+        Completion<T> held = holding(completion);
+        return Completion.of(
+                value -> releaseSend(() -> held.onDone(value)), failure -> releaseSend(() -> held.onFailed(failure)));
+    }
+
+    private void releaseSend(Runnable outcome) {
+        outcome.run();
+        heldSends--;
+        if (disconnected && unread.isEmpty()) {
+            onInputEnded();
+        }
     }
 
     private void release(Runnable outcome) {

@@ -49,8 +49,10 @@ public final class Filters {
     private static final String NO_LOCAL_OR_FOREIGN = "(__AMQ_CID IS NULL OR ";
 
     /** A string literal, which is skipped, or a name that has a value only in Artemis' selectors. */
-    private static final Pattern OF_BROKER = Pattern.compile("'[^']*+'|"
-            + APART.formatted("(AMQSize|AMQAddress|_AMQ_(?:GROUP_ID|ROUTING_TYPE|ORIG_ADDRESS|ORIG_QUEUE))"));
+    private static final Pattern OF_BROKER = Pattern.compile(
+            "'[^']*+'|"
+                    + APART.formatted(
+                            "(AMQSize|AMQAddress|_AMQ_(?:GROUP_ID|GROUP_SEQUENCE|ROUTING_TYPE|ORIG_(?:ADDRESS|QUEUE|MESSAGE_ID|ROUTING_TYPE)))"));
 
     private static final Pattern TRANSLATABLE = Pattern.compile(
             "'[^']*+'|" + APART.formatted("(?:(_AMQ_GROUP_ID)|_AMQ_ORIG_(ADDRESS|QUEUE)\\s*+=\\s*+'([^']*+)'(?!'))"));
@@ -63,15 +65,16 @@ public final class Filters {
             if (found.group(2) == null) {
                 return found.group(1) == null ? "$0" : "JMSXGroupID";
             }
-            return Origin.DESTINATION_PROPERTY + " IN ('queue://$3'"
-                    + (found.group(2).equals("ADDRESS") ? ", 'topic://$3')" : ")");
+            String kinds = found.group(2).equals("ADDRESS") ? "'queue://$3', 'topic://$3'" : "'queue://$3'";
+            // A message that was not moved may have the property from its sender.
+            return "(" + Origin.DESTINATION_PROPERTY + " IN (" + kinds + ") OR (_AMQ_ORIG_$2 IS NOT NULL AND $0))";
         });
     }
 
-    /** The first name in a filter that the broker gives no value. */
-    public static Optional<String> nameWithoutValue(String filter) {
+    /** The first name in a filter that the broker gives no value, apart from what {@link #withStoredNames} translates for a queue. */
+    public static Optional<String> nameWithoutValue(String filter, boolean ofQueue) {
         return OF_BROKER
-                .matcher(filter)
+                .matcher(ofQueue ? TRANSLATABLE.matcher(filter).replaceAll(" ") : filter)
                 .results()
                 .map(found -> found.group(1))
                 .filter(Objects::nonNull)
