@@ -23,6 +23,9 @@ public final class Driver {
     /** The option that selects a {@link CallPattern} instead of the workload's shape. */
     public static final String PATTERN = "pattern";
 
+    /** The option for the length of the warm-up at a fixed rate. The benchmark applies it, and a driver ignores it. */
+    public static final String SETTLE = "settle-ms";
+
     private static final StandingTurns STANDING = new StandingTurns();
 
     private Driver() {}
@@ -72,6 +75,7 @@ public final class Driver {
                 options.put(option.substring(0, equals), option.substring(equals + 1));
             }
         }
+        options.remove(SETTLE);
         return options;
     }
 

@@ -171,10 +171,12 @@ public final class Bench implements Callable<Integer> {
                     "--fsync-ms and --stall-ms do not delay the writes of artemis-aio; use artemis-nio");
         }
         delays.prepare();
-        BenchSettings round = new BenchSettings(classPaths, directory, vm, options, delays);
         boolean right = true;
         List<List<Scenario>> groups =
                 reuse ? List.of(Scenario.sharingProcesses(scenarios)) : Scenario.groups(scenarios);
+        boolean timesLatency = groups.stream().flatMap(List::stream).anyMatch(s -> s.hasRate() || s.needsHalfRate());
+        List<String> driverVm = timesLatency ? DriverCompilation.options(directory) : List.of();
+        BenchSettings round = new BenchSettings(classPaths, directory, vm, driverVm, options, delays);
         timeLeft = new TimeLeft(groups.stream()
                 .flatMap(List::stream)
                 .mapToLong(each -> plannedMs(round, each, all))
@@ -226,9 +228,6 @@ public final class Bench implements Callable<Integer> {
                 one.ifPresent(measured::add);
                 one.ifPresent(this::report);
                 right &= one.isPresent() && one.get().result().isRight();
-            }
-            if (scenario.hasRate() && fsyncMs == 0) {
-                out.printf("%-20s round %d  %s%n", scenario.name(), number, BareFsyncs.measure(directory));
             }
             if (networkMs > 0) {
                 out.printf("%-20s round %d  %s%n", scenario.name(), number, BareReplication.measure(round.delays()));

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The settings that all runs of a comparison share.
@@ -12,12 +13,20 @@ import java.util.Optional;
  * @param contenders the directory with the class paths of the providers
  * @param directory where servers may write, on the disk to measure
  * @param vm the JVM options of all servers
+ * @param driverVm the JVM options of all drivers, which follow the scenario's
  * @param furtherOptions workload options that override the scenario's
  */
-record BenchSettings(Path contenders, Path directory, List<String> vm, List<String> furtherOptions, Delays delays) {
+record BenchSettings(
+        Path contenders,
+        Path directory,
+        List<String> vm,
+        List<String> driverVm,
+        List<String> furtherOptions,
+        Delays delays) {
 
     BenchSettings {
         vm = List.copyOf(vm);
+        driverVm = List.copyOf(driverVm);
         furtherOptions = List.copyOf(furtherOptions);
     }
 
@@ -29,7 +38,13 @@ record BenchSettings(Path contenders, Path directory, List<String> vm, List<Stri
     Measurement run(Scenario scenario, Contender contender, int round, Optional<Profiler> profiler)
             throws IOException, InterruptedException {
         try (RunningContender sitting = sit(scenario, contender, round)) {
-            return sitting.measure(scenario, round, List.of(), profiler);
+            if (!scenario.followsLoad()) {
+                return sitting.measure(scenario, round, List.of(), profiler);
+            }
+            Measurement load = sitting.measure(scenario, round, ScenarioRunner.WARM_UP, Optional.empty());
+            return load.result().isRight()
+                    ? sitting.measure(scenario, round, ScenarioRunner.SHORT_LEAD, profiler)
+                    : load;
         }
     }
 
@@ -49,5 +64,10 @@ record BenchSettings(Path contenders, Path directory, List<String> vm, List<Stri
         options.addAll(scenario.options());
         options.addAll(furtherOptions);
         return options;
+    }
+
+    /** The JVM options of a scenario's drivers. */
+    List<String> driverVm(Scenario scenario) {
+        return Stream.concat(scenario.driverVm().stream(), driverVm.stream()).toList();
     }
 }

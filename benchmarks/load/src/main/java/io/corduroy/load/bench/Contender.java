@@ -1,6 +1,9 @@
 package io.corduroy.load.bench;
 
 import io.corduroy.load.CallPattern;
+import io.corduroy.load.Driver;
+import io.corduroy.load.bare.BareProvider;
+import io.corduroy.load.bare.BareServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -124,6 +127,17 @@ record Contender(
                     List.of("-Xms192m", "-Xss256k", "-XX:MaxGCPauseMillis=5000"),
                     1,
                     started("io.corduroy.contender.OpenMqServer")),
+            new Contender(
+                    BareServer.NAME,
+                    "corduroy",
+                    BareProvider.class.getName(),
+                    "%d",
+                    "%d",
+                    false,
+                    List.of(),
+                    List.of(),
+                    1,
+                    started(BareServer.class.getName())),
             kafka("kafka", started(KAFKA)),
             kafka(
                     "kafka-no-fsync",
@@ -381,7 +395,14 @@ record Contender(
                 && !(factory.equals(QPID) && scenario.name().equals(CallPattern.XA_FORWARD.scenario()))
                 && !(isExternal() && (scenario.driverStarts() || scenario.killsServer()))
                 && !(name.startsWith("openmq") && scenario.isDispatch())
-                && !(isSecured() && scenario.driverStarts());
+                && !(isSecured() && scenario.driverStarts())
+                && (!name.startsWith(BareServer.NAME) || isBare(scenario));
+    }
+
+    private static boolean isBare(Scenario scenario) {
+        return scenario.durability() == Durability.FSYNC
+                && scenario.processes() == 1
+                && BareProvider.supports(Driver.workloadOf(scenario.options()));
     }
 
     boolean isSecured() {

@@ -67,7 +67,7 @@ record RunningContender(
                 server.awaitReady();
             }
             for (int index = 0; index < scenario.processes(); index++) {
-                List<String> vm = new ArrayList<>(scenario.driverVm());
+                List<String> vm = new ArrayList<>(round.driverVm(scenario));
                 if (index > 0) {
                     vm.add("-D" + Workload.PREFIX_PROPERTY + "=load" + index);
                 }
@@ -140,7 +140,7 @@ record RunningContender(
                         contender.isExternal()
                                 ? "a running broker, whose settings and costs are unknown"
                                 : server.settings(),
-                        "driver " + String.join(" ", scenario.driverVm()),
+                        "driver " + String.join(" ", settings.driverVm(scenario)),
                         "load " + String.join(" ", options) + reached));
     }
 

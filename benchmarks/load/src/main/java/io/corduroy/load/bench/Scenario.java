@@ -22,6 +22,9 @@ record Scenario(String name, Durability durability, List<String> options) {
     /** Ends the name of a scenario that measures the first minute of new processes. */
     private static final String FRESH = "-fresh";
 
+    /** Ends the name of a scenario that measures new processes as soon as a saturating load has ended. */
+    private static final String AFTER_LOAD = "-after-load";
+
     /** Ends the name of a scenario whose load comes from several processes, each with a queue of its own. */
     private static final String PROCESSES = "-processes";
 
@@ -55,7 +58,8 @@ record Scenario(String name, Durability durability, List<String> options) {
             add(pattern.scenario(), Durability.FSYNC, Driver.PATTERN + "=" + pattern);
         }
         add("hot-queue", Durability.FSYNC, "producers=32", "consumers=4");
-        add("rate-1000", Durability.FSYNC, "producers=4", "rate=1000");
+        add("rate-1000", Durability.FSYNC, "producers=4", "rate=1000", Driver.SETTLE + "=70000");
+        add("rate-1000" + AFTER_LOAD, Durability.FSYNC, "producers=4", "rate=1000", "measure-ms=20000");
         for (int rate = 500; rate <= 32_000; rate *= 2) {
             add("offered-" + rate, Durability.FSYNC, "producers=32", "rate=" + rate);
         }
@@ -248,6 +252,11 @@ record Scenario(String name, Durability durability, List<String> options) {
         return options.stream().anyMatch(option -> option.startsWith("rate="));
     }
 
+    /** Whether each turn follows a saturating load. Only the first change of load in a JVM causes recompilation. */
+    boolean followsLoad() {
+        return name.endsWith(AFTER_LOAD);
+    }
+
     /** Whether the driver starts first and requests the server's start. */
     boolean driverStarts() {
         return options.contains("shape=FIRST");
@@ -257,6 +266,7 @@ record Scenario(String name, Durability durability, List<String> options) {
     boolean isRepeatable() {
         return !killsServer()
                 && !name.endsWith(FRESH)
+                && !followsLoad()
                 && options.stream().noneMatch(option -> option.matches("shape=(BACKLOG|FIRST|LARGE)"));
     }
 

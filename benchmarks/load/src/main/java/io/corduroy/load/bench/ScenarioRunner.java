@@ -3,6 +3,7 @@ package io.corduroy.load.bench;
 import io.corduroy.load.Driver;
 import io.corduroy.load.Workload;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +18,12 @@ import java.util.stream.Stream;
 final class ScenarioRunner implements AutoCloseable {
 
     /** The warm-up is unthrottled: at 1,000 messages per second, JIT compilation takes a minute. */
-    private static final List<String> WARM_UP = List.of("measure-ms=500", "rate=0");
+    static final List<String> WARM_UP = List.of("measure-ms=500", "rate=0");
 
-    /** A second warm-up at the target rate, which takes other code paths. Late compilation would show in the p99. */
-    private static final List<String> WARM_UP_AT_RATE = List.of("measure-ms=500");
+    /** Leaves a turn only the time to connect before it counts. */
+    static final List<String> SHORT_LEAD = List.of("warmup-ms=100");
 
     private static final List<String> TURN = List.of("warmup-ms=500");
-    private static final List<String> TURN_OF_PATTERN = List.of("warmup-ms=100");
     private static final List<String> TURN_WHEN_FILLED = List.of("warmup-ms=500", "filled=true");
 
     private final BenchSettings round;
@@ -53,12 +53,21 @@ final class ScenarioRunner implements AutoCloseable {
             }
             sitting.measure(scenario, 0, WARM_UP, Optional.empty());
             if (scenario.hasRate()) {
-                sitting.measure(scenario, 0, WARM_UP_AT_RATE, Optional.empty());
+                sitting.measure(scenario, 0, settling(round.options(scenario, contender)), Optional.empty());
             }
         } catch (IOException e) {
             failures.failed(scenario, contender, 0, e);
             leave(contender);
         }
+    }
+
+    /** A second warm-up at the target rate, which takes other code paths. Late compilation would show in the p99. */
+    static List<String> settling(List<String> options) {
+        List<String> more = new ArrayList<>(List.of("measure-ms=500"));
+        options.stream()
+                .filter(option -> option.startsWith(Driver.SETTLE + "="))
+                .forEach(option -> more.add(option.replace(Driver.SETTLE, "warmup-ms")));
+        return more;
     }
 
     /** A provider's turn in a round; empty if it has failed. */
@@ -108,14 +117,20 @@ final class ScenarioRunner implements AutoCloseable {
 
     /** How long {@link #warmUp} takes, without starting and filling. */
     static long warmUpMs(BenchSettings settings, Scenario scenario, Contender contender) {
-        int runs = !scenario.isRepeatable() ? 0 : scenario.hasRate() ? 2 : 1;
-        return runs * lengthMs(settings.options(scenario, contender), WARM_UP);
+        if (!scenario.isRepeatable()) {
+            return 0;
+        }
+        List<String> options = settings.options(scenario, contender);
+        return lengthMs(options, WARM_UP) + (scenario.hasRate() ? lengthMs(options, settling(options)) : 0);
     }
 
     /** How long a turn takes, likewise. */
     static long turnMs(BenchSettings settings, Scenario scenario, Contender contender) {
-        return lengthMs(
-                settings.options(scenario, contender), scenario.isRepeatable() ? turnOptions(scenario) : List.of());
+        List<String> options = settings.options(scenario, contender);
+        if (scenario.followsLoad()) {
+            return lengthMs(options, WARM_UP) + lengthMs(options, SHORT_LEAD);
+        }
+        return lengthMs(options, scenario.isRepeatable() ? turnOptions(scenario) : List.of());
     }
 
     private static long lengthMs(List<String> options, List<String> more) {
@@ -126,7 +141,7 @@ final class ScenarioRunner implements AutoCloseable {
 
     private static List<String> turnOptions(Scenario scenario) {
         if (scenario.isPattern()) {
-            return TURN_OF_PATTERN;
+            return SHORT_LEAD;
         }
         return scenario.fillsOnce() ? TURN_WHEN_FILLED : TURN;
     }

@@ -25,7 +25,7 @@ final class Bars {
         svg.element("title", metric.title() + ", " + scenario);
         double top = 0;
         for (String contender : contenders) {
-            svg.open("g", "class", "c" + results.contenders().indexOf(contender));
+            svg.open("g", "class", PercentilePlot.styleOf(results, contender));
             row(svg, results, scenario, contender, metric, top, END / Math.max(greatest, 1e-9));
             svg.close();
             top += ROW;

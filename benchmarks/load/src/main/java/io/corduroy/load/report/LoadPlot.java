@@ -63,7 +63,8 @@ final class LoadPlot {
             });
             if (!places.isEmpty()) {
                 int index = results.contenders().indexOf(contender);
-                svg.open("g", "class", "c" + index).empty("path", "class", "median", "d", PercentilePlot.path(places));
+                svg.open("g", "class", PercentilePlot.styleOf(results, contender))
+                        .empty("path", "class", "median", "d", PercentilePlot.path(places));
                 svg.element("text", contender, "x", RIGHT + 12, "y", TOP + LABEL * (index + 1), "class", "who small");
                 svg.close();
             }

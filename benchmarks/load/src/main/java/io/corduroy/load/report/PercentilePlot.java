@@ -1,5 +1,6 @@
 package io.corduroy.load.report;
 
+import io.corduroy.load.bare.BareServer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -88,9 +89,8 @@ final class PercentilePlot {
         svg.element("title", "Latency by percentile, " + scenario);
         grid(svg);
         List<End> ends = new ArrayList<>();
-        List<String> contenders = results.contenders();
         for (String contender : reversed(results.contenders(scenario))) {
-            svg.open("g", "class", "c" + contenders.indexOf(contender));
+            svg.open("g", "class", styleOf(results, contender));
             for (Run run : results.of(scenario, contender)) {
                 line(svg, run.latencies(), "round");
             }
@@ -98,12 +98,22 @@ final class PercentilePlot {
             svg.close();
         }
         for (End end : apart(ends)) {
-            svg.open("g", "class", "c" + contenders.indexOf(end.contender()));
+            svg.open("g", "class", styleOf(results, end.contender()));
             svg.empty("path", "class", "leader", "d", path(List.of(end.x(), end.y(), RIGHT + 8, end.label())));
             svg.element("text", label(end.contender()), "x", RIGHT + 12, "y", end.label() + 5, "class", "who small");
             svg.close();
         }
+        if (results.hasLimit(scenario)) {
+            svg.element("text", "×: p99 / limit", "x", RIGHT + 12, "y", BOTTOM + 46, "class", "soft small");
+        }
         return svg.close();
+    }
+
+    /** The class that gives a contender's lines their colour, and the limit's their dashes. */
+    static String styleOf(Results results, String contender) {
+        return contender.equals(BareServer.NAME)
+                ? "limit"
+                : "c" + results.contenders().indexOf(contender);
     }
 
     private static List<String> reversed(List<String> some) {
@@ -167,7 +177,13 @@ final class PercentilePlot {
 
     private String label(String contender) {
         boolean right = results.of(scenario, contender).stream().allMatch(Run::isRight);
-        return right ? contender : contender + " ✗";
+        if (!right) {
+            return contender + " ✗";
+        }
+        return results.hasLimit(scenario) && !contender.equals(BareServer.NAME)
+                ? contender + " "
+                        + results.distance(scenario, contender, Metric.P99).text()
+                : contender;
     }
 
     private void line(Markup svg, Percentiles latencies, String kind) {

@@ -41,6 +41,10 @@ record Ratio(
         return Double.isNaN(median()) ? "–" : String.format(Locale.ROOT, "%.2f ×", median());
     }
 
+    String textWithSpread() {
+        return spread().isEmpty() ? text() : text() + " (" + spread() + ")";
+    }
+
     String targetText() {
         return target.map(Target::text).orElse("–");
     }

@@ -61,7 +61,9 @@ public final class Report implements Callable<Integer> {
             description = "Also write its latency plot, as SCENARIO.svg beside the first file.")
     private List<String> plots = new ArrayList<>();
 
-    @Option(names = "--latency", description = "End with a table of the latency ratios at fixed rates.")
+    @Option(
+            names = "--latency",
+            description = "End with the latency ratios at fixed rates, and the distances from bare-server.")
     private boolean latency;
 
     @Option(names = "--caveat", paramLabel = "TEXT", description = "An additional caveat to print in the report.")

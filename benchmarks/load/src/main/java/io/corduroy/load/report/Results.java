@@ -1,5 +1,6 @@
 package io.corduroy.load.report;
 
+import io.corduroy.load.bare.BareServer;
 import java.util.List;
 import java.util.Map;
 
@@ -71,8 +72,24 @@ record Results(String ours, List<Run> runs, Map<String, List<Profile>> profiles)
                 .toList();
     }
 
-    /** The other contenders. */
+    /** The other brokers. */
     List<String> peers(String scenario) {
-        return contenders(scenario).stream().filter(each -> !each.equals(ours)).toList();
+        return brokers(scenario).stream().filter(each -> !each.equals(ours)).toList();
+    }
+
+    /** All contenders but the bare server, which is the machine's limit and no peer. */
+    List<String> brokers(String scenario) {
+        return contenders(scenario).stream()
+                .filter(each -> !each.equals(BareServer.NAME))
+                .toList();
+    }
+
+    boolean hasLimit(String scenario) {
+        return !of(scenario, BareServer.NAME).isEmpty();
+    }
+
+    /** A contender's ratio to the bare server. */
+    Ratio distance(String scenario, String contender, Metric metric) {
+        return Ratio.of(new Results(contender, runs, profiles), scenario, metric, BareServer.NAME);
     }
 }

@@ -33,6 +33,7 @@ final class ScenarioDescriptions {
                 "blocking-(\\d+)-processes",
                 "$1 × one producer with synchronous sends, from four processes with a queue each.");
         say("rate-(\\d+)", "$1 messages a second, whether or not the earlier ones have been confirmed.");
+        say("rate-(\\d+)-after-load", "$1 messages a second, on new JVMs that have just carried a saturating load.");
         say("window-(\\d+)", "One producer with a CompletionListener and at most $1 messages unconfirmed.");
         say("window-(\\d+)-rate-(\\d+)", "One producer of $2 messages a second, with at most $1 unconfirmed.");
         say("transacted-(\\d+)", "One producer that commits synchronously after every $1 messages.");

@@ -24,6 +24,8 @@ record Target(Pattern scenarios, Metric metric, Pattern peers, double ratio) {
             target("blocking-1-fresh", Metric.PER_SECOND, 1.3),
             target("(blocking-8|backlog-\\d+)-fresh", Metric.PER_SECOND, 2),
             target("blocking-\\d+-os", Metric.PER_SECOND, 1.5),
+            target("rate-1000", Metric.P50, 0.9),
+            target("rate-.*-after-load", Metric.P99, 0.7),
             target("rate-.*", Metric.P99, 0.5),
             target("rate-.*", Metric.P999, 0.5),
             target("window-.*", Metric.PER_SECOND, 2),

@@ -15,6 +15,16 @@ final class ContenderTest {
     private Path checkout;
 
     @Test
+    void theBareServerRunsOnlyBlockingSendsToOneQueueWithFsync() {
+        Contender bare = Contender.named("bare-server");
+
+        assertThat(List.of("rate-1000", "rate-1000-after-load", "offered-4000", "blocking-1"))
+                .allMatch(name -> bare.can(Scenario.named(name)));
+        assertThat(List.of("blocking-1-os", "window-256", "hot-queue", "beside-batches", "xa-forward", "killed"))
+                .noneMatch(name -> bare.can(Scenario.named(name)));
+    }
+
+    @Test
     void comesFromAnotherCheckout() throws IOException {
         Path target = checkout.resolve("benchmarks/contenders/corduroy/target");
         Files.createDirectories(target);

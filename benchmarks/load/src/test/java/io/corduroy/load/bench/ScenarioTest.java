@@ -3,6 +3,8 @@ package io.corduroy.load.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.load.Driver;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,10 +26,24 @@ class ScenarioTest {
                 "first-message",
                 "killed",
                 "large-1-gib",
-                "blocking-8-fresh"
+                "blocking-8-fresh",
+                "rate-1000-after-load"
             })
     void whatFillsKillsOrStartsHasNewProcessesEachTime(String name) {
         assertThat(Scenario.named(name).isRepeatable()).isFalse();
+    }
+
+    @Test
+    void aFixedRateSettlesForItsOwnTimeOrAsLongAsTheWarmUp() {
+        assertThat(settlingMs("rate-1000:warmup-ms=7")).isEqualTo(70_000);
+        assertThat(settlingMs("rate-1000:settle-ms=5")).isEqualTo(5);
+        assertThat(settlingMs("offered-500:warmup-ms=7")).isEqualTo(7);
+    }
+
+    private static int settlingMs(String scenario) {
+        List<String> options = new ArrayList<>(Scenario.named(scenario).options());
+        options.addAll(ScenarioRunner.settling(options));
+        return Driver.workloadOf(options).warmupMs();
     }
 
     @Test

@@ -70,6 +70,35 @@ class ReportTest {
     }
 
     @Test
+    void theBareServerIsNoPeerButEachBrokerHasItsDistanceFromIt() throws IOException {
+        String line = "{\"scenario\":\"rate-1000\",\"contender\":\"%s\",\"round\":%d,\"offered\":1000,"
+                + "\"p50us\":%d,\"p99us\":%d}";
+        for (int round = 1; round <= 3; round++) {
+            written.append(line.formatted("corduroy", round, 300, 400 * round))
+                    .append(line.formatted("artemis-nio", round, 500, 2_000))
+                    .append(line.formatted("bare-server", round, 200, 400));
+        }
+        Results results = written.read("corduroy");
+
+        assertThat(Ratio.of(results, "rate-1000", Metric.P99)).map(Ratio::peer).containsExactly("artemis-nio");
+        assertThat(LatencyTable.of(results).replaceAll(" +", " ")).endsWith("""
+                        rate-1000 bare-server 200 µs 400 µs
+                        rate-1000 corduroy 300 µs 800 µs 1.50 × (1.50–1.50) 2.00 × (1.00–3.00) –
+                        rate-1000 artemis-nio 500 µs 2.00 ms 2.50 × (2.50–2.50) 5.00 × (5.00–5.00) –
+                        """);
+    }
+
+    @Test
+    void aPlotDrawsTheLimitAndLabelsEachBrokerWithItsDistance() throws Exception {
+        written.right("blocking-1", "bare-server", 1, 5_000);
+        Results results = written.read("corduroy");
+
+        assertThat(PercentilePlot.of(results, "blocking-1").toString())
+                .contains("class=\"limit\"", ">corduroy 1.00 ×<", ">artemis-nio 1.00 ×<", ">bare-server<");
+        assertThat(PercentilePlot.of(results, "window-256").toString()).doesNotContain("limit", "×");
+    }
+
+    @Test
     void aPageHasAPlotAndBarsForEachScenarioAndALineForEachProvider() throws Exception {
         Document page = parsed(page());
 

@@ -1,0 +1,3 @@
+/** Tests of the bare server. */
+@org.jspecify.annotations.NullMarked
+package io.corduroy.load.bare;
