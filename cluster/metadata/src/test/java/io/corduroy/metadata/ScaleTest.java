@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures the cost of cluster size and the failover time of a large cluster. The build uses a small one. This command
- * prints the results for {@code docs/reference/bounds.md}:
+ * prints the results for {@code jms-provider/server/bounds.md}:
  *
  * <pre>
  * mvn verify -pl cluster/metadata -am -Dtest=ScaleTest -Dsurefire.failIfNoSpecifiedTests=false -Dscale.nodes=100 -Dscale.partitions=1000

@@ -76,7 +76,7 @@ class FootprintTest {
         assertThat(cost).isLessThan(32 << 20);
     }
 
-    /** So many of them may wait on a node, and it knows those of its followers' partitions, too: see {@code docs/reference/bounds.md}. */
+    /** So many of them may wait on a node, and it knows those of its followers' partitions, too: see {@code jms-provider/server/bounds.md}. */
     @Test
     void aQueueWithNothingInItTakesOneKilobyte() {
         TestPartition partition =

@@ -4,15 +4,17 @@ import static io.corduroy.cli.ReferencePage.code;
 import static io.corduroy.cli.ReferencePage.prose;
 
 import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.DestinationSetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The reference page of all commands, from the model that also produces their help. */
+/** The reference page of all commands, from the model that also produces their help. Shared options are described once. */
 final class CommandReference {
     private final ReferencePage page = new ReferencePage(
             "Commands",
@@ -29,6 +31,12 @@ final class CommandReference {
         page.block("## Connection options");
         reference.arguments(
                 CommandSpec.forAnnotatedObject(new ConnectionOptions()).args());
+        page.block("## Output format");
+        reference.arguments(CommandSpec.forAnnotatedObject(new OutputOption()).args());
+        page.block("## Destination settings")
+                .block(
+                        "Each [destination setting](settings.md#destinationsdefaults) is also an option, such as `--max-deliveries 3`."
+                                + " Some apply only to [certain kinds of destination](destination-settings.md).");
         reference.subcommands(root);
         page.block("## Output columns").table("Column or JSON field", "Meaning");
         for (AdminColumn column : AdminColumn.values()) {
@@ -46,11 +54,18 @@ final class CommandReference {
             command.options().stream()
                     .filter(option -> !option.usageHelp() && !option.versionHelp())
                     .forEach(arguments::add);
-            for (CommandSpec mixin : command.mixins().values()) {
-                if (mixin.userObject() instanceof ConnectionOptions) {
-                    arguments.removeAll(mixin.args());
-                    page.block("Accepts the [connection options](#connection-options).");
-                }
+            List<String> shared = new ArrayList<>();
+            if (arguments.removeAll(argumentsOfMixin(command, ConnectionOptions.class))) {
+                shared.add("[connection options](#connection-options)");
+            }
+            if (arguments.removeAll(argumentsOfMixin(command, OutputOption.class))) {
+                shared.add("[`--output`](#output-format)");
+            }
+            if (arguments.removeIf(CommandReference::isDestinationSetting)) {
+                shared.add("[destination settings](#destination-settings)");
+            }
+            if (!shared.isEmpty()) {
+                page.block("Accepts " + String.join(", ", shared) + ".");
             }
             arguments(arguments);
             String examples = String.join("\n", command.usageMessage().footer());
@@ -59,6 +74,21 @@ final class CommandReference {
             }
             subcommands(command);
         }
+    }
+
+    private static List<ArgSpec> argumentsOfMixin(CommandSpec command, Class<?> type) {
+        return command.mixins().values().stream()
+                .filter(mixin -> type.isInstance(mixin.userObject()))
+                .flatMap(mixin -> mixin.args().stream())
+                .toList();
+    }
+
+    /** Other options can have a setting's name, as that of {@code server split --partitions} does. */
+    private static boolean isDestinationSetting(ArgSpec argument) {
+        return argument instanceof OptionSpec option
+                && Stream.of(DestinationSetting.values())
+                        .anyMatch(setting -> option.longestName().equals("--" + setting.key())
+                                && prose(option.description()).startsWith(prose(setting.description())));
     }
 
     private void arguments(List<ArgSpec> arguments) {

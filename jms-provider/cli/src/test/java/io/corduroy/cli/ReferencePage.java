@@ -5,11 +5,22 @@ final class ReferencePage {
     static final String UPDATE =
             "mvn -pl jms-provider/cli -am test -Dtest=ReferenceTest -Dsurefire.failIfNoSpecifiedTests=false -Ddocs.update=true";
 
-    private final StringBuilder text =
-            new StringBuilder("<!-- Generated from the code. Update with: " + UPDATE + " -->\n");
+    private static final String NOTICE = "<!-- Generated from the code. Update with: " + UPDATE + " -->\n";
+
+    private final StringBuilder text;
 
     ReferencePage(String title, String introduction) {
+        this("");
         block("# " + title).block(introduction);
+    }
+
+    private ReferencePage(String handWritten) {
+        text = new StringBuilder(handWritten + NOTICE);
+    }
+
+    /** Continues a page whose end is generated. What precedes its notice stays. */
+    static ReferencePage endOf(String page) {
+        return new ReferencePage(page.substring(0, page.indexOf(NOTICE)));
     }
 
     ReferencePage block(String markdown) {

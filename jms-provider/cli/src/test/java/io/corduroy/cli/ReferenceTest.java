@@ -37,7 +37,7 @@ class ReferenceTest {
     void settings() throws Exception {
         ReferencePage page = new ReferencePage(
                 "Settings",
-                "See [configuration](../configuration.md) for the file format, environment variables and destination rules.");
+                "See [configuration](../configuration.md) for the file format, [units](../configuration.md#values), environment variables and destination rules.");
         String section = "";
         for (Object entry : (List<?>) constant("server.config.Settings.ALL")) {
             Setting<?> setting = (Setting<?>) entry;
@@ -52,7 +52,7 @@ class ReferenceTest {
             page.row(
                     code(setting.key()),
                     code(defaultOf(setting)),
-                    prose(setting.type().allowed()),
+                    prose(setting.type().allowed().replaceAll(" \\(units: [^)]*\\)", "")),
                     description);
         }
         assertCurrent("settings.md", page);
@@ -122,7 +122,7 @@ class ReferenceTest {
         addMetrics(page, "Replica", "`partition`, `replica` (a node ID)");
         addMetrics(page, "Group", "`partition` (the coordinating log partition), `group`, `topic`");
         addMetrics(page, "Certificate", "`listener` (`client`, which includes Kafka and HTTP, or `cluster`)");
-        addMetrics(page, "Protocol", "`protocol` (`corduroy`, `kafka`, `openwire`, `amqp` or `stomp`)");
+        addMetrics(page, "Protocol", "`protocol` (`corduroy`, `kafka`, `artemis`, `openwire`, `amqp` or `stomp`)");
         addMetrics(page, "Stall", "`stage` (see [Latency spikes](../monitoring.md#latency-spikes))");
         addMetrics(page, "Problem", "`node_id`, `kind` (see [Problems](../monitoring.md#problems)), `severity`");
         page.block("## Mirror")
@@ -183,22 +183,9 @@ class ReferenceTest {
     }
 
     @Test
-    void limits() throws Exception {
-        ReferencePage page = new ReferencePage(
-                "Limits",
-                "The [settings](settings.md) page describes the configurable limits."
-                        + " See [internal bounds](bounds.md) for those derived from the heap size.");
-        page.block("## Configurable").table("Setting", "Default", "Allowed");
-        for (Object entry : (List<?>) constant("server.config.Settings.ALL")) {
-            Setting<?> setting = (Setting<?>) entry;
-            if (setting.key().matches("limits\\..*|.*(\\.max-.*|memory|partitions|buffer|duplicate-ids)")) {
-                page.row(
-                        code(setting.key()),
-                        code(defaultOf(setting)),
-                        prose(setting.type().allowed()));
-            }
-        }
-        page.block("## Fixed").table("Limit", "Maximum");
+    void fixedLimits() throws Exception {
+        ReferencePage page = ReferencePage.endOf(Files.readString(ROOT.resolve("docs/limits.md")));
+        page.block("## Fixed limits").table("Limit", "Maximum");
         String[][] fixed = {
             {"Characters in a destination name", "protocol.DestinationName.MAX_NAME_LENGTH"},
             {"Characters in a selector (also limited to 65,535 bytes of UTF-8)", "selector.Selector.MAX_LENGTH"},
@@ -206,7 +193,7 @@ class ReferenceTest {
             {"`%` operators in a selector", "selector.Selector.MAX_REMAINDERS"},
             {"`+` operators in a selector that joins strings", "selector.Selector.MAX_JOINS"},
             {"Nesting depth of a configuration file", "server.config.YamlNesting.MAX_DEPTH"},
-            {"Bytes of rows in one frame of a list", "protocol.frame.RowPages.PAGE_BYTES"},
+            {"Subscriptions of a topic", "broker.command.RequestLimits.MAX_SUBSCRIPTIONS_PER_TOPIC"},
             {"Nesting depth of an ObjectMessage", "client.message.AllocationLimits.MAX_DEPTH"},
             {"Bytes in an XA global transaction ID or branch qualifier", "protocol.BranchId.MAX_HALF_BYTES"},
             {"Prepared transactions per partition", "broker.transaction.Transactions.MAX_PREPARED"},
@@ -217,9 +204,6 @@ class ReferenceTest {
                 "Administrative, group and XA recovery requests in progress per connection",
                 "server.link.RequestWindow.MAX_REQUESTS"
             },
-            {"List entries in a Kafka request", "kafka.wire.RequestReader.MAX_ENTRIES"},
-            {"Topics in a Kafka request to produce, create or alter", "kafka.wire.RequestReader.MAX_MASKED_ENTRIES"},
-            {"Bytes in a Kafka request besides its records", "kafka.wire.RequestReader.MAX_COPIED_BYTES"},
             {"Characters in a user name", "server.login.Users.MAX_NAME"},
             {"Pending authentications per node", "server.login.PasswordChecks.MAX_WAITING"},
             {"Pending authentications per client host", "server.login.PasswordChecks.MAX_WAITING_OF_HOST"},
@@ -229,7 +213,7 @@ class ReferenceTest {
         for (String[] limit : fixed) {
             page.row(limit[0], String.format(Locale.ROOT, "%,d", ((Number) constant(limit[1])).longValue()));
         }
-        assertCurrent("limits.md", page);
+        assertCurrent("../limits.md", page);
     }
 
     private static void assertCurrent(String name, ReferencePage page) throws IOException {

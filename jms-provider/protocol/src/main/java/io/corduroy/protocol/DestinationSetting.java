@@ -162,7 +162,7 @@ public enum DestinationSetting {
             "duplicate-ids",
             "none, or 1 to 1000000",
             "Size of the duplicate detection cache. A message whose JMS_CORDUROY_DuplicateId (or _AMQ_DUPL_ID) is in the cache"
-                    + " is discarded.",
+                    + " is discarded. Records of Kafka producers are neither checked nor remembered, even with such a header.",
             settings -> orNone(settings.duplicateIds(), String::valueOf),
             (text, draft) -> {
                 OptionalLong number = noneOr(text, SettingText.parseNumber(text));

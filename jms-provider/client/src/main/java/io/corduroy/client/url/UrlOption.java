@@ -46,7 +46,8 @@ public record UrlOption(String name, String defaultValue, String description) {
             new UrlOption(
                     "prefetch",
                     "1024",
-                    "Maximum number of messages buffered per consumer. With 0, each receive fetches one."),
+                    "Maximum number of messages buffered per consumer. With 0, each receive fetches one. A consumer of a queue or stream with several"
+                            + " partitions can buffer up to twice as many, plus one for each partition. Readers of a stream ignore this option."),
             new UrlOption("prefetchBytes", "4194304", "Approximate maximum number of bytes buffered per consumer."),
             new UrlOption(
                     "sendWindow",

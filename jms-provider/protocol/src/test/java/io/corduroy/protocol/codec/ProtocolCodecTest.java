@@ -40,7 +40,7 @@ class ProtocolCodecTest {
         assertThat(read.bytes().get(0)).as("shared").isEqualTo((byte) 77);
     }
 
-    /** Every client receives the image, and again at each change of leader: see {@code docs/reference/bounds.md}. */
+    /** Every client receives the image, and again at each change of leader: see {@code jms-provider/server/bounds.md}. */
     @Test
     void encodesAPartitionsLeaderInFortyBytes() {
         List<MetadataImage.PartitionInfo> partitions = IntStream.rangeClosed(1, 1_000)
