@@ -37,6 +37,8 @@ final class CommandReference {
                 .block(
                         "Each [destination setting](settings.md#destinationsdefaults) is also an option, such as `--max-deliveries 3`."
                                 + " Some apply only to [certain kinds of destination](destination-settings.md).");
+        page.block("## User store options");
+        reference.arguments(CommandSpec.forAnnotatedObject(new UserStore()).args());
         reference.subcommands(root);
         page.block("## Output columns").table("Column or JSON field", "Meaning");
         for (AdminColumn column : AdminColumn.values()) {
@@ -57,6 +59,9 @@ final class CommandReference {
             List<String> shared = new ArrayList<>();
             if (arguments.removeAll(argumentsOfMixin(command, ConnectionOptions.class))) {
                 shared.add("[connection options](#connection-options)");
+            }
+            if (arguments.removeAll(argumentsOfMixin(command, UserStore.class))) {
+                shared.add("[user store options](#user-store-options)");
             }
             if (arguments.removeAll(argumentsOfMixin(command, OutputOption.class))) {
                 shared.add("[`--output`](#output-format)");
