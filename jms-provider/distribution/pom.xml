@@ -109,6 +109,33 @@
                 </executions>
             </plugin>
             <plugin>
+                <!-- The archive has no sources, so its copy of the manual names their files instead of linking to them. -->
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>manual</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <delete dir="${project.build.directory}/manual"/>
+                                <copy todir="${project.build.directory}/manual">
+                                    <fileset dir="${project.basedir}/../.." includes="README.md,docs/**"/>
+                                </copy>
+                                <replaceregexp flags="g" encoding="UTF-8"
+                                               match="\[([^\[\]]*)\]\((?:\.\./)*((?:benchmarks|cluster|jms-provider|log-engine|ra-adapter|tck-tests)/[^)#]*)[^)]*\)"
+                                               replace="\1 (`\2` in the sources)">
+                                    <fileset dir="${project.build.directory}/manual" includes="**/*.md"/>
+                                </replaceregexp>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-assembly-plugin</artifactId>
                 <executions>

@@ -57,7 +57,7 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
-            <source>${project.basedir}/../../README.md</source>
+            <source>${project.build.directory}/manual/README.md</source>
             <outputDirectory>.</outputDirectory>
             <fileMode>0644</fileMode>
         </file>
@@ -84,7 +84,7 @@
             <directoryMode>0755</directoryMode>
         </fileSet>
         <fileSet>
-            <directory>${project.basedir}/../../docs</directory>
+            <directory>${project.build.directory}/manual/docs</directory>
             <outputDirectory>docs</outputDirectory>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>

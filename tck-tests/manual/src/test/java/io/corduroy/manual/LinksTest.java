@@ -3,12 +3,15 @@ package io.corduroy.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,13 +23,31 @@ class LinksTest {
     @Test
     void everyLinkAndAnchorResolves() throws IOException {
         List<Path> pages = Checkout.files(".md");
+
+        assertThat(pages).isNotEmpty();
+        assertThat(brokenLinksOf(pages)).isEmpty();
+    }
+
+    @Test
+    void everyLinkAndAnchorResolvesInTheArchive() throws IOException {
+        String name = "corduroy-" + System.getProperty("corduroy.version");
+        try (FileSystem archive = FileSystems.newFileSystem(
+                        Checkout.ROOT.resolve("jms-provider/distribution/target/" + name + ".zip"));
+                Stream<Path> files = Files.walk(archive.getPath(name))) {
+            List<Path> pages =
+                    files.filter(file -> file.toString().endsWith(".md")).toList();
+
+            assertThat(pages).map(Path::toString).contains(name + "/README.md", name + "/docs/reference/settings.md");
+            assertThat(brokenLinksOf(pages)).isEmpty();
+        }
+    }
+
+    private static List<String> brokenLinksOf(List<Path> pages) throws IOException {
         List<String> broken = new ArrayList<>();
         for (Path file : pages) {
             Page.read(file).brokenLinks().forEach(link -> broken.add(file + ": " + link));
         }
-
-        assertThat(pages).isNotEmpty();
-        assertThat(broken).isEmpty();
+        return broken;
     }
 
     @Test
@@ -75,7 +96,14 @@ class LinksTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"docs/architecture.md", "docs/contributing.md", "docs/performance.md", "tck-tests/README.md"})
+            strings = {
+                "docs/architecture.md",
+                "docs/contributing.md",
+                "docs/performance.md",
+                "jms-provider/paths.md",
+                "tck-tests/README.md",
+                "tck-tests/release.md"
+            })
     void namedClassesExist(String page) throws IOException {
         List<String> sources = Checkout.files(".java").stream()
                 .map(file -> file.getFileName().toString())
