@@ -3,14 +3,19 @@ package io.corduroy.artemis;
 import io.corduroy.artemis.message.CoreNames;
 import io.corduroy.artemis.wire.Routing;
 import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Nothing;
 import io.corduroy.gateway.Gateway;
 import io.corduroy.gateway.Lookups;
+import io.corduroy.gateway.Tally;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -34,17 +39,18 @@ final class Addresses {
         /** Whether a search for a subscription with the queue's name has found none. */
         boolean isOnlyQueue;
 
-        /**
-         * Whether each send looks it up again. After a reconnect, the owner of a temporary destination may create a lasting one
-         * with its name. A queue that a send without a routing type has made may be meant as a topic.
-         */
-        boolean mayChange;
+        /** How often the socket had read when the lookup began. It holds for those packets. */
+        long readCount = -1;
 
         Found(@Nullable DestinationName queue, @Nullable DestinationName topic) {
             this.queue = queue;
             this.topic = topic;
             isOnlyQueue = queue != null && queue.kind().isTemporary();
-            mayChange = isOnlyQueue || (topic != null && topic.kind().isTemporary());
+        }
+
+        boolean isTemporary() {
+            return (queue != null && queue.kind().isTemporary())
+                    || (topic != null && topic.kind().isTemporary());
         }
 
         @Nullable
@@ -99,7 +105,9 @@ final class Addresses {
             completion.onDone(new Found(null, null));
             return;
         }
+        long readCount = client.socket.readCount();
         Completion<Found> found = completion.after(result -> {
+            result.readCount = readCount;
             if (result.exists()) {
                 remember(address, result);
             }
@@ -117,6 +125,19 @@ final class Addresses {
         }
     }
 
+    /** The same, but does not trust what was known before the present packet arrived. */
+    void findAnew(String address, Completion<Found> completion) {
+        forgetIfOlder(address);
+        find(address, completion);
+    }
+
+    private void forgetIfOlder(String address) {
+        Found earlier = known.get(address);
+        if (earlier != null && earlier.readCount != client.socket.readCount()) {
+            forget(address);
+        }
+    }
+
     private void findOr(DestinationName name, Completion<Found> found, Runnable otherwise) {
         client.connection().lookups().exists(name, found.after(exists -> {
             if (exists) {
@@ -129,12 +150,19 @@ final class Addresses {
 
     private void findBoth(DestinationName queue, DestinationName topic, Completion<Found> found) {
         Lookups lookups = client.connection().lookups();
-        lookups.exists(
-                queue,
-                found.after(isQueue -> lookups.exists(
-                        topic,
-                        found.after(
-                                isTopic -> found.onDone(new Found(isQueue ? queue : null, isTopic ? topic : null))))));
+        Tally both = new Tally();
+        Set<DestinationName> existing = new HashSet<>(2);
+        for (DestinationName name : List.of(queue, topic)) {
+            Completion<Nothing> part = both.part();
+            lookups.exists(name, part.after(exists -> {
+                if (exists) {
+                    existing.add(name);
+                }
+                part.onDone(Nothing.NOTHING);
+            }));
+        }
+        both.then(found.after(done -> found.onDone(
+                new Found(existing.contains(queue) ? queue : null, existing.contains(topic) ? topic : null))));
     }
 
     /** The topic of an address, which the client has asked for before. */
@@ -143,8 +171,8 @@ final class Addresses {
     }
 
     /**
-     * Further input waits for a lookup. A message without a routing type goes to the queue and the topic of its address, and
-     * makes a queue if there is neither.
+     * Further input waits for a lookup. A message without a routing type goes to the queue and the topic of its address, either of
+     * which may have been created since the previous send. So may a lasting queue that replaces a temporary one.
      */
     void resolveForSend(String address, Routing routing, Completion<DestinationName> completion) {
         DestinationName plain = CoreNames.of(routing == Routing.MULTICAST ? Kind.TOPIC : Kind.QUEUE, address);
@@ -153,15 +181,17 @@ final class Addresses {
             return;
         }
         Found earlier = known.get(address);
-        if (earlier != null && earlier.mayChange) {
-            forget(address);
+        if (earlier != null && (routing == Routing.UNSTATED || earlier.isTemporary())) {
+            forgetIfOlder(address);
         }
         Completion<Found> found = completion.after(result -> {
-            Found present = result.exists() ? result : Objects.requireNonNullElse(earlier, Found.of(plain));
-            boolean isGuess = earlier == null ? !result.exists() : earlier.mayChange;
-            present.mayChange |= isGuess && routing == Routing.UNSTATED && present.topic == null;
-            if (!result.exists() && present.mayChange && address.length() <= DestinationName.MAX_NAME_LENGTH) {
-                remember(address, present);
+            Found present = result;
+            if (!result.exists() && (earlier != null || routing == Routing.UNSTATED)) {
+                present = earlier != null ? earlier : Found.of(chooseFor(address));
+                present.readCount = result.readCount;
+                if (address.length() <= DestinationName.MAX_NAME_LENGTH) {
+                    remember(address, present);
+                }
             }
             if (routing == Routing.UNSTATED
                     && present.queue != null
@@ -175,5 +205,18 @@ final class Addresses {
             }
         });
         find(address, cached(address).isPresent() ? found : client.socket.holdingSend(found));
+    }
+
+    /** What an unknown address means for a message without a routing type. On Artemis, only wildcard subscribers would get it. */
+    private DestinationName chooseFor(String address) {
+        if (CoreNames.isOnlyUuid(address)) {
+            return CoreNames.of(Kind.TEMPORARY_QUEUE, address);
+        } else if (SYNTAX.matcher(address).find() || client.socket.gateway.isQueueByRule(address)) {
+            return CoreNames.of(Kind.QUEUE, address);
+        }
+        client.socket.warn(
+                "a message without a routing type makes a topic, which discards what no subscriber gets",
+                "to keep such messages, create the queue \"" + address + "\" first");
+        return CoreNames.of(Kind.TOPIC, address);
     }
 }

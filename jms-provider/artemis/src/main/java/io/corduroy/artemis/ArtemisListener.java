@@ -6,6 +6,7 @@ import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.ListenerService;
 import io.corduroy.transport.PortProtocol;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Serves {@code artemis.address}. */
 public final class ArtemisListener implements ListenerService {
@@ -26,6 +27,7 @@ public final class ArtemisListener implements ListenerService {
                 context.advertised(),
                 context.linkOptions().tls().isPresent(),
                 context.clockMs());
-        return StreamSocket.protocol(gateway, context, link -> new CoreSocket(gateway, link, members));
+        AtomicLong keptBytes = new AtomicLong();
+        return StreamSocket.protocol(gateway, context, link -> new CoreSocket(gateway, link, members, keptBytes));
     }
 }

@@ -109,7 +109,7 @@ final class CoreClient {
     }
 
     void onEnded() {
-        sessions.values().forEach(each -> each.consumers.stopTransfers());
+        sessions.values().forEach(CoreSession::onSocketEnded);
         uploads.clear();
         clientIds.giveUp();
         if (branches != null) {

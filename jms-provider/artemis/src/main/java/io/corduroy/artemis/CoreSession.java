@@ -49,7 +49,7 @@ final class CoreSession {
         } else if (request instanceof Request.ConsumerCredit credit) {
             consumers.find(credit.consumer()).ifPresent(consumer -> consumer.onCredit(credit.bytes()));
         } else if (request instanceof Request.ProducerCredit credit) {
-            producer.requestCredit(credit);
+            producer.credit.request(credit);
         } else if (request instanceof Request.Commit commit) {
             transactions.commit(commit);
         } else if (request instanceof Request.ForceDelivery force) {
@@ -148,6 +148,11 @@ final class CoreSession {
             default -> {} // only Artemis' own management shows it
         }
         outcome.onDone(Nothing.NOTHING);
+    }
+
+    void onSocketEnded() {
+        consumers.stopTransfers();
+        producer.credit.close();
     }
 
     private void close() {

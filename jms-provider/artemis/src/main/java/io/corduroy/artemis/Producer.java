@@ -1,10 +1,8 @@
 package io.corduroy.artemis;
 
-import io.corduroy.artemis.message.CoreNames;
 import io.corduroy.artemis.message.Messages;
 import io.corduroy.artemis.wire.Request;
 import io.corduroy.artemis.wire.Response;
-import io.corduroy.artemis.wire.Routing;
 import io.corduroy.artemis.wire.WireMessage;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
@@ -17,50 +15,38 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.transport.MalformedFrameException;
 import jakarta.jms.JMSException;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends a session's messages. A call that waits for 30 seconds fails the client's whole connection, so a full destination
- * stores what has arrived and withholds the credit for more.
- */
+/** Sends a session's messages. */
 final class Producer {
-    /** Beyond so many messages, a client is slowed by their responses instead. */
-    private static final int MAX_BEYOND_LIMIT = 4_096;
-
-    /** For so many addresses, a rejection that no caller waits for makes a later send throw. */
-    private static final int MAX_FLAGGED_ADDRESSES = 16;
-
+    final ProducerCredit credit;
     private final CoreSession session;
     private final CoreClient client;
     private final int maxBytes;
-
-    /** The addresses whose credit is withheld, or that have rejected a send as full. */
-    private final Map<String, Account> accounts = new HashMap<>(0);
-
     private @Nullable Sender sender;
     private Uploads.@Nullable Upload upload;
-    private boolean usesCredit;
-    private int beyondLimit;
-    private int latestBytes;
 
-    private static final class Account {
-        int beyondLimit;
-        long requestedBytes;
-        boolean rejected;
+    /** One message, from its arrival to its outcome. */
+    private static final class Sending {
+        final String address;
+        final long number;
 
-        /** Whether the client has been told of the rejection. From then on, it gets credit only if the queue has room. */
-        boolean told;
+        /** Null unless it is small, has a destination, and nothing tells its sender of a failure. */
+        ProducerCredit.@Nullable Repeatable again;
 
-        boolean checking;
+        Sending(String address, long number) {
+            this.number = number;
+            this.address = address;
+        }
     }
 
     Producer(CoreSession session) {
         this.session = session;
         client = session.client;
         maxBytes = client.socket.gateway.maxMessageBytes();
+        credit = new ProducerCredit(
+                session, address -> upload != null && !upload.mayGrow() && address.equals(addressOf(upload.head)));
     }
 
     private Sender sender() {
@@ -79,49 +65,57 @@ final class Producer {
     }
 
     private void send(String address, boolean awaited, long correlation, Consumer<Completion<WireMessage>> source) {
+        Sending sending = new Sending(address, credit.onSending(address));
         Transaction transaction;
         try {
             transaction = session.transactions.ofSend();
         } catch (JMSException e) {
             source.accept(Completion.ignored());
-            outcomeOf(address, awaited, correlation, null).onFailed(JmsExceptions.failureOf(e));
+            outcomeOf(sending, awaited, correlation, null).onFailed(JmsExceptions.failureOf(e));
             return;
         }
-        Completion<Nothing> outcome = outcomeOf(address, awaited, correlation, transaction);
+        Completion<Nothing> outcome = outcomeOf(sending, awaited, correlation, transaction);
         source.accept(outcome.after(message -> {
             if (address.equals(Management.ADDRESS)) {
                 new Management(session, reply -> sender().send(reply, null, outcome)).execute(message, outcome);
-            } else {
-                client.addresses.resolveForSend(
-                        address,
-                        Messages.routingOf(message),
-                        outcome.after(to -> transmit(message, address, to, transaction, outcome)));
+                return;
             }
+            Completion<DestinationName> resolved = outcome.after(to -> {
+                int bytes = awaited || transaction != null ? Integer.MAX_VALUE : message.heapBytes();
+                if (bytes <= ProducerCredit.MAX_KEPT_BYTES) {
+                    sending.again = new ProducerCredit.Repeatable(
+                            bytes, repeated -> transmit(message, address, to, null, repeated));
+                }
+                transmit(message, address, to, transaction, outcome);
+            });
+            client.temporaries.prepareForReplies(
+                    message, () -> client.addresses.resolveForSend(address, Messages.routingOf(message), resolved));
         }));
     }
 
     /** A failure that the application cannot learn of fails its transaction, or is logged. */
     private Completion<Nothing> outcomeOf(
-            String address, boolean awaited, long correlation, @Nullable Transaction transaction) {
+            Sending sending, boolean awaited, long correlation, @Nullable Transaction transaction) {
         if (!awaited && transaction != null) { // the commit waits for it
             return Completion.of(done -> {}, transaction::fail);
         }
         Replies.Slot slot = session.replies.reserve();
+        String address = sending.address; // a waiting slot must not keep the message
+        long number = sending.number;
+        Runnable onStored = () -> credit.onStored(address, number);
         if (awaited) {
-            return Completion.of(done -> slot.respond(new Response.Done(correlation)), failure -> {
+            return Completion.of(done -> slot.respond(new Response.Done(correlation), onStored), failure -> {
                 if (transaction != null) {
                     transaction.fail(failure);
                 }
                 slot.fail(failure, correlation);
             });
         }
-        return Completion.of(done -> slot.end(() -> {}), failure -> {
-            if (failure.code() == ErrorCode.RESOURCE_EXHAUSTED
-                    && usesCredit
-                    && accounts.size() < MAX_FLAGGED_ADDRESSES) {
-                accountOf(address).rejected = true;
-            }
+        return Completion.of(done -> slot.end(onStored), failure -> {
             client.socket.warn("a send failed, and no caller waits for it", failure.text());
+            if (failure.code() == ErrorCode.RESOURCE_EXHAUSTED) {
+                credit.onRejected(sending.address, sending.number, sending.again);
+            }
             slot.end(() -> {});
         });
     }
@@ -132,14 +126,10 @@ final class Producer {
             DestinationName to,
             @Nullable Transaction transaction,
             Completion<Nothing> outcome) {
-        latestBytes = message.heapBytes();
         Completion<Nothing> sent = to.kind().isTemporary() ? droppingIfGone(outcome) : outcome;
         Sender.Inflation plain = () -> {
             OutboundMessage converted = Messages.toGateway(message, to, maxBytes);
-            converted.bare = to.equals(CoreNames.of(DestinationName.Kind.QUEUE, address))
-                    && Messages.routingOf(message) == Routing.UNSTATED;
-            converted.withholdCredit =
-                    usesCredit && beyondLimit < MAX_BEYOND_LIMIT ? () -> withholdCredit(address) : null;
+            converted.withholdCredit = credit.withholderOf(address);
             return converted;
         };
         if (Messages.isCompressed(message)) {
@@ -166,7 +156,7 @@ final class Producer {
     /** A client abandons a message whose body it fails to read, and reports that to the application. */
     void beginLarge(WireMessage head) throws MalformedFrameException {
         endUpload();
-        upload = client.uploads.begin(head, () -> grantCredit(addressOf(head)));
+        upload = client.uploads.begin(head, () -> credit.grant(addressOf(head)));
     }
 
     void continueLarge(Request.SendChunk chunk) {
@@ -179,14 +169,14 @@ final class Producer {
         if (chunk.last()) {
             upload = null;
             send(addressOf(current.head), chunk.awaited(), chunk.correlation(), current::end);
-            grantCredit(addressOf(current.head));
+            credit.grant(addressOf(current.head));
         } else if (chunk.awaited()) {
             outcomeOfChunk(chunk).onDone(Nothing.NOTHING);
         }
     }
 
     private Completion<Nothing> outcomeOfChunk(Request.SendChunk chunk) {
-        return outcomeOf("", chunk.awaited(), chunk.correlation(), null);
+        return outcomeOf(new Sending("", 0), chunk.awaited(), chunk.correlation(), null);
     }
 
     private void endUpload() {
@@ -194,82 +184,13 @@ final class Producer {
         upload = null;
         if (abandoned != null) {
             abandoned.discard();
-            grantCredit(addressOf(abandoned.head));
-        }
-    }
-
-    // Credit
-
-    void requestCredit(Request.ProducerCredit request) {
-        usesCredit = true;
-        accountOf(request.address()).requestedBytes += Math.max(0, request.bytes());
-        grantCredit(request.address());
-    }
-
-    private Account accountOf(String address) {
-        return accounts.computeIfAbsent(address, first -> new Account());
-    }
-
-    private Runnable withholdCredit(String address) {
-        Account account = accountOf(address);
-        account.beyondLimit++;
-        beyondLimit++;
-        return () -> {
-            account.beyondLimit--;
-            beyondLimit--;
-            grantCredit(address);
-        };
-    }
-
-    private void grantCredit(String address) {
-        Account account = accounts.get(address);
-        if (account == null
-                || account.beyondLimit > 0
-                || account.checking
-                || (upload != null && !upload.mayGrow() && address.equals(addressOf(upload.head)))) {
-            return;
-        }
-        if (account.told && account.requestedBytes > 0) {
-            checkRoom(address, account);
-        } else {
-            respond(address, account);
-        }
-    }
-
-    /** Where the room is unknown, as for a topic, the next sends find out. */
-    private void checkRoom(String address, Account account) {
-        Consumer<Boolean> onKnown = isFull -> {
-            account.checking = false;
-            account.rejected = isFull;
-            account.told = isFull;
-            respond(address, account);
-        };
-        account.checking = true;
-        client.connection()
-                .lookups()
-                .queue(
-                        CoreNames.of(DestinationName.Kind.QUEUE, address),
-                        Completion.of(
-                                found -> onKnown.accept(
-                                        found.filter(queue -> queue.messages() > 0 && queue.roomBytes() <= latestBytes)
-                                                .isPresent()),
-                                unknown -> onKnown.accept(false)));
-    }
-
-    private void respond(String address, Account account) {
-        if (account.requestedBytes > 0) {
-            int bytes = (int) Math.min(Integer.MAX_VALUE, account.requestedBytes);
-            session.replies.write(new Response.ProducerCredit(bytes, address, account.rejected));
-            account.requestedBytes = 0;
-            account.told = account.rejected;
-        }
-        if (!account.rejected && account.beyondLimit == 0) {
-            accounts.remove(address);
+            credit.grant(addressOf(abandoned.head));
         }
     }
 
     void close() {
         endUpload();
+        credit.close();
         if (sender != null) {
             sender.close();
         }

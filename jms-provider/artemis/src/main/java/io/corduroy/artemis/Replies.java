@@ -48,10 +48,17 @@ final class Replies {
         }
 
         void respond(Response response) {
+            respond(response, () -> {});
+        }
+
+        void respond(Response response, Runnable whenFirst) {
             if (waiting.peek() != this) {
                 charge(new Response.Packet(channel, response).encode().remaining());
             }
-            end(() -> write(response));
+            end(() -> {
+                whenFirst.run();
+                write(response);
+            });
         }
 
         private void charge(int bytes) {

@@ -1,7 +1,9 @@
 package io.corduroy.artemis;
 
 import io.corduroy.artemis.message.CoreNames;
+import io.corduroy.artemis.message.Messages;
 import io.corduroy.artemis.wire.Response;
+import io.corduroy.artemis.wire.WireMessage;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
@@ -28,9 +30,13 @@ final class Temporaries {
     /** The filter of the queue by which a JMS client marks a temporary topic. */
     private static final String OF_TOPIC = "_AMQX=-1";
 
+    /** A socket replaces at most so many lost temporary queues. */
+    static final int MAX_REPLACED = 16;
+
     private final CoreClient client;
     private final Map<String, Entry> own = new HashMap<>(0);
     private final Set<String> used = new HashSet<>(0);
+    private int replacedCount;
 
     /** @param holder keeps a shared subscription while it has no consumer */
     private record Entry(Source source, @Nullable Receiver holder, int handles) {
@@ -127,6 +133,34 @@ final class Temporaries {
     /** After a reconnect, a subscriber's temporary topic has to be created first. */
     void restoreTopic(String address, Completion<Nothing> completion) {
         createDestination(address, OF_TOPIC, completion);
+    }
+
+    /**
+     * A reconnect does not restore a temporary queue without a consumer, and its next consumer creates a lasting queue. That is
+     * done here already if a request names it, so that an earlier reply is kept. It cannot become temporary again, because the request
+     * may be a copy of another client's, who would lose the name. Further input waits.
+     */
+    void prepareForReplies(WireMessage request, Runnable next) {
+        boolean isForwarded = request.number() != 0;
+        String address = !client.clientIds.reconnects || isForwarded || replacedCount == MAX_REPLACED
+                ? ""
+                : CoreNames.ownTemporaryQueueIn(request.properties().get(Messages.REPLY_TO));
+        if (address.isEmpty() || own.containsKey(address)) {
+            next.run();
+            return;
+        }
+        Completion<Nothing> ready = client.socket.holdingSend(Completion.of(done -> next.run(), failure -> {
+            client.socket.warn("a temporary queue that a reconnect has lost cannot be replaced", failure.text());
+            next.run();
+        }));
+        client.addresses.findAnew(address, ready.after(found -> {
+            if (found.exists()) {
+                ready.onDone(Nothing.NOTHING);
+            } else {
+                replacedCount++;
+                client.connection().resolve(CoreNames.of(Kind.QUEUE, address), ready);
+            }
+        }));
     }
 
     /** An unshared subscription begins with its consumer. A shared one, which several sockets of a bean read, begins now. */

@@ -1,6 +1,7 @@
 package io.corduroy.artemis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -25,6 +26,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
@@ -164,6 +167,52 @@ class SendingTest extends CoreFixture {
         assertThat(returned)
                 .as("a race in the client can keep the credit of a refusal")
                 .isLessThan(20);
+        assertThat(rest()).isNotEmpty();
+        Await.until("a send returns", () -> catchThrowable(() -> producer.send(message)) == null);
+        next(session.createConsumer(queue()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"max-messages=2", "max-bytes=4KiB", "subscription-limits=durable=2:reject"})
+    void sendsThatWaitForNothingThrowUntilAFullTopicHasRoom(String limit) throws JMSException {
+        String[] setting = limit.split("=", 2);
+        administer(AdminVerb.TOPIC_CREATE, Map.of("name", name, setting[0], setting[1]));
+        Session session = session("producerWindowSize=4000&blockOnDurableSend=false", Session.AUTO_ACKNOWLEDGE);
+        Topic topic = session.createTopic(name);
+        session.createSharedDurableConsumer(topic, name).close();
+        MessageProducer producer = session.createProducer(topic);
+        AtomicInteger numbers = new AtomicInteger();
+        BooleanSupplier returns = () -> catchThrowable(
+                        () -> producer.send(session.createTextMessage("%500d".formatted(numbers.incrementAndGet()))))
+                == null;
+        Await.until("a send throws", () -> !returns.getAsBoolean());
+
+        long returned =
+                IntStream.range(0, 200).filter(i -> returns.getAsBoolean()).count();
+
+        assertThat(returned)
+                .as("a race in the client can keep the credit of a refusal")
+                .isLessThan(20);
+        MessageConsumer subscriber = session().createSharedDurableConsumer(topic, name);
+        List<String> received = new ArrayList<>(available(subscriber));
+        int whenEmpty = numbers.get();
+        Await.until("a later message arrives", () -> {
+            returns.getAsBoolean();
+            assertThatCode(() -> received.addAll(available(subscriber))).doesNotThrowAnyException();
+            return Integer.parseInt(received.get(received.size() - 1).strip()) > whenEmpty;
+        });
+        assertThat(received).isSorted().doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aRejectedMessageThatIsTooLargeToKeepStillMakesSendsThrow() throws JMSException {
+        administer(AdminVerb.QUEUE_CREATE, Map.of("name", name, "max-messages", "1"));
+        Session session = session("blockOnDurableSend=false&minLargeMessageSize=1000000", Session.AUTO_ACKNOWLEDGE);
+        MessageProducer producer = session.createProducer(queue());
+        Message message = session.createTextMessage("x".repeat(ProducerCredit.MAX_KEPT_BYTES));
+
+        Await.until("a send throws", () -> catchThrowable(() -> producer.send(message)) != null);
+
         assertThat(rest()).isNotEmpty();
         Await.until("a send returns", () -> catchThrowable(() -> producer.send(message)) == null);
         next(session.createConsumer(queue()));

@@ -49,6 +49,15 @@ class LongListTest {
     }
 
     @Test
+    void aSingleNameIsFoundWithoutVisitingTheOthers() {
+        client.tell(client.admin("queue.list", Map.of("pattern", names.get(7))));
+
+        assertThat(client.take(ServerFrame.Rows.class).rows())
+                .extracting(row -> row.get("name"))
+                .containsExactly(names.get(7));
+    }
+
+    @Test
     void theLayoutsOfAllTopicsTakeSeveralSteps() {
         names.forEach(name -> client.tell(client.admin("topic.create", Map.of("name", name))));
         partition.settle();

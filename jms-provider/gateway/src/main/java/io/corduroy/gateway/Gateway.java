@@ -135,6 +135,11 @@ public final class Gateway {
         return context.config().get(GatewaySettings.DEFAULT_KINDS).isTopic(name);
     }
 
+    /** Whether a rule makes a queue of a new address that does not state its kind. */
+    public boolean isQueueByRule(String name) {
+        return context.config().get(GatewaySettings.DEFAULT_KINDS).isQueue(name);
+    }
+
     /** Whether an address that does not state its kind needs {@link GatewayConnection#resolveBare}. */
     public boolean hasBareTopics() {
         return nameSyntax() == NameSyntax.ARTEMIS;

@@ -49,6 +49,7 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     private int heldSends;
     private long unreadBytes;
     private long loginBytes;
+    private long readCount;
     private long lastReadNs;
     private boolean awake;
     private boolean watching;
@@ -157,8 +158,14 @@ public abstract class StreamSocket implements LinkHandler<ByteBuffer>, GatewayCo
     @Override
     public void onOpen(Link<ByteBuffer> opened) {}
 
+    /** How often input has arrived. A lookup is recent enough for every frame that arrived before it began. */
+    public long readCount() {
+        return readCount;
+    }
+
     @Override
     public void onFrame(Link<ByteBuffer> from, ByteBuffer in) {
+        readCount++;
         if (unread.isEmpty() && mayRead()) {
             consume(in);
         }

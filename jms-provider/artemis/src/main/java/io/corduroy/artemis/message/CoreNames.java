@@ -8,6 +8,7 @@ import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts between addresses and destinations. Core does not say that an address is temporary, but every client puts a UUID or
@@ -24,6 +25,11 @@ public final class CoreNames {
     /** Whether a temporary destination of any protocol can have this address. */
     public static boolean mayBeTemporary(String address) {
         return address.startsWith(PREFIX) || UUID_TEXT.matcher(address).find();
+    }
+
+    /** Whether this address is what a JMS client makes up for a temporary destination. */
+    public static boolean isOnlyUuid(String address) {
+        return UUID_TEXT.matcher(address).matches();
     }
 
     /** Whether a Core client may create a temporary destination with this address. */
@@ -66,6 +72,14 @@ public final class CoreNames {
                         ? Kind.TEMPORARY_TOPIC
                         : text.startsWith("jms.topic.") ? Kind.TOPIC : Kind.QUEUE;
         return of(kind, text);
+    }
+
+    /** The address of a Core client's temporary queue that a JMSReplyTo names; otherwise empty. */
+    public static String ownTemporaryQueueIn(@Nullable Object replyTo) {
+        DestinationName name = replyTo instanceof String text ? ofReply(text) : null;
+        return name != null && name.kind() == Kind.TEMPORARY_QUEUE && isOwnTemporary(addressOf(name))
+                ? addressOf(name)
+                : "";
     }
 
     static String replyOf(DestinationName destination) {

@@ -33,6 +33,7 @@ import io.corduroy.protocol.SettingTable;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.routing.TopicPattern;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -379,7 +380,7 @@ final class DestinationVerbs {
         return new Listing.Source<>() {
             @Override
             public void forEach(Consumer<Destination> action) {
-                state.destinations().forEach(each -> {
+                forEachCandidate(call, each -> {
                     boolean hidden = each.name().isOutbox() && each.waitingCount() == 0;
                     if (!hidden && each.isQueue() == queues) {
                         action.accept(each);
@@ -414,6 +415,25 @@ final class DestinationVerbs {
                 return item.subscriptions().size();
             }
         };
+    }
+
+    /** A gateway asks for a single name before sends, so that must not visit all destinations. */
+    private void forEachCandidate(AdminCall call, Consumer<Destination> action) {
+        String pattern = call.request().text(AdminArgument.PATTERN).orElse("*");
+        if (pattern.contains("*")) {
+            state.destinations().forEach(action);
+            return;
+        }
+        List<Destination> named = new ArrayList<>();
+        for (DestinationName.Kind kind : DestinationName.Kind.values()) {
+            for (int share = 0; share < ShareLayout.MAX_SHARES && kind.isQueue() == isOfQueues(call.verb()); share++) {
+                Destination found = state.destination(new DestinationName(kind, pattern, share));
+                if (found != null) {
+                    named.add(found);
+                }
+            }
+        }
+        named.forEach(action);
     }
 
     /** A topic with many subscriptions takes its turn among the lists. */

@@ -1,10 +1,12 @@
 package io.corduroy.server.config;
 
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationName.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rules for the kind of a new destination whose address states none. Each is a pattern with a kind, and the first whose
@@ -34,13 +36,19 @@ public record DefaultKinds(List<DestinationPattern> rules) {
 
     /** Whether a new destination of this name is a topic; false if no rule matches. */
     public boolean isTopic(String name) {
-        DestinationName queue = new DestinationName(DestinationName.Kind.QUEUE, name);
-        DestinationName topic = new DestinationName(DestinationName.Kind.TOPIC, name);
+        return kindOf(name).equals(Optional.of(Kind.TOPIC));
+    }
+
+    /** Whether it is a queue; false if no rule matches. */
+    public boolean isQueue(String name) {
+        return kindOf(name).equals(Optional.of(Kind.QUEUE));
+    }
+
+    private Optional<Kind> kindOf(String name) {
         return rules.stream()
-                .filter(rule -> rule.matches(queue) || rule.matches(topic))
-                .findFirst()
-                .filter(rule -> rule.matches(topic))
-                .isPresent();
+                .flatMap(rule ->
+                        Stream.of(Kind.TOPIC, Kind.QUEUE).filter(kind -> rule.matches(new DestinationName(kind, name))))
+                .findFirst();
     }
 
     @Override

@@ -100,7 +100,7 @@ public final class GatewaySettings {
             "gateway.default-kinds",
             ValueType.defaultKinds(),
             DefaultKinds.NONE,
-            "What an address without a kind becomes if no queue or topic has its name. The first match decides; without one it is a queue. Needs gateway.name-syntax=artemis. Use the same on all nodes.");
+            "What an address without a kind becomes if no queue or topic has its name. The first match decides; without one it is a queue, but over Core a topic. Needs gateway.name-syntax=artemis. Use the same on all nodes.");
 
     private GatewaySettings() {}
 }

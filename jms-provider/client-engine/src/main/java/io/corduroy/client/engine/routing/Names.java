@@ -11,7 +11,6 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.SettingText;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.WireFeature;
 import io.corduroy.protocol.routing.TopicPattern;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
@@ -78,32 +76,13 @@ public final class Names {
                                 "there is no durable subscription \"" + named.name() + '"')))));
     }
 
-    /**
-     * A queue or subscription: what reopens it unchanged, and its present counts.
-     *
-     * @param roomBytes what its limits leave for a message; 0 at the limit of their number
-     */
-    public record Described(ConsumerTarget target, long consumers, long messages, long roomBytes) {
+    /** A queue or subscription: what reopens it unchanged, and its present counts. */
+    public record Described(ConsumerTarget target, long consumers, long messages) {
         private static Optional<Described> of(ConsumerTarget target, List<Map<String, String>> rows) {
             return Optional.of(new Described(
                     target,
                     counts(rows, AdminColumn.CONSUMERS).max().orElse(0),
-                    counts(rows, AdminColumn.MESSAGES).sum(),
-                    rows.stream().mapToLong(Described::roomOf).max().orElse(Long.MAX_VALUE)));
-        }
-
-        private static long roomOf(Map<String, String> row) {
-            String most = row.getOrDefault(DestinationSetting.MAX_MESSAGES.key(), "");
-            String bytes = BrokerCatalog.cell(row, AdminColumn.BYTES);
-            if (most.matches("[0-9]+")
-                    && Long.parseLong("0" + BrokerCatalog.cell(row, AdminColumn.MESSAGES)) >= Long.parseLong(most)) {
-                return 0;
-            }
-            OptionalLong mostBytes =
-                    SettingText.parseSizeBytes(row.getOrDefault(DestinationSetting.MAX_BYTES.key(), ""));
-            return mostBytes.isPresent() && bytes.matches("[0-9]+")
-                    ? mostBytes.getAsLong() - Long.parseLong(bytes)
-                    : Long.MAX_VALUE;
+                    counts(rows, AdminColumn.MESSAGES).sum()));
         }
 
         private static LongStream counts(List<Map<String, String>> rows, AdminColumn column) {
