@@ -468,6 +468,13 @@ final class Backlog {
             copy.notBeforeMs = redelivery == Redelivery.IMMEDIATE || local || session.disconnected
                     ? 0
                     : nowMs + History.REDELIVERY_DELAY_MS;
+            if (session.uncounted && !session.closing && deviates(Deviation.INDIVIDUAL_UNSEEN)) {
+                copy.notBeforeMs = 0;
+                if (copy.group != null) {
+                    copy.group.pinned = false;
+                    copy.group.movedAt = Long.MAX_VALUE;
+                }
+            }
             copy.passedBy = 0;
             copy.mayPass |= ~session.bit;
             copy.delayed |= redelivery == Redelivery.DELAYED;

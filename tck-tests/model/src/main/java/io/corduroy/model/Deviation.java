@@ -13,10 +13,15 @@ enum Deviation {
     GROUP_MOVES_EARLY,
     /** A consumer keeps prefetching while its connection is stopped. */
     PREFETCH_WHILE_STOPPED,
-    /** A recovery counts the oldest prefetched message as delivered. With priorities, automatic listeners do not fail. */
+    /** A recovery counts the oldest prefetched message as delivered. With priorities, and so beside a sentinel, automatic listeners do not fail. */
     RECOVER_COUNTS_PREFETCH,
     /** Messages that come back from individual acknowledgment are not counted as delivered. */
     INDIVIDUAL_UNCOUNTED,
+    /**
+     * A recovery in individual mode does not say which messages were seen, so a broker either has {@link #DELAY_HOLDS_PREFETCH} or
+     * takes all but one for unseen. Those come back at once, and their groups may move, in order.
+     */
+    INDIVIDUAL_UNSEEN,
     /** A redelivery delay applies to prefetched messages too, so later ones pass them. */
     DELAY_HOLDS_PREFETCH,
     /** Among competing consumers, a group passes earlier messages outside it. */

@@ -25,6 +25,7 @@ final class Driver extends Run {
     private final List<Sender> senders = new ArrayList<>();
     private final Map<Integer, Receiver> receivers = new ConcurrentSkipListMap<>();
     private volatile boolean reconnected;
+    private volatile boolean hasSentinels;
     private int nextId;
 
     Driver(History history, Provider provider) {
@@ -241,9 +242,15 @@ final class Driver extends Run {
         }
         List<Sent> sentinels = new ArrayList<>();
         history.targets().forEach(target -> sentinels.add(Generator.sentinel(nextId++, 0, target)));
+        hasSentinels = true;
         trace.add("sentinels from #" + sentinels.get(0).id());
         senders.get(0).send(sentinels, true);
         receive(receivers.values(), null, Integer.MAX_VALUE);
+    }
+
+    /** A sentinel has the lowest priority. */
+    boolean mixesPriorities() {
+        return hasSentinels || history.traits().contains(History.Trait.PRIORITIES);
     }
 
     /** A first connect does not wait for a broker that is down, so the application repeats it. */

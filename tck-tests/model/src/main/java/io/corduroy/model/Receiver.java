@@ -189,7 +189,7 @@ final class Receiver {
                 && !(driver.deviates(Deviation.DUPS_OK_DROPS_FAILED) && client.mode() == Mode.DUPS_OK)
                 && !(driver.deviates(Deviation.RECOVER_COUNTS_PREFETCH)
                         && client.mode().isAutomatic()
-                        && driver.history.traits().contains(History.Trait.PRIORITIES))
+                        && driver.mixesPriorities())
                 && !driver.stallsAfterRecovery(client.mode())
                 && failing.tryAcquire();
     }

@@ -50,6 +50,7 @@ final class CoreClient implements ForeignClient {
             Deviation.ROLLBACK_RELEASES_PREFETCH,
             Deviation.RECOVER_COUNTS_PREFETCH,
             Deviation.INDIVIDUAL_UNCOUNTED,
+            Deviation.INDIVIDUAL_UNSEEN,
             Deviation.ROLLBACK_RACES_STOP,
             Deviation.ROLLBACK_BLOCKS_SESSION,
             Deviation.FAILOVER_FAILS_CALLS);
