@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the destinations of an address, and remembers those that exist: a JMS client asks before every send. */
 final class Addresses {
-    private static final int REMEMBERED = 100;
+    static final int REMEMBERED = 100;
 
     /** What would have a meaning in a list of destinations. */
     private static final Pattern SYNTAX = Pattern.compile("[,?*>#]|::|://|^\\s|\\s$");

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Replies {
     /** The socket is not read while a session has so many unfinished requests. */
-    private static final int MAX_WAITING = 4_096;
+    static final int MAX_WAITING = 4_096;
 
     /** What a request takes on the heap while it waits for earlier ones, beside its response. */
     private static final int SLOT_BYTES = 96;

@@ -279,7 +279,9 @@ final class Transactions {
     }
 
     private static Response unknown(BranchId id) {
-        return error(XAException.XAER_NOTA, id + " is not open on this connection");
+        return error(
+                XAException.XAER_NOTA,
+                id + " is not open on this connection, and only its own can join or end a branch");
     }
 
     private static Response error(int code, String text) {

@@ -197,8 +197,10 @@ class SendingTest extends CoreFixture {
         List<String> received = new ArrayList<>(available(subscriber));
         int whenEmpty = numbers.get();
         Await.until("a later message arrives", () -> {
-            returns.getAsBoolean();
             assertThatCode(() -> received.addAll(available(subscriber))).doesNotThrowAnyException();
+            if (!returns.getAsBoolean()) {
+                return false;
+            }
             return Integer.parseInt(received.get(received.size() - 1).strip()) > whenEmpty;
         });
         assertThat(received).isSorted().doesNotHaveDuplicates();

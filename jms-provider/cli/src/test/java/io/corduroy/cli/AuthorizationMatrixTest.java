@@ -49,6 +49,9 @@ import java.util.stream.Stream;
 import javax.transaction.xa.XAResource;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.ActiveMQXAConnectionFactory;
+import org.apache.activemq.artemis.api.core.ActiveMQSecurityException;
+import org.apache.activemq.artemis.api.core.client.ClientSession;
+import org.apache.activemq.artemis.jms.client.ActiveMQSession;
 import org.apache.activemq.command.XATransactionId;
 import org.apache.activemq.util.IdGenerator;
 import org.apache.qpid.jms.JmsConnectionFactory;
@@ -360,6 +363,16 @@ class AuthorizationMatrixTest {
                 return e.toString();
             }
         });
+        check("make a topic by a send without a routing type", "create+send manage+send", user -> {
+            try (ActiveMQSession session =
+                    (ActiveMQSession) connection(GATEWAY + user).createSession()) {
+                ClientSession core = session.getCoreSession();
+                core.createProducer("app.unrouted." + user).send(core.createMessage(true));
+                return "";
+            } catch (ActiveMQSecurityException e) {
+                return e.toString();
+            }
+        });
         messagingThroughGateway("artemis");
     }
 
@@ -456,6 +469,12 @@ class AuthorizationMatrixTest {
                 "send anonymously",
                 "send",
                 (session, user) -> session.createProducer(null).send(queue, session.createMessage()));
+        gateway("send with repeats", "send", (session, user) -> {
+            var message = session.createMessage();
+            message.setIntProperty("AMQ_SCHEDULED_REPEAT", 2);
+            message.setLongProperty("AMQ_SCHEDULED_PERIOD", 3_600_000);
+            session.createProducer(session.createQueue("app.b")).send(message);
+        });
         gateway("send to a composite", "", (session, user) -> send(session, session.createQueue("app.b,secret")));
         gateway("receive", "consume", (session, user) -> session.createConsumer(queue));
         gateway(

@@ -30,6 +30,14 @@ class CoreSectionsTest {
             "junit.jupiter.extensions.autodetection.enabled", "false",
             "junit.jupiter.execution.timeout.testable.method.default", "60");
 
+    /** These use unprepared work from a second connection, for which {@code isSameRM} is false here. */
+    private static final List<String> OF_SECOND_CONNECTION = List.of(
+            "thoseOfOneDomainMakeSessionsOfIt",
+            "itJoinsTheBranchOfASession",
+            "connectionsOfOneProviderAreOneResourceManagerAndJoinABranch",
+            "joinedWorkIsUndoneAsOne",
+            "anotherConnectionDecidesAboutWorkOfAClosedOne");
+
     /** The tests' outcomes by their unique IDs, which are the same for each provider. */
     private static final class Results implements TestExecutionListener {
         private final Set<String> passed = ConcurrentHashMap.newKeySet();
@@ -59,8 +67,13 @@ class CoreSectionsTest {
 
         theirs.failed.forEach((test, cause) ->
                 System.out.printf("%s%n    Corduroy: %s%n    Artemis: %s%n", test, ours.failed.remove(test), cause));
-        assertThat(ours.passed).isNotEmpty();
+        assertThat(ours.passed).isNotEmpty().noneMatch(CoreSectionsTest::isRefused);
+        ours.failed.keySet().removeIf(CoreSectionsTest::isRefused);
         assertThat(ours.failed).as("tests that fail only on Corduroy").isEmpty();
+    }
+
+    private static boolean isRefused(String test) {
+        return OF_SECOND_CONNECTION.stream().anyMatch(method -> test.contains("[method:" + method + "()]"));
     }
 
     private static Results run(Class<?> provider, List<? extends DiscoverySelector> tests) {

@@ -178,9 +178,11 @@ final class FailoverApplications implements AutoCloseable {
         run("forwarder", () -> {
             for (int number = numberOf(consumer.receive()); number != END; number = numberOf(consumer.receive())) {
                 try {
-                    producer.send(session.createTextMessage(String.valueOf(number)));
-                    if (number % BATCH == 0) {
-                        session.commit();
+                    Message copy = session.createTextMessage(String.valueOf(number));
+                    boolean commits = number % BATCH == 0;
+                    if (!succeeds(() -> producer.send(copy)) || (commits && !succeeds(session::commit))) {
+                        session.rollback();
+                    } else if (commits) {
                         count("forwarder");
                     }
                 } catch (TransactionRolledBackException | IllegalStateException e) {
@@ -254,11 +256,8 @@ final class FailoverApplications implements AutoCloseable {
     private Session session(int mode, @Nullable String clientId) throws JMSException {
         Collections.rotate(addresses, 1);
         Connection connection = client.connect(
-                addresses, interruptions::incrementAndGet, failure -> workers.fail("a connection", failure));
+                addresses, clientId, interruptions::incrementAndGet, failure -> workers.fail("a connection", failure));
         connections.add(connection);
-        if (clientId != null) {
-            connection.setClientID(clientId);
-        }
         connection.start();
         return connection.createSession(mode);
     }

@@ -2,6 +2,7 @@ package io.corduroy.faults.openwire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.faults.Stored;
 import io.corduroy.faults.openwire.FrameCutter.Loss;
 import io.corduroy.server.EmbeddedBroker;
 import java.net.URI;

@@ -1,4 +1,4 @@
-/** ActiveMQ Classic's {@code failover:} client under node kills and lost connections. */
+/** ActiveMQ Classic's {@code failover:} client under lost connections. */
 @NullMarked
 package io.corduroy.faults.openwire;
 

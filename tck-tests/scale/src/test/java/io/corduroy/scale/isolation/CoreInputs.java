@@ -66,6 +66,8 @@ final class CoreInputs extends StreamSocketInputs {
                 input("Send", "small frames that inflate", CoreInputs::bombs),
                 input("Send", "compressed bodies with large properties", CoreInputs::compressedWithProperties),
                 input("Send", "management requests with large properties", CoreInputs::management),
+                input("Send", "the most repeats of a large body", CoreInputs::repeats),
+                input("Send ProducerCredit", "rejected in many sessions, and not awaited", CoreInputs::rejected),
                 input("SendLarge SendChunk", "unfinished in many sessions", CoreInputs::uploads),
                 input("ProducerCredit", "for many addresses", CoreInputs::credit),
                 input("QueryAddress QueryQueue", "many names", CoreInputs::queries),
@@ -235,6 +237,36 @@ final class CoreInputs extends StreamSocketInputs {
         byte[] head = head("compressed", BYTES, Map.of(COMPRESSED, true, "large", "€".repeat(1 << 20)));
         byte[] heavy = send(SESSION, head, CorePackets.deflated(new byte[1]));
         flood(target, join(LOGIN, repeat(30, i -> slow)), 60, i -> heavy);
+    }
+
+    private static void repeats(Target target) throws Exception {
+        Map<String, Object> properties = new HashMap<>(ANYCAST);
+        properties.putAll(Map.of("AMQ_SCHEDULED_REPEAT", 100, "AMQ_SCHEDULED_PERIOD", 3_600_000L));
+        for (int bodyBytes : new int[] {Target.size(1_100_000, LARGEST_BYTES), 500_000}) {
+            byte[] send = send(SESSION, head("repeated", BYTES, properties), new byte[bodyBytes]);
+            AdminCalls.inParallel(4, 4, number -> {
+                try (ArtemisClient client = connect(target).logIn()) {
+                    assertThat(client.call(send).error()).isEmpty();
+                }
+            });
+        }
+    }
+
+    /** A session keeps such a message, to learn when its destination has room. */
+    private static void rejected(Target target) throws Exception {
+        try (AdminCalls calls = new AdminCalls(target)) {
+            calls.must(AdminVerb.QUEUE_CREATE, "name", "rejects", "max-messages", "1");
+        }
+        byte[] head = head("rejects", BYTES, ANYCAST);
+        byte[] body = new byte[120_000];
+        untilCrowded(
+                target,
+                LOGIN,
+                1_500,
+                i -> join(
+                        session(channel(i)),
+                        packet(79, channel(i), 1, "rejects"),
+                        packet(71, channel(i), body.length + 13, body, head, false, -1L)));
     }
 
     private static void management(Target target) throws Exception {

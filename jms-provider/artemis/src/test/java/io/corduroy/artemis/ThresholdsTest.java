@@ -1,0 +1,201 @@
+package io.corduroy.artemis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.corduroy.client.AdminConnection;
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.Await;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.server.EmbeddedBroker;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+import org.apache.activemq.artemis.api.core.Message;
+import org.apache.activemq.artemis.api.core.SimpleString;
+import org.apache.activemq.artemis.api.core.client.ClientMessage;
+import org.apache.activemq.artemis.api.core.client.ClientProducer;
+import org.apache.activemq.artemis.api.core.client.ClientSession;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.jms.client.ActiveMQSession;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Seeded sends that go beyond the listener's bounds. What they leave is read after a restart. */
+@Tag("slow")
+class ThresholdsTest {
+    private static final String UNCONFIRMED = "blockOnDurableSend=false&";
+
+    private final Random random = new Random(Long.getLong("seed", 1));
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private Path directory = Path.of("");
+    private EmbeddedBroker broker;
+
+    @BeforeEach
+    void start(@TempDir Path data) throws IOException {
+        directory = data;
+        broker = EmbeddedBroker.onDirectory(data, Map.of("artemis.address", "127.0.0.1:0", "node.partitions", "2"));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        while (!opened.isEmpty()) {
+            opened.remove(opened.size() - 1).close();
+        }
+        broker.close();
+    }
+
+    private void restart() throws Exception {
+        stop();
+        start(directory);
+    }
+
+    private Session session(String options) throws JMSException {
+        ActiveMQConnectionFactory factory =
+                new ActiveMQConnectionFactory("tcp://" + broker.artemisAddress().orElseThrow() + "?" + options);
+        Connection connection = factory.createConnection();
+        opened.addAll(List.of(factory, connection));
+        connection.start();
+        return connection.createSession();
+    }
+
+    private List<Map<String, String>> administer(AdminVerb verb, Map<String, String> arguments) {
+        try (Connection connection = new CorduroyConnectionFactory(broker.url()).createConnection()) {
+            return ((AdminConnection) connection).administer(verb, arguments);
+        } catch (JMSException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static List<Integer> numbersOf(MessageConsumer consumer) throws JMSException {
+        try (consumer) {
+            return CoreFixture.available(consumer).stream()
+                    .map(text -> Integer.valueOf(text.strip()))
+                    .toList();
+        }
+    }
+
+    @Test
+    void moreAddressesThanAreRememberedGainASecondKindWhileSendsGoOn() throws Exception {
+        int addresses = 2 * Addresses.REMEMBERED;
+        Map<String, List<Integer>> queued = new TreeMap<>();
+        Map<String, List<Integer>> published = new TreeMap<>();
+        Session session = session(UNCONFIRMED);
+        ClientSession core = ((ActiveMQSession) session(UNCONFIRMED)).getCoreSession();
+        ClientProducer producer = core.createProducer();
+        for (int number = 0; number < 20 * addresses; number++) {
+            String address = "a" + random.nextInt(random.nextBoolean() ? addresses : 5);
+            boolean isQueue = random.nextBoolean();
+            Map<String, List<Integer>> kind = isQueue ? queued : published;
+            if (!kind.containsKey(address) && random.nextInt(4) == 0) {
+                core.addressQuery(SimpleString.of(address)); // the earlier sends are stored
+                (isQueue
+                                ? session.createConsumer(session.createQueue(address))
+                                : session.createSharedDurableConsumer(session.createTopic(address), "s" + address))
+                        .close();
+                kind.put(address, new ArrayList<>());
+            }
+            ClientMessage message = core.createMessage(Message.TEXT_TYPE, true);
+            message.getBodyBuffer().writeNullableSimpleString(SimpleString.of(String.valueOf(number)));
+            producer.send(address, message);
+            queued.getOrDefault(address, new ArrayList<>()).add(number);
+            published.getOrDefault(address, new ArrayList<>()).add(number);
+        }
+
+        restart();
+
+        Session reader = session("");
+        for (Map.Entry<String, List<Integer>> each : queued.entrySet()) {
+            assertThat(numbersOf(reader.createConsumer(reader.createQueue(each.getKey()))))
+                    .isEqualTo(each.getValue());
+        }
+        for (Map.Entry<String, List<Integer>> each : published.entrySet()) {
+            assertThat(numbersOf(
+                            reader.createSharedDurableConsumer(reader.createTopic(each.getKey()), "s" + each.getKey())))
+                    .isEqualTo(each.getValue());
+        }
+    }
+
+    @Test
+    void aBlockingQueueLosesNothingOfMoreSendsThanMayExceedItsLimitOrWait() throws Exception {
+        int count = ProducerCredit.MAX_BEYOND_LIMIT + 2 * Replies.MAX_WAITING + random.nextInt(100);
+        administer(AdminVerb.QUEUE_CREATE, Map.of("name", "q", "max-messages", "10", "overflow", "block"));
+        Session session = session(UNCONFIRMED + "producerWindowSize=1000000000");
+        FutureTask<Void> sending = new FutureTask<>(() -> {
+            CoreFixture.send(
+                    session,
+                    session.createQueue("q"),
+                    IntStream.range(0, count).mapToObj(String::valueOf).toArray(String[]::new));
+            session.close();
+            return null;
+        });
+        new Thread(sending).start();
+        Await.until("the queue is beyond its limit", () -> {
+            Map<String, String> row =
+                    administer(AdminVerb.QUEUE_STAT, Map.of("name", "q")).get(0);
+            return Integer.parseInt(row.getOrDefault("messages", "")) >= ProducerCredit.MAX_BEYOND_LIMIT;
+        });
+        administer(AdminVerb.QUEUE_ALTER, Map.of("name", "q", "max-messages", String.valueOf(2 * count)));
+        sending.get();
+
+        restart();
+
+        Session reader = session("");
+        assertThat(numbersOf(reader.createConsumer(reader.createQueue("q"))))
+                .isEqualTo(IntStream.range(0, count).boxed().toList());
+    }
+
+    @Test
+    void moreFullQueuesThanAreFlaggedAndMoreRejectedBytesThanAreKeptLeaveTheOrder() throws Exception {
+        int queues = ProducerCredit.MAX_FLAGGED_ADDRESSES + 4;
+        int sessions = 2 + ProducerCredit.MAX_KEPT_BYTES_OF_NODE / ProducerCredit.MAX_KEPT_BYTES / 8;
+        int number = 0;
+        for (int each = 0; each < sessions; each++) {
+            Session session = session(UNCONFIRMED + "minLargeMessageSize=1000000");
+            List<MessageProducer> producers = new ArrayList<>();
+            for (int queue = 0; queue < queues; queue++) {
+                administer(AdminVerb.QUEUE_CREATE, Map.of("name", each + "q" + queue, "max-messages", "2"));
+                producers.add(session.createProducer(session.createQueue(each + "q" + queue)));
+            }
+            for (int send = 0; send < 12 * queues; send++) {
+                int queue = send < 2 * queues ? send % queues : random.nextInt(queues);
+                String text = ++number + " ".repeat(random.nextInt(ProducerCredit.MAX_KEPT_BYTES * 6 / 10));
+                Throwable thrown = catchThrowable(() -> producers.get(queue).send(session.createTextMessage(text)));
+                assertThat(thrown == null || String.valueOf(thrown.getMessage()).contains("is full"))
+                        .isTrue();
+                if (send >= 6 * queues && random.nextInt(10) == 0) {
+                    administer(
+                            AdminVerb.QUEUE_ALTER,
+                            Map.of("name", each + "q" + queue, "max-messages", String.valueOf(send / queues - 3)));
+                }
+            }
+        }
+
+        restart();
+
+        Session reader = session("");
+        for (int each = 0; each < sessions; each++) {
+            for (int queue = 0; queue < queues; queue++) {
+                int first = each * 12 * queues + queue + 1;
+                assertThat(numbersOf(reader.createConsumer(reader.createQueue(each + "q" + queue))))
+                        .startsWith(first, first + queues)
+                        .isSorted()
+                        .doesNotHaveDuplicates();
+            }
+        }
+    }
+}
