@@ -75,7 +75,8 @@ public enum AdminColumn {
     UNDER_REPLICATED("under-replicated", "Partitions whose replica on this node is not in sync; 0 is the metadata."),
     HEALTH("health", "ok, under-replicated or offline."),
     OUT_OF_SYNC(
-            "out-of-sync", "Replicas that are not in sync, as NODE:STATE; lagging, unreachable, damaged or stopped."),
+            "out-of-sync",
+            "Replicas that are not in sync, as NODE:STATE; lagging, unreachable, damaged, repairing or stopped."),
     LAG_BYTES("lag-bytes", "Committed bytes that the slowest replica has not acknowledged; empty if unknown."),
     ZONE("zone", "Zone of the node; empty if it has none."),
     ZONE_RISK("zone-risk", "Partitions that would have no quorum without this node's zone; 0 is the metadata."),
