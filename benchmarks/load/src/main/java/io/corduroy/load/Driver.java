@@ -92,6 +92,7 @@ public final class Driver {
             case REQUESTS -> new Requests(factory(provider), workload, conductor);
             case REPLAY -> new Replay(provider, workload, conductor);
             case CORRELATION -> new Correlation(factory(provider), workload, conductor);
+            case ONE_CONNECTION -> new BusyConnection(factory(provider), workload, conductor);
             case LARGE -> new LargeMessage(factory(provider), workload, conductor);
             case SUBSCRIPTIONS, LIKE_SUBSCRIPTIONS, SELECTORS, GROUPS ->
                 () -> STANDING.turn(jms(provider), workload, conductor);

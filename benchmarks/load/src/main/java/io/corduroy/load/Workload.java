@@ -84,6 +84,8 @@ public record Workload(
         REPLAY,
         /** A consumer per reply, selected by JMSCorrelationID from the end of a backlog. */
         CORRELATION,
+        /** A listener with a backlog, and blocking producers on the same connection. */
+        ONE_CONNECTION,
         /** A topic with a durable subscription for each consumer, which selects one key by equality. */
         SUBSCRIPTIONS,
         /** The same with {@code LIKE} selectors. */

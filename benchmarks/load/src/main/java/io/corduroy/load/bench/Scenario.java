@@ -97,6 +97,13 @@ record Scenario(String name, Durability durability, List<String> options) {
                     "body-bytes=100",
                     "messages=" + messages);
         }
+        add(
+                "one-connection",
+                Durability.FSYNC,
+                "shape=ONE_CONNECTION",
+                "producers=8",
+                "body-bytes=20000",
+                "messages=50000");
         add("mixed-sizes", Durability.FSYNC, "style=WINDOW", "window=256", "large-every=100");
         add(
                 "slow-consumers",
@@ -286,7 +293,7 @@ record Scenario(String name, Durability durability, List<String> options) {
                 || options.stream()
                         .anyMatch(
                                 option -> option.matches(
-                                        "(shape=(REQUESTS|LARGE|CORRELATION)|pattern=.*|session-each=true|shares=.*|acknowledge-every=.*|persistent=false)"));
+                                        "(shape=(REQUESTS|LARGE|CORRELATION|ONE_CONNECTION)|pattern=.*|session-each=true|shares=.*|acknowledge-every=.*|persistent=false)"));
     }
 
     /** Whether the server is killed during the run. */
