@@ -12,6 +12,9 @@ public record CloseReason(Kind kind, String text) {
     /** The peer has ended one link of a shared socket on purpose. */
     public static final CloseReason CHANNEL_CLOSED = new CloseReason(Kind.PEER, "the peer closed the channel");
 
+    /** An accepted socket has turned out to be the bypass of another link, before any frame of its own. */
+    public static final CloseReason BYPASS = new CloseReason(Kind.PEER, "the socket is the bypass of another link");
+
     /** The ways in which a link ends. */
     public enum Kind {
         /** This side called {@code close} or {@code closeAfter}. */

@@ -75,7 +75,8 @@ public interface Link<F> {
     default void writeQueued() {}
 
     /**
-     * Writes a frame on the calling thread, if the operating system would transmit it at once. Never blocks.
+     * Writes a frame on the calling thread, if the operating system would transmit it at once. Never blocks. After
+     * {@link #allowBypass} the frame can overtake earlier ones.
      *
      * @return false if it did not; the frame may then still arrive, or not
      */
@@ -124,6 +125,21 @@ public interface Link<F> {
     default void whenTransmitted(ObjLongConsumer<Transmission> listener) {
         whenWritten(() -> listener.accept(Transmission.of(this), 0));
     }
+
+    /**
+     * Like {@link #whenTransmitted(ObjLongConsumer)}, if it is enough that a substitute for the frames survives. After
+     * {@link #allowBypass}, the link may send that too, and let it overtake them.
+     */
+    default void whenTransmitted(F substitute, ObjLongConsumer<Transmission> listener) {
+        whenTransmitted(listener);
+    }
+
+    /**
+     * Lets a connecting link open a second socket while it is crowded with its own data. That carries substitutes and the frames
+     * of {@link #tryTransmit}, of at most 64 bytes each. They can arrive before frames that were sent earlier, but never after
+     * later ones. The peer must support it.
+     */
+    default void allowBypass() {}
 
     /**
      * Stops calling {@code onFrame} and reading the socket, which pushes back on the peer. On the loop it takes effect

@@ -58,7 +58,9 @@ public enum WireFeature {
     /** A client that cannot keep a blocked message has it stored beyond the limit, and waits afterwards. */
     EXCEEDED_LIMITS(7),
     /** The server announces the pauses of a rate limit. A gateway applies that limit itself. */
-    ANNOUNCED_THROTTLING(7);
+    ANNOUNCED_THROTTLING(7),
+    /** The server takes receipts on a second socket. */
+    BYPASSES(8);
 
     private final int since;
 

@@ -61,6 +61,9 @@ final class ChannelLink<F> implements Link<F> {
     private boolean peerClosed;
     private @Nullable Cancellable timer;
     private @Nullable CloseReason lastReason;
+    private @Nullable ClientBypass<F> clientBypass;
+    private @Nullable ServerBypass<F> serverBypass;
+    private long lastTwin;
 
     ChannelLink(
             NettyLoop loop,
@@ -136,7 +139,22 @@ final class ChannelLink<F> implements Link<F> {
 
     @Override
     public void whenTransmitted(ObjLongConsumer<Transmission> listener) {
-        output.whenTransmitted(this, listener);
+        output.whenTransmitted(this, null, listener);
+    }
+
+    @Override
+    public void whenTransmitted(F substitute, ObjLongConsumer<Transmission> listener) {
+        output.whenTransmitted(this, ending ? null : substitute, listener);
+    }
+
+    @Override
+    public void allowBypass() {
+        loop.runOnLoop(() -> {
+            if (carrier instanceof ClientMultiplexer<F> client && state == State.OPEN && clientBypass == null) {
+                clientBypass = new ClientBypass<>(loop.nowNs(), client.connect);
+                output.setBypass(clientBypass);
+            }
+        });
     }
 
     @Override
@@ -287,10 +305,53 @@ final class ChannelLink<F> implements Link<F> {
             }
         } else if (packet instanceof Packet.Mark<F> mark) {
             on.onMark(this, mark);
+        } else if (packet instanceof Packet.Twin<F> twin) {
+            onTwin(twin);
+        } else if (packet instanceof Packet.Bypass<F> bypass) {
+            onBypass(on, bypass);
         } else if (packet instanceof Packet.Close<F>) {
             endBurst();
             end(CloseReason.CHANNEL_CLOSED);
         }
+    }
+
+    /** From either socket. The second of a pair is dropped, so that a frame can come early but never late. */
+    void onTwin(Packet.Twin<F> twin) {
+        if (twin.number() > lastTwin) {
+            lastTwin = twin.number();
+            handle(twin.frame());
+        }
+    }
+
+    private void onBypass(Multiplexer<F> on, Packet.Bypass<F> packet) {
+        if (clientBypass != null) {
+            clientBypass.onKey(packet.key());
+        } else if (on instanceof ServerMultiplexer<F> server && state == State.OPEN && handshakeDone) {
+            closeBypass();
+            serverBypass = new ServerBypass<>(this, server.offeredBypasses);
+            on.socket().send(new Packet.Bypass<>(number, serverBypass.key));
+        }
+    }
+
+    private void closeBypass() {
+        if (clientBypass != null) {
+            clientBypass.close();
+        } else if (serverBypass != null) {
+            serverBypass.close();
+        }
+    }
+
+    /** A client that has exited may have left its last frames on the bypass, so the link waits for the end of that. */
+    void onSocketClosed(CloseReason reason) {
+        if (serverBypass == null
+                || state != State.OPEN
+                || (reason.kind() != Kind.PEER && reason.kind() != Kind.IO_ERROR)) {
+            end(reason);
+            return;
+        }
+        setTimer(0, () -> {});
+        timer = Linger.start(loop, options.lingerMs(), () -> end(reason));
+        serverBypass.finish(() -> end(reason));
     }
 
     private void handleFrame(Multiplexer<F> on, ByteBuffer bytes) {
@@ -330,6 +391,13 @@ final class ChannelLink<F> implements Link<F> {
         }
     }
 
+    /** For input that does not come in a turn of the socket. */
+    void endBursts() {
+        if (carrier != null) {
+            carrier.endBursts();
+        }
+    }
+
     void endBurst() {
         if (inBurst) {
             inBurst = false;
@@ -356,7 +424,7 @@ final class ChannelLink<F> implements Link<F> {
 
     // State changes, on the loop.
 
-    private void onHeld(long changeBytes) {
+    void onHeld(long changeBytes) {
         if (carrier != null) {
             carrier.onHeld(changeBytes);
         }
@@ -367,7 +435,7 @@ final class ChannelLink<F> implements Link<F> {
         if (state != State.OPEN || carrier == null) {
             return;
         }
-        if (!pause && !held.isEmpty()) {
+        if (!pause && (!held.isEmpty() || serverBypass != null)) {
             loop.executeIfRunning(this::readHeld); // not here: the caller does not expect frames within its call
         }
         carrier.updateReading();
@@ -376,6 +444,9 @@ final class ChannelLink<F> implements Link<F> {
     private void readHeld() {
         while (!paused && !held.isEmpty()) {
             handle(held.remove());
+        }
+        if (serverBypass != null) {
+            serverBypass.deliver();
         }
         endBurst();
     }
@@ -413,6 +484,7 @@ final class ChannelLink<F> implements Link<F> {
         ending = true;
         setTimer(0, () -> {});
         output.stop();
+        closeBypass();
         held.clear();
         CloseReason reported = lastReason == null ? reason : lastReason;
         if (carrier != null) {

@@ -19,6 +19,9 @@ final class ChannelOutput<F> {
     static final int WINDOW_BYTES = 1 << 20;
     private static final int MARK_INTERVAL_BYTES = WINDOW_BYTES / 4;
 
+    /** What the envelope of a twin usually adds to a frame. */
+    private static final int TWIN_BYTES = 6;
+
     /** Which of a link's methods sends a frame. */
     enum Urgency {
         NORMAL,
@@ -44,6 +47,8 @@ final class ChannelOutput<F> {
     private long sentBytes;
     private long markedBytes;
     private long handledBytes;
+    private @Nullable ClientBypass<F> bypass;
+    private long twins;
 
     ChannelOutput(NettyLoop loop, FrameCodec<F> codec) {
         this.loop = loop;
@@ -55,6 +60,10 @@ final class ChannelOutput<F> {
         socket = open;
         channel = number;
         runWaiting();
+    }
+
+    synchronized void setBypass(ClientBypass<F> allowed) {
+        bypass = allowed;
     }
 
     /** Whether a frame sent now could stay in the socket's send buffer. */
@@ -105,11 +114,15 @@ final class ChannelOutput<F> {
     /** See {@link Link#tryTransmit}. */
     synchronized boolean tryTransmit(F frame) {
         Link<Packet<F>> open = socket;
-        if (stopped || open == null || !backlog.isCounted() || !hasRoom()) {
+        if (stopped || open == null || !backlog.isCounted()) {
             return false;
         }
         synchronized (backlog) {
-            if (isCrowded() || !open.tryTransmit(new Packet.Outgoing<>(channel, frame))) {
+            if (isCrowded()) {
+                Link<Packet<F>> beside = reserveBypass(frame);
+                return beside != null && beside.tryTransmit(sendTwin(frame));
+            }
+            if (!hasRoom() || !open.tryTransmit(new Packet.Outgoing<>(channel, frame))) {
                 return false;
             }
             onQueued(frame);
@@ -118,6 +131,31 @@ final class ChannelOutput<F> {
             }
         }
         return true;
+    }
+
+    private @Nullable Link<Packet<F>> reserveBypass(F frame) {
+        return bypass == null || stopped ? null : bypass.reserve(TWIN_BYTES + codec.wireSizeOf(frame));
+    }
+
+    /** Sends a frame in its place, and returns the same packet for the bypass. */
+    private Packet<F> sendTwin(F frame) {
+        Packet<F> twin = new Packet.Twin<>(channel, ++twins, new Packet.Outgoing<>(Packet.FIRST_CHANNEL, frame));
+        if (waiting.isEmpty()) {
+            writeTwin(twin, frame);
+        } else {
+            waiting.add(() -> writeTwin(twin, frame));
+        }
+        return twin;
+    }
+
+    private void writeTwin(Packet<F> twin, F frame) {
+        synchronized (backlog) {
+            writePacket(twin, Urgency.SOON);
+            onQueued(frame);
+            if (backlog.needsMark()) { // otherwise the socket would count as crowded for ever
+                mark(Urgency.SOON, null);
+            }
+        }
     }
 
     /** Sends a signal behind all frames. */
@@ -152,24 +190,48 @@ final class ChannelOutput<F> {
         }
     }
 
-    /** See {@link Link#whenTransmitted(ObjLongConsumer)}. Waits for the write, or behind a large backlog for a mark. */
-    void whenTransmitted(Link<F> link, ObjLongConsumer<Transmission> listener) {
+    /**
+     * See {@link Link#whenTransmitted(Object, ObjLongConsumer)}. Waits for the write. Behind a large backlog it waits for the
+     * substitute's write on the bypass, or else for a mark.
+     */
+    void whenTransmitted(Link<F> link, @Nullable F substitute, ObjLongConsumer<Transmission> listener) {
+        Link<Packet<F>> beside = null;
         synchronized (this) {
             if (isCrowded()) {
-                boolean shared = limited;
-                long startNs = loop.nowNs();
-                Runnable report = () -> listener.accept(Transmission.of(link), shared ? loop.nowNs() - startNs : 0);
-                if (waiting.isEmpty()) {
-                    mark(Urgency.NOW, report);
-                } else {
-                    waiting.add(() -> mark(Urgency.NORMAL, report));
+                beside = substitute == null ? null : reserveBypass(substitute);
+                if (substitute == null || beside == null) {
+                    awaitMark(link, substitute == null ? null : bypass, listener);
+                    return;
                 }
-                return;
+                beside.sendNow(List.of(sendTwin(substitute)));
             } else if (backlog.needsMark()) {
                 mark(Urgency.NOW, null);
             }
         }
-        whenWritten(() -> listener.accept(Transmission.of(link), 0));
+        if (beside == null) {
+            whenWritten(() -> listener.accept(Transmission.of(link), 0));
+        } else {
+            beside.whenTransmitted(listener);
+        }
+    }
+
+    /** The listener is told of a wait on a shared socket, which the link can leave. Otherwise a bypass is the remedy. */
+    private void awaitMark(Link<F> link, @Nullable ClientBypass<F> remedy, ObjLongConsumer<Transmission> listener) {
+        boolean shared = limited;
+        int number = channel;
+        long startNs = loop.nowNs();
+        Runnable report = () -> {
+            long nowNs = loop.nowNs();
+            if (!shared && remedy != null && remedy.onWaited(nowNs - startNs, nowNs)) {
+                signal(Packet.Bypass.request(number));
+            }
+            listener.accept(Transmission.of(link), shared ? nowNs - startNs : 0);
+        };
+        if (waiting.isEmpty()) {
+            mark(Urgency.NOW, report);
+        } else {
+            waiting.add(() -> mark(Urgency.NORMAL, report));
+        }
     }
 
     /** The server has handled everything up to a mark. It returns marks in order. */

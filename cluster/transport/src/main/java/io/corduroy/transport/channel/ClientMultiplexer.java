@@ -3,6 +3,7 @@ package io.corduroy.transport.channel;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loop;
 import io.corduroy.transport.NameLookups;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -30,6 +32,9 @@ final class ClientMultiplexer<F> extends Multiplexer<F> {
 
     /** Links with equal keys may share a socket. */
     record Key(Object group, Loop loop, InetSocketAddress address) {}
+
+    /** Opens a socket to this one's address, on the same loop. */
+    final Function<LinkHandler<Packet<F>>, Link<Packet<F>>> connect;
 
     private final Optional<Key> key;
     private final Predicate<F> announcesChannels;
@@ -47,16 +52,21 @@ final class ClientMultiplexer<F> extends Multiplexer<F> {
 
     /** @param key empty if the socket is not to be shared */
     ClientMultiplexer(
-            LinkOptions options, Optional<Key> key, Predicate<F> announcesChannels, Predicate<F> keepsSocket) {
+            LinkOptions options,
+            Optional<Key> key,
+            Predicate<F> announcesChannels,
+            Predicate<F> keepsSocket,
+            Function<LinkHandler<Packet<F>>, Link<Packet<F>>> connect) {
         super(options);
+        this.connect = connect;
         this.key = key;
         this.announcesChannels = announcesChannels;
         this.keepsSocket = keepsSocket;
     }
 
-    /** Begins with a socket that is connecting, and its first link. */
-    void start(Link<Packet<F>> socket, ChannelLink<F> first) {
-        setSocket(socket);
+    /** Opens the socket for its first link. */
+    void start(ChannelLink<F> first) {
+        setSocket(connect.apply(this));
         lookedUpNs = first.loop().nowNs();
         add(first, Packet.FIRST_CHANNEL);
         offer();

@@ -18,14 +18,20 @@ final class HeldPackets<F> {
     }
 
     void add(Packet<F> packet) {
+        packets.add(copyOf(packet));
+        onSizeChange.accept(sizeOf(packets.getLast()));
+    }
+
+    /** A packet that stays valid after its handler has returned. */
+    static <F> Packet<F> copyOf(Packet<F> packet) {
         if (packet instanceof Packet.Incoming<F> incoming) {
             ByteBuffer copy = ByteBuffer.allocate(incoming.bytes().remaining());
-            packets.add(new Packet.Incoming<>(
-                    packet.channel(), copy.put(incoming.bytes()).flip()));
-        } else {
-            packets.add(packet);
+            return new Packet.Incoming<>(
+                    packet.channel(), copy.put(incoming.bytes()).flip());
         }
-        onSizeChange.accept(sizeOf(packets.getLast()));
+        return packet instanceof Packet.Twin<F> twin
+                ? new Packet.Twin<>(twin.channel(), twin.number(), copyOf(twin.frame()))
+                : packet;
     }
 
     Packet<F> remove() {
@@ -45,6 +51,9 @@ final class HeldPackets<F> {
     }
 
     private long sizeOf(Packet<F> packet) {
+        if (packet instanceof Packet.Twin<F> twin) {
+            return sizeOf(twin.frame());
+        }
         return OVERHEAD_BYTES
                 + (packet instanceof Packet.Incoming<F> incoming
                         ? incoming.bytes().remaining()

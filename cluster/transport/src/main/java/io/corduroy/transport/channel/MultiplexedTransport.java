@@ -17,7 +17,10 @@ import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.TcpTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -76,15 +79,19 @@ public final class MultiplexedTransport<F> {
             @Nullable BufferBudget budget,
             SocketLimit limit,
             Function<Link<F>, LinkHandler<F>> acceptor) {
-        AtomicLong freeHeldBytes = new AtomicLong(maxHeldBytes);
-        return new PortProtocol<>(
-                sockets, budget, limit, socket -> new ServerMultiplexer<>(codec, options, acceptor, freeHeldBytes));
+        return new PortProtocol<>(sockets, budget, limit, multiplexing(maxHeldBytes, acceptor));
     }
 
     /** Like {@link #listen}, on another transport's port. */
     public GuestProtocol asGuest(long maxHeldBytes, BufferBudget budget, Function<Link<F>, LinkHandler<F>> acceptor) {
+        return sockets.asGuest(budget, multiplexing(maxHeldBytes, acceptor));
+    }
+
+    private Function<Link<Packet<F>>, LinkHandler<Packet<F>>> multiplexing(
+            long maxHeldBytes, Function<Link<F>, LinkHandler<F>> acceptor) {
         AtomicLong freeHeldBytes = new AtomicLong(maxHeldBytes);
-        return sockets.asGuest(budget, socket -> new ServerMultiplexer<>(codec, options, acceptor, freeHeldBytes));
+        Map<UUID, ServerBypass<F>> offeredBypasses = new ConcurrentHashMap<>();
+        return socket -> new ServerMultiplexer<>(codec, options, acceptor, freeHeldBytes, offeredBypasses);
     }
 
     /**
@@ -107,10 +114,9 @@ public final class MultiplexedTransport<F> {
         ChannelLink<F> link = new ChannelLink<>(
                 owner, codec, options, peer, made -> HandlerCalls.connecting(made, handler, made::end));
         Optional<ClientMultiplexer.Key> key = group.map(present -> new ClientMultiplexer.Key(present, owner, address));
-        Runnable connectUnshared = () -> {
-            ClientMultiplexer<F> carrier = new ClientMultiplexer<>(options, key, announcesChannels, keepsSocket);
-            carrier.start(sockets.connect(owner, address, carrier), link);
-        };
+        Runnable connectUnshared = () -> new ClientMultiplexer<>(
+                        options, key, announcesChannels, keepsSocket, events -> sockets.connect(owner, address, events))
+                .start(link);
         owner.execute(() -> {
             if (link.isOpening()) {
                 key.ifPresentOrElse(present -> ClientMultiplexer.join(present, link, connectUnshared), connectUnshared);

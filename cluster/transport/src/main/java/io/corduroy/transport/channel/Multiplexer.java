@@ -87,6 +87,12 @@ abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits C
         inBurst.add(link);
     }
 
+    final void endBursts() {
+        while (!inBurst.isEmpty()) {
+            inBurst.remove().endBurst();
+        }
+    }
+
     void onHandshakeFrame(F frame) {}
 
     void onHandshakeDone() {
@@ -177,21 +183,19 @@ abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits C
         }
     }
 
-    /** A Mark means nothing before the first handshake, and a Close nothing until the socket is shared. */
+    /** A Close means nothing until the socket is shared, and other signals nothing before the first handshake. */
     private boolean accepts(Packet<F> packet, ChannelLink<F> link) {
         return shared
                 || packet instanceof Packet.Incoming<F>
-                || (packet instanceof Packet.Mark<F> && link.isHandshakeDone());
+                || (!(packet instanceof Packet.Close<F>) && link.isHandshakeDone());
     }
 
     /** Handles an Open, and what is not for an open channel. */
     abstract void onOtherPacket(Packet<F> packet);
 
     @Override
-    public final void onTurnEnd(Link<Packet<F>> from) {
-        while (!inBurst.isEmpty()) {
-            inBurst.remove().endBurst();
-        }
+    public void onTurnEnd(Link<Packet<F>> from) {
+        endBursts();
         // A socket that other channels keep busy is never idle.
         if (shared && idleIntervalNs > 0 && from.loop().nowNs() - idleCallNs >= idleIntervalNs) {
             onIdle(from);
@@ -223,6 +227,6 @@ abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits C
     @Override
     public void onClosed(Link<Packet<F>> from, CloseReason reason) {
         closing = true;
-        List.copyOf(channels()).forEach(link -> link.end(reason));
+        List.copyOf(channels()).forEach(link -> link.onSocketClosed(reason));
     }
 }

@@ -1,6 +1,7 @@
 package io.corduroy.transport.channel;
 
 import java.nio.ByteBuffer;
+import java.util.UUID;
 
 /**
  * What a multiplexed socket carries: a frame of one channel, or a signal about a channel. {@link PacketCodec} has the layout.
@@ -27,4 +28,19 @@ sealed interface Packet<F> {
 
     /** A position in the client's output. The server returns it once it has handled everything before it. */
     record Mark<F>(int channel, long position) implements Packet<F> {}
+
+    /**
+     * A frame that is sent both in its channel and on the channel's bypass. The server handles the first to arrive.
+     *
+     * @param number counts the channel's twins from 1
+     * @param frame an {@link Outgoing} or {@link Incoming} of the first channel, which has no envelope
+     */
+    record Twin<F>(int channel, long number, Packet<F> frame) implements Packet<F> {}
+
+    /** The client asks for the key of a bypass, the server grants it, and the client presents it on a new socket. */
+    record Bypass<F>(int channel, UUID key) implements Packet<F> {
+        static <F> Bypass<F> request(int channel) {
+            return new Bypass<>(channel, new UUID(0, 0));
+        }
+    }
 }

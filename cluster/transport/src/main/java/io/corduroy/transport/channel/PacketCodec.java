@@ -5,6 +5,7 @@ import io.corduroy.transport.FrameInput;
 import io.corduroy.transport.FrameOutput;
 import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
+import java.util.UUID;
 
 /**
  * Encodes the packets of a multiplexed socket. Numbers are varints.
@@ -15,6 +16,8 @@ import java.nio.ByteBuffer;
  *  Open                  129, channel; for channel 0, asks the server to keep the socket while it has no channel
  *  Close                 130, channel
  *  Mark                  131, channel, position
+ *  Twin                  132, channel, number, the frame
+ *  Bypass                133, channel, key of 16 bytes; zeros in the request
  * </pre>
  */
 record PacketCodec<F>(FrameCodec<F> frames) implements FrameCodec<Packet<F>> {
@@ -22,6 +25,8 @@ record PacketCodec<F>(FrameCodec<F> frames) implements FrameCodec<Packet<F>> {
     private static final int OPEN = 129;
     private static final int CLOSE = 130;
     private static final int MARK = 131;
+    private static final int TWIN = 132;
+    private static final int BYPASS = 133;
 
     private static final int SIGNAL_BYTES = 16;
 
@@ -45,6 +50,14 @@ record PacketCodec<F>(FrameCodec<F> frames) implements FrameCodec<Packet<F>> {
         } else if (packet instanceof Packet.Mark<F> mark) {
             writeHead(MARK, packet, out);
             out.writeVarint(mark.position());
+        } else if (packet instanceof Packet.Twin<F> twin) {
+            writeHead(TWIN, packet, out);
+            out.writeVarint(twin.number());
+            encode(twin.frame(), out);
+        } else if (packet instanceof Packet.Bypass<F> bypass) {
+            writeHead(BYPASS, packet, out);
+            out.writeLong(bypass.key().getMostSignificantBits());
+            out.writeLong(bypass.key().getLeastSignificantBits());
         } else if (packet instanceof Packet.Open<F>) {
             writeHead(OPEN, packet, out);
         } else if (packet instanceof Packet.Close<F>) {
@@ -62,7 +75,7 @@ record PacketCodec<F>(FrameCodec<F> frames) implements FrameCodec<Packet<F>> {
     @Override
     public Packet<F> decode(ByteBuffer bytes) throws MalformedFrameException {
         int type = bytes.get(bytes.position()) & 0xff;
-        if (type < FRAME || type > MARK) {
+        if (type < FRAME || type > BYPASS) {
             return new Packet.Incoming<>(Packet.FIRST_CHANNEL, bytes);
         }
         bytes.position(bytes.position() + 1);
@@ -70,9 +83,14 @@ record PacketCodec<F>(FrameCodec<F> frames) implements FrameCodec<Packet<F>> {
         if (type == FRAME) {
             return new Packet.Incoming<>(channel, bytes);
         }
+        if (type == TWIN) {
+            long number = FrameInput.readVarint(bytes);
+            return new Packet.Twin<>(channel, number, new Packet.Incoming<>(Packet.FIRST_CHANNEL, bytes));
+        }
         Packet<F> signal = switch (type) {
             case OPEN -> new Packet.Open<>(channel);
             case CLOSE -> new Packet.Close<>(channel);
+            case BYPASS -> new Packet.Bypass<>(channel, readKey(bytes));
             default -> new Packet.Mark<>(channel, FrameInput.readVarint(bytes));
         };
         if (bytes.hasRemaining()) {
@@ -81,8 +99,16 @@ record PacketCodec<F>(FrameCodec<F> frames) implements FrameCodec<Packet<F>> {
         return signal;
     }
 
+    private static UUID readKey(ByteBuffer bytes) throws MalformedFrameException {
+        ByteBuffer key = FrameInput.readSlice(bytes, 2 * Long.BYTES);
+        return new UUID(key.getLong(), key.getLong());
+    }
+
     @Override
     public int sizeOf(Packet<F> packet) {
+        if (packet instanceof Packet.Twin<F> twin) {
+            return SIGNAL_BYTES + sizeOf(twin.frame());
+        }
         return packet instanceof Packet.Outgoing<F> outgoing ? frames.sizeOf(outgoing.frame()) : SIGNAL_BYTES;
     }
 }

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class MultiplexingTest {
     private volatile long sharedWaitNs;
+    private static final long FILLER = 1_000_001;
     private static final String HELLO = "hello";
     private static final String HELLO_HEX = "00000007" + "0001" + "68656c6c6f";
     private static final String WELCOME_HEX = "00000009" + "0007" + "77656c636f6d65";
@@ -297,6 +298,94 @@ final class MultiplexingTest {
 
             assertThat(transmitted.get(Recorder.TIMEOUT_S, TimeUnit.SECONDS)).isFalse();
         }
+    }
+
+    @Test
+    void aCrowdedLinkPassesFramesByItsDataAndEachArrivesOnceAndNeverLate() throws Exception {
+        int count = 3 * ServerBypass.MAX_WAITING;
+        try (Channels channels = listen()) {
+            Pair pair = openWithBypass(channels);
+            Link<Note> link = pair.client.link();
+
+            for (int i = 0; i < count; i += 2) {
+                if (i % 100 == 0) {
+                    link.send(Note.ofBytes(FILLER, SocketBacklog.LARGE_BYTES + 1));
+                }
+                assertThat(transmitWithSubstitute(link, Note.of(i)).get()).isTrue();
+                link.send(Note.of(i + 1));
+            }
+
+            List<Long> substitutes = new ArrayList<>();
+            for (long last = -1; last < count - 1; ) {
+                long number = pair.server.next().number();
+                if (number != FILLER && number % 2 == 0) {
+                    assertThat(number).isGreaterThan(last);
+                    substitutes.add(number);
+                } else if (number != FILLER) {
+                    last = number;
+                }
+            }
+            assertThat(substitutes).isNotEmpty().isSorted().doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void whatABypassHasCarriedToAPausedLinkArrivesBeforeItsEnd() throws Exception {
+        try (Channels channels = listen()) {
+            Pair pair = openWithBypass(channels);
+            Pair neighbor = open(channels); // the socket is read on, so that the server sees it end
+            Link<Note> link = pair.client.link();
+            pause(pair);
+            link.send(Note.ofBytes(FILLER, SocketBacklog.LARGE_BYTES + 1));
+
+            assertThat(transmitWithSubstitute(link, Note.of(4)).get()).isTrue();
+            neighbor.assertWorks();
+            assertThat(pair.server.notes).isEmpty();
+            here.close();
+
+            pair.server.reason();
+            assertThat(pair.server.notes).extracting(Note::number).containsExactly(4L);
+        }
+    }
+
+    @Test
+    void aSocketWithAnUnknownKeyIsClosed() throws Exception {
+        try (Channels channels = listen();
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), channels.port())) {
+            socket.getOutputStream().write(HexFormat.of().parseHex("00000012" + "8500" + "5a".repeat(16)));
+
+            assertThat(socket.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    /** Makes frames wait behind unread data, until one is transmitted although the server is paused. */
+    private Pair openWithBypass(Channels channels) throws Exception {
+        Pair pair = open(channels);
+        Link<Note> link = pair.client.link();
+        link.allowBypass();
+        for (boolean passed = false; !passed; ) {
+            pause(pair);
+            link.send(Note.ofBytes(FILLER, SocketBacklog.LARGE_BYTES + 1));
+            CompletableFuture<Boolean> transmitted = transmitWithSubstitute(link, Note.of(FILLER));
+            passed = transmitted
+                    .copy()
+                    .completeOnTimeout(false, 300, TimeUnit.MILLISECONDS)
+                    .get();
+            pair.server.link().resumeReading();
+            assertThat(transmitted.get()).isTrue();
+        }
+        link.send(Note.of(0));
+        for (Note note = pair.server.next(); note.number() != 0; note = pair.server.next()) {
+            assertThat(note.number()).isEqualTo(FILLER);
+        }
+        return pair;
+    }
+
+    private static CompletableFuture<Boolean> transmitWithSubstitute(Link<Note> link, Note substitute) {
+        CompletableFuture<Boolean> transmitted = new CompletableFuture<>();
+        link.whenTransmitted(
+                substitute, (outcome, waitNs) -> transmitted.complete(outcome == Link.Transmission.TRANSMITTED));
+        return transmitted;
     }
 
     /** Completes with whether a new frame was transmitted. */

@@ -1,7 +1,10 @@
 package io.corduroy.client.link;
 
 import io.corduroy.client.engine.ClientEngine;
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.engine.ReceiptRoute;
 import io.corduroy.protocol.WireFeature;
+import io.corduroy.protocol.frame.Frame;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.Link.Transmission;
 import java.util.ArrayDeque;
@@ -9,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Notifies sessions when their acknowledgments would survive the process: when the link has transmitted them, or, if it
@@ -18,7 +22,7 @@ final class AcknowledgmentWrites {
     private static final int NO_SESSION = 0;
 
     /** By partition: the link that carried its latest acknowledgment. */
-    private final Map<Integer, Link<?>> links = new HashMap<>();
+    private final Map<Integer, Link<Frame>> links = new HashMap<>();
 
     /** At most one per session. */
     private final ArrayDeque<Waiter> waiters = new ArrayDeque<>();
@@ -34,16 +38,22 @@ final class AcknowledgmentWrites {
         this.sharing = sharing;
     }
 
-    void awaitAcknowledgment(int partition, int sessionId, Runnable action) {
-        waiters.add(new Waiter(partition, sessionId, action));
+    /**
+     * Call before the engine gets the acknowledgment, after which it no longer knows whether the sequence is an outdated one.
+     *
+     * @param only the one acknowledged message, if its receipt may stand in for the acknowledgment
+     */
+    void awaitAcknowledgment(int partition, int sessionId, @Nullable Delivery only, Runnable action) {
+        boolean hasRoute = only != null && engine.receiptRouteOf(only).isPresent();
+        waiters.add(new Waiter(partition, sessionId, hasRoute ? only : null, action));
     }
 
     /** For a frame that the broker does not confirm. */
     void awaitWrite(int partition, Runnable action) {
-        waiters.add(new Waiter(partition, NO_SESSION, action));
+        waiters.add(new Waiter(partition, NO_SESSION, null, action));
     }
 
-    void onSent(int partition, Link<?> link) {
+    void onSent(int partition, Link<Frame> link) {
         links.put(partition, link);
     }
 
@@ -51,9 +61,9 @@ final class AcknowledgmentWrites {
     void onTurnEnd() {
         for (int left = waiters.size(); left > 0; left--) {
             Waiter waiter = waiters.remove();
-            Link<?> link = links.get(waiter.partition);
+            Link<Frame> link = links.get(waiter.partition);
             if (engine.hasUnsentRequests(waiter.partition)) {
-                waiters.add(waiter);
+                waiters.add(new Waiter(waiter.partition, waiter.sessionId, null, waiter.action));
             } else if (link == null) {
                 waiter.action.run();
             } else if (waiter.sessionId == NO_SESSION) {
@@ -67,15 +77,17 @@ final class AcknowledgmentWrites {
     private final class Waiter implements ObjLongConsumer<Transmission> {
         final int partition;
         final int sessionId;
+        final @Nullable Delivery only;
         final Runnable action;
 
-        Waiter(int partition, int sessionId, Runnable action) {
+        Waiter(int partition, int sessionId, @Nullable Delivery only, Runnable action) {
+            this.only = only;
             this.partition = partition;
             this.sessionId = sessionId;
             this.action = action;
         }
 
-        void awaitTransmission(Link<?> link) {
+        void awaitTransmission(Link<Frame> link) {
             // A version 1 server returns no marks, so only its confirmation shows what it has read.
             if (!WireFeature.CHANNELS.isIn(engine.version(partition)) || sharing.isLeaving(link)) {
                 engine.whenAcknowledged(sessionId, action);
@@ -86,7 +98,13 @@ final class AcknowledgmentWrites {
                     action.run();
                 });
             } else {
-                link.whenTransmitted(this);
+                ReceiptRoute route =
+                        only == null ? null : engine.receiptRouteOf(only).orElse(null);
+                if (only == null || route == null) {
+                    link.whenTransmitted(this);
+                } else {
+                    link.whenTransmitted(route.receiptOf(only), this);
+                }
             }
         }
 

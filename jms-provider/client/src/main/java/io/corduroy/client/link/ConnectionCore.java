@@ -451,7 +451,12 @@ public final class ConnectionCore implements EngineOutbox {
 
     /** Runs an action when a session's acknowledgments for a partition would survive this process. */
     public void whenAcknowledgmentsWritten(int partition, int sessionId, Runnable action) {
-        links.acknowledgmentWrites.awaitAcknowledgment(partition, sessionId, action);
+        links.acknowledgmentWrites.awaitAcknowledgment(partition, sessionId, null, action);
+    }
+
+    /** The same for one message whose acknowledgment may overtake the session's sends, so that a receipt can stand in for it. */
+    public void whenAcknowledgmentWritten(Delivery delivery, int sessionId, Runnable action) {
+        links.acknowledgmentWrites.awaitAcknowledgment(delivery.partition(), sessionId, delivery, action);
     }
 
     /** Lets sessions write receipts for the messages that follow a delivery, if that is possible now. */

@@ -158,6 +158,9 @@ final class EngineLinks {
         Link<Frame> link = link(number);
         if (link != null) {
             link.raiseFrameLimit();
+            if (WireFeature.BYPASSES.isIn(welcome.version())) {
+                link.allowBypass();
+            }
             status.onLinkInUse(link);
             heartbeats.onWelcome(link, welcome);
         }

@@ -285,12 +285,10 @@ final class UnacknowledgedMessages {
      * @return false if the message must be acknowledged now, which sends the run too
      */
     private boolean acknowledgeInRun(CorduroyConsumer consumer, Delivery delivery) {
-        boolean mayOvertakeSend = hasQueuedSend;
-        hasQueuedSend = false;
         AcknowledgmentRun run = consumer.acknowledgments;
         // A long run would hold back credit.
         if (consumer.acknowledgmentWait == Wait.CONFIRMATION
-                || mayOvertakeSend
+                || hasQueuedSend
                 || (run != null && run.waiting() >= consumer.prefetch() / 4)) {
             return false;
         }
@@ -320,6 +318,13 @@ final class UnacknowledgedMessages {
         hasQueuedSend = true;
     }
 
+    /** Call for an acknowledgment that is queued behind the session's sends. */
+    private boolean takeQueuedSend() {
+        boolean queued = hasQueuedSend;
+        hasQueuedSend = false;
+        return queued;
+    }
+
     /**
      * Acknowledges automatically. Pipelined: the session continues while the acknowledgment becomes durable, and the
      * engine retries it after a reconnect. The application already has the message, so a failure is only logged.
@@ -328,12 +333,17 @@ final class UnacknowledgedMessages {
      * @param deadline of the receive call; null for a listener
      */
     private void acknowledge(Delivery delivery, int taken, Wait wait, @Nullable ReceiveDeadline deadline) {
+        boolean followsSend = takeQueuedSend();
         switch (wait) {
             case NOTHING -> core.post(engine -> send(engine, delivery, taken, Completion.ignored()));
             case TRANSMISSION -> {
                 Runnable written = beginWrite(Set.of(delivery.consumerId()));
                 core.runOrPost(engine -> {
-                    core.whenAcknowledgmentsWritten(delivery.partition(), sessionId, written);
+                    if (followsSend) {
+                        core.whenAcknowledgmentsWritten(delivery.partition(), sessionId, written);
+                    } else {
+                        core.whenAcknowledgmentWritten(delivery, sessionId, written);
+                    }
                     core.allowReceipts(delivery);
                     send(engine, delivery, taken, Completion.ignored());
                 });
@@ -414,12 +424,17 @@ final class UnacknowledgedMessages {
         if (taken.isEmpty() || (one != null && acknowledgeInRun(one.consumer, one.delivery))) {
             return;
         }
+        boolean followsSend = takeQueuedSend();
         int writes = core.isRemote() ? partitions.length : 0;
         Runnable[] written = new Runnable[writes];
         Arrays.setAll(written, any -> beginWrite(taken.keySet()));
         core.runOrPost(engine -> {
             for (int i = 0; i < writes; i++) {
-                core.whenAcknowledgmentsWritten(partitions[i], sessionId, written[i]);
+                if (one == null || followsSend) {
+                    core.whenAcknowledgmentsWritten(partitions[i], sessionId, written[i]);
+                } else {
+                    core.whenAcknowledgmentWritten(one.delivery, sessionId, written[i]);
+                }
             }
             if (one != null && writes > 0) {
                 core.allowReceipts(one.delivery);

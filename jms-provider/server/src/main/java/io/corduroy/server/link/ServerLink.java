@@ -210,7 +210,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     @Override
     public void onClosed(Link<Frame> from, CloseReason reason) {
         boolean wasClient = state == State.OPEN;
-        if (state == State.AWAITING_HELLO || state == State.ADMITTING) {
+        if ((state == State.AWAITING_HELLO && !reason.equals(CloseReason.BYPASS)) || state == State.ADMITTING) {
             counters.refused.increment();
         }
         detach();

@@ -1,0 +1,244 @@
+package io.corduroy.faults.outage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.AdminConnection;
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.Await;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.server.Node;
+import io.corduroy.server.config.NodeConfig;
+import jakarta.jms.BytesMessage;
+import jakarta.jms.CompletionListener;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A consumer and senders on one connection over a distant link, as with Spring's caching factory. */
+@Tag("slow")
+class BusyConnectionTest {
+    private static final int BACKLOG = 4_000;
+
+    /** A starved consumer gets one. */
+    private static final int MIN_PER_ROUND_TRIP = 10;
+
+    enum Senders {
+        BLOCKING(8, 20_000),
+        ASYNCHRONOUS(1, 1_000),
+        TRANSACTED(2, 50_000),
+        LARGE(1, 1_200_000);
+
+        final int threads;
+        final int bodyBytes;
+
+        Senders(int threads, int bodyBytes) {
+            this.threads = threads;
+            this.bodyBytes = bodyBytes;
+        }
+    }
+
+    enum Consuming {
+        LISTENER,
+        RECEIVE,
+        /** With {@code clientAckSync=false}. */
+        ACKNOWLEDGE_EACH
+    }
+
+    private interface Work {
+        void run() throws JMSException, InterruptedException;
+    }
+
+    private final AtomicInteger received = new AtomicInteger();
+    private final AtomicInteger sent = new AtomicInteger();
+    private Node node;
+    private AdminConnection direct;
+    private DistantRelay relay;
+
+    @BeforeEach
+    void storeBacklog() throws Exception {
+        node = Node.start(
+                NodeConfig.defaults().with("node.id", "7119", "test").with("listen.address", "127.0.0.1:0", "test"));
+        String url = node.listen();
+        relay = new DistantRelay(url);
+        direct = (AdminConnection) new CorduroyConnectionFactory(url).createConnection();
+        Session session = direct.createSession(Session.SESSION_TRANSACTED);
+        MessageProducer producer = session.createProducer(session.createQueue("in"));
+        for (int i = 0; i < BACKLOG; i++) {
+            producer.send(session.createMessage());
+        }
+        session.commit();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        relay.close();
+        direct.close();
+        node.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BLOCKING, LISTENER",
+        "BLOCKING, RECEIVE",
+        "BLOCKING, ACKNOWLEDGE_EACH",
+        "ASYNCHRONOUS, LISTENER",
+        "TRANSACTED, LISTENER",
+        "LARGE, LISTENER"
+    })
+    void aConsumerGetsManyMessagesPerRoundTripBesideSenders(Senders senders, Consuming consuming) throws Exception {
+        try (Connection connection = connect("clientAckSync=false")) {
+            startSending(connection, senders);
+            startConsuming(connection, consuming);
+            Session session = connection.createSession();
+            MessageProducer pings = session.createProducer(session.createQueue("pings"));
+
+            connection.start();
+            for (int i = 0; i < BACKLOG / MIN_PER_ROUND_TRIP && received.get() < BACKLOG; i++) {
+                pings.send(session.createMessage());
+            }
+
+            assertThat(received).hasValue(BACKLOG);
+            Await.until("all are acknowledged", () -> acknowledged() == BACKLOG);
+        }
+    }
+
+    @Test
+    void anExitRepeatsOnlyTheLastMessageAlthoughTheAcknowledgmentsBehindTheSendsAreLost() throws Exception {
+        int dropAt = BACKLOG / 2;
+        int exitAt = dropAt + 20;
+        CompletableFuture<Boolean> exited = new CompletableFuture<>();
+        CompletableFuture<Boolean> checked = new CompletableFuture<>();
+        try (Connection connection = connect("reconnectTimeoutMs=0")) {
+            startSending(connection, Senders.BLOCKING);
+            Session session = connection.createSession();
+            session.createConsumer(session.createQueue("in")).setMessageListener(message -> {
+                int count = received.incrementAndGet();
+                if (count == dropAt) {
+                    awaitSends(4 * Senders.BLOCKING.threads); // the prefetch buffer fills
+                    relay.dropRequestsOfFirstSocket();
+                } else if (count == exitAt) {
+                    exit(exited);
+                    checked.join();
+                }
+            });
+
+            connection.start();
+            try {
+                Await.until("the listener is fast", () -> relay.socketCount() > 1);
+                exited.get();
+                Await.atMost(30_000, () -> acknowledged() >= exitAt - 1);
+                assertThat(acknowledged()).isEqualTo(exitAt - 1);
+            } finally {
+                checked.complete(true);
+            }
+        }
+    }
+
+    private void exit(CompletableFuture<Boolean> exited) {
+        try {
+            relay.closeFirstSocket();
+            exited.complete(true);
+        } catch (IOException e) {
+            exited.completeExceptionally(e);
+        }
+    }
+
+    private Connection connect(String options) throws JMSException {
+        return new CorduroyConnectionFactory(relay.url() + "?" + options).createConnection();
+    }
+
+    private int acknowledged() throws JMSException {
+        return Integer.parseInt(direct.administer(AdminVerb.QUEUE_STAT, Map.of("name", "in"))
+                .get(0)
+                .get("acknowledged"));
+    }
+
+    private void startConsuming(Connection connection, Consuming consuming) throws JMSException {
+        Session session = connection.createSession(
+                consuming == Consuming.ACKNOWLEDGE_EACH ? Session.CLIENT_ACKNOWLEDGE : Session.AUTO_ACKNOWLEDGE);
+        MessageConsumer consumer = session.createConsumer(session.createQueue("in"));
+        if (consuming == Consuming.LISTENER) {
+            consumer.setMessageListener(message -> received.incrementAndGet());
+            return;
+        }
+        untilClosed(() -> {
+            Message message = consumer.receive();
+            if (message != null) {
+                message.acknowledge();
+                received.incrementAndGet();
+            }
+        });
+    }
+
+    /** To a topic without subscribers, so that nothing piles up. */
+    private void startSending(Connection connection, Senders senders) throws JMSException {
+        for (int i = 0; i < senders.threads; i++) {
+            Session session = connection.createSession(
+                    senders == Senders.TRANSACTED ? Session.SESSION_TRANSACTED : Session.AUTO_ACKNOWLEDGE);
+            MessageProducer producer = session.createProducer(session.createTopic("out"));
+            Window window = new Window();
+            untilClosed(() -> {
+                BytesMessage message = session.createBytesMessage();
+                message.writeBytes(new byte[senders.bodyBytes]);
+                if (senders == Senders.ASYNCHRONOUS) {
+                    window.room.acquire();
+                    producer.send(message, window);
+                } else {
+                    producer.send(message);
+                }
+                if (senders == Senders.TRANSACTED) {
+                    session.commit();
+                }
+                sent.incrementAndGet();
+            });
+        }
+        awaitSends(2 * senders.threads);
+    }
+
+    private void awaitSends(int count) {
+        int before = sent.get();
+        Await.until("the senders work", () -> sent.get() >= before + count);
+    }
+
+    private static void untilClosed(Work work) {
+        Thread thread = new Thread(() -> {
+            try {
+                while (true) {
+                    work.run();
+                }
+            } catch (JMSException | InterruptedException e) {
+                // The test has closed the connection.
+            }
+        });
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static final class Window implements CompletionListener {
+        final Semaphore room = new Semaphore(200);
+
+        @Override
+        public void onCompletion(Message message) {
+            room.release();
+        }
+
+        @Override
+        public void onException(Message message, Exception exception) {
+            room.release();
+        }
+    }
+}
