@@ -3,7 +3,7 @@ package io.corduroy.log;
 /**
  * The thresholds of a log. These are not settings: production uses {@link #DEFAULTS}, and the simulator shrinks them.
  *
- * @param scanBytes how much of a segment recovery reads at a time; a longer batch is read whole
+ * @param scanBytes how much of a segment recovery or a reader reads at a time; a longer batch is read whole
  * @param checkpointBufferBytes how much of a checkpoint is written, or verified by recovery, at a time, at least 4
  * @param maxOpenFiles the segment files that stay open between reads
  * @param repairBytes how much of the log's tail recovery zeroes or rewrites at a time

@@ -61,7 +61,7 @@ public final class PartitionLog {
         checkpoints = recovered.checkpoints();
         tail = new LogTail(recovered, storage, config, flushes, cache);
         live = new LiveRecords(recovered, tail, flushes, cache);
-        reads = new SegmentReads(segments, flushes, config.tuning().maxOpenFiles());
+        reads = new SegmentReads(segments, flushes, config.tuning());
         checkpointer = new Checkpointer(storage, config, segments, flushes, checkpoints, copies, kept);
         maintenance =
                 new SegmentMaintenance(storage, config, segments, space, flushes, checkpoints, copies, reads, cache);

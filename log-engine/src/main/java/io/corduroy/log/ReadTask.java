@@ -24,6 +24,7 @@ public final class ReadTask {
     private final long endPosition;
     private final int readAheadBytes;
     private final int firstReadBytes;
+    private final int stepBytes;
     private final @Nullable WantedBatches wanted;
     private final int truncations;
     private final List<RecordBatch> stored;
@@ -44,15 +45,17 @@ public final class ReadTask {
 
     /**
      * @param endPosition end of the readable part of the segment
+     * @param stepBytes how much is read with one system call, unless a batch is longer
      * @param truncations the log's truncation count when the read began
      */
-    ReadTask(Segment segment, long position, long endPosition, int readAheadBytes, int truncations) {
+    ReadTask(Segment segment, long position, long endPosition, int readAheadBytes, int stepBytes, int truncations) {
         this(
                 segment,
                 position,
                 endPosition,
                 readAheadBytes,
                 Math.max(readAheadBytes, ONE_BATCH_BYTES),
+                stepBytes,
                 null,
                 truncations,
                 List.of(),
@@ -77,6 +80,7 @@ public final class ReadTask {
                 read.endPosition,
                 read.readAheadBytes,
                 expectedBytes,
+                read.stepBytes,
                 wanted,
                 read.truncations,
                 List.of(),
@@ -92,6 +96,7 @@ public final class ReadTask {
                 read.endPosition,
                 read.readAheadBytes,
                 0,
+                read.stepBytes,
                 null,
                 read.truncations,
                 List.of(),
@@ -101,7 +106,7 @@ public final class ReadTask {
 
     /** A task that decodes batches which are in memory. */
     ReadTask(Segment segment, int truncations, List<RecordBatch> stored, BatchDecoder decoder) {
-        this(segment, stored.get(0).position(), 0, 0, 0, null, truncations, List.copyOf(stored), decoder, null);
+        this(segment, stored.get(0).position(), 0, 0, 0, 0, null, truncations, List.copyOf(stored), decoder, null);
     }
 
     private ReadTask(
@@ -110,6 +115,7 @@ public final class ReadTask {
             long endPosition,
             int readAheadBytes,
             int firstReadBytes,
+            int stepBytes,
             @Nullable WantedBatches wanted,
             int truncations,
             List<RecordBatch> stored,
@@ -125,6 +131,7 @@ public final class ReadTask {
         this.endPosition = endPosition;
         this.readAheadBytes = readAheadBytes;
         this.firstReadBytes = firstReadBytes;
+        this.stepBytes = stepBytes;
         this.wanted = wanted;
         this.truncations = truncations;
     }
@@ -241,10 +248,13 @@ public final class ReadTask {
         long limit = Math.min(endPosition, to);
         int window = (int) Math.min(windowBytes, endPosition - from);
         reserve.accept(window);
-        ByteBuffer ahead = file.open().borrow(from - base, window);
+        ByteBuffer ahead = borrow(from, from + window);
         long next = from;
         long epoch = 0;
         while (batches.isEmpty() || next < limit) {
+            if (!ahead.hasRemaining() && next < from + window) {
+                ahead = borrow(next, from + window);
+            }
             try {
                 RecordBatch batch = batchAt(next, epoch, ahead, reserve);
                 batches.add(batch);
@@ -262,6 +272,11 @@ public final class ReadTask {
                 break; // only read-ahead; a later read of this batch reports the error
             }
         }
+    }
+
+    /** A file lends its own buffer for a step, and would have to allocate a longer one. */
+    private ByteBuffer borrow(long from, long to) throws IOException {
+        return file.open().borrow(from - base, (int) Math.min(stepBytes, to - from));
     }
 
     /** Copies the next batch out of the window. One that crosses the window's end uses it up, and reads the rest itself. */

@@ -8,10 +8,12 @@ final class SegmentReads {
     private final SegmentTable segments;
     private final FlushQueue flushes;
     private final ReadHandles handles;
+    private final int stepBytes;
     private int truncations;
 
-    SegmentReads(SegmentTable segments, FlushQueue flushes, int maxOpenFiles) {
-        this.handles = new ReadHandles(maxOpenFiles);
+    SegmentReads(SegmentTable segments, FlushQueue flushes, LogTuning tuning) {
+        this.handles = new ReadHandles(tuning.maxOpenFiles());
+        this.stepBytes = tuning.scanBytes();
         this.segments = segments;
         this.flushes = flushes;
     }
@@ -24,7 +26,7 @@ final class SegmentReads {
         Segment segment = segments.get(batchPosition);
         segment.pendingReads++;
         long end = Math.min(segment.end, flushes.writtenPosition());
-        return new ReadTask(segment, batchPosition, end, readAheadBytes, truncations);
+        return new ReadTask(segment, batchPosition, end, readAheadBytes, stepBytes, truncations);
     }
 
     RangeRead beginRange(long position, int lengthBytes, UnwrittenBatches unwritten) {
