@@ -4,10 +4,10 @@ import io.corduroy.artemis.message.Messages;
 import io.corduroy.artemis.wire.WireMessage;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.gateway.GrowingBuffer;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +26,8 @@ final class Uploads {
     final class Upload {
         final WireMessage head;
         private final Runnable onRoom;
-        private final GrowingBuffer body = new GrowingBuffer();
+        private List<ByteBuffer> chunks = new ArrayList<>();
+        private int bodyBytes;
         private long chargedBytes;
         private @Nullable Failure failure;
 
@@ -40,22 +41,32 @@ final class Uploads {
             chargedBytes = bytes;
         }
 
+        /** Keeps the chunk, and with it its packet. */
         void add(ByteBuffer chunk) {
+            long heapBytes = WireMessage.heapBytesOf(chunk);
             if (failure != null) {
                 return;
-            } else if (chunk.remaining() > maxMessageBytes - body.size()) {
+            } else if (chunk.remaining() > maxMessageBytes - bodyBytes) {
                 failure = Failure.refused(ErrorCode.MESSAGE_TOO_LARGE, Messages.tooLarge(maxMessageBytes));
-            } else if (totalBytes + chunk.remaining() > 2L * maxMessageBytes) {
+            } else if (totalBytes + heapBytes > 2L * maxMessageBytes) {
                 failure = Failure.refused(
                         ErrorCode.RESOURCE_EXHAUSTED,
                         "message not sent: this connection sends too many large messages at once; do not set producerWindowSize to -1");
             }
             if (failure == null) {
-                body.add(chunk);
-                charge(chargedBytes + chunk.remaining());
+                chunks.add(chunk);
+                bodyBytes += chunk.remaining();
+                charge(chargedBytes + heapBytes);
             } else {
-                charge(chargedBytes - body.take().remaining());
+                takeChunks();
+                charge(head.heapBytes());
             }
+        }
+
+        private List<ByteBuffer> takeChunks() {
+            List<ByteBuffer> taken = chunks;
+            chunks = new ArrayList<>(0);
+            return taken;
         }
 
         boolean mayGrow() {
@@ -66,7 +77,7 @@ final class Uploads {
         void end(Completion<WireMessage> completion) {
             discard();
             if (failure == null) {
-                completion.onDone(head.withBody(body.take()));
+                completion.onDone(head.withBody(takeChunks()));
             } else {
                 completion.onFailed(failure);
             }
@@ -101,7 +112,7 @@ final class Uploads {
     }
 
     void clear() {
-        open.forEach(each -> each.body.take());
+        open.forEach(Upload::takeChunks);
         open.clear();
         totalBytes = 0;
     }

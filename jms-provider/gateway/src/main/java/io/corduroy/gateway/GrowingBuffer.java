@@ -17,6 +17,22 @@ public final class GrowingBuffer {
         size += count;
     }
 
+    /**
+     * Moves bytes out of the source until it has the announced size. The array doubles in steps that are counted down from that size,
+     * so all steps together copy the bytes once at most.
+     */
+    public void fill(ByteBuffer source, int announcedBytes) {
+        int count = Math.min(source.remaining(), announcedBytes - size);
+        if (count > bytes.length - size) {
+            int capacity = announcedBytes;
+            while (capacity / 2 >= size + count) {
+                capacity /= 2;
+            }
+            bytes = Arrays.copyOf(bytes, capacity);
+        }
+        read(source, count);
+    }
+
     /** Leaves the source's position unchanged. */
     public void add(ByteBuffer source) {
         read(source.duplicate(), source.remaining());

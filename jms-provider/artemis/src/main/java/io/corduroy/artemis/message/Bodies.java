@@ -2,6 +2,7 @@ package io.corduroy.artemis.message;
 
 import io.corduroy.artemis.wire.Values;
 import io.corduroy.artemis.wire.WireInput;
+import io.corduroy.artemis.wire.WireMessage;
 import io.corduroy.artemis.wire.WireOutput;
 import io.corduroy.gateway.InboundMessage;
 import io.corduroy.gateway.OversizedException;
@@ -31,7 +32,15 @@ final class Bodies {
 
     private Bodies() {}
 
-    static void toGateway(byte type, ByteBuffer body, MessageFields fields, Extras extras) throws JMSException {
+    static void toGateway(WireMessage message, MessageFields fields, Extras extras) throws JMSException {
+        if (message.type() == BYTES) {
+            fields.body(BodyType.BYTES, message.bodyParts().toArray(ByteBuffer[]::new));
+        } else {
+            convert(message.type(), message.body(), fields, extras);
+        }
+    }
+
+    private static void convert(byte type, ByteBuffer body, MessageFields fields, Extras extras) throws JMSException {
         if (type == EMBEDDED || type == LARGE_EMBEDDED) {
             throw new MessageFormatException("an embedded AMQP message, as a Core bridge sends it, is not supported");
         } else if (type == MAP
@@ -50,7 +59,6 @@ final class Bodies {
                 case PLAIN -> fields.body(BodyType.NONE);
                 case OBJECT -> fields.body(BodyType.OBJECT, in.remaining() == 0 ? in.slice(0) : in.readSized());
                 case TEXT -> readText(in, fields);
-                case BYTES -> fields.body(BodyType.BYTES, in.slice(in.remaining()));
                 case MAP -> fields.body(BodyType.MAP, readMap(in));
                 case STREAM -> fields.body(BodyType.STREAM, readStream(in));
                 default -> {

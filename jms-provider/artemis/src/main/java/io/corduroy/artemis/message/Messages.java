@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -78,11 +79,13 @@ public final class Messages {
             extras.keepTimestamp(message.timestampMs());
         }
         try {
-            ByteBuffer body = isCompressed(message) ? Zlib.inflate(message.body(), maxBytes + 1) : message.body();
-            if (body.remaining() > maxBytes) {
+            WireMessage plain = isCompressed(message)
+                    ? message.withBody(List.of(Zlib.inflate(message.body(), maxBytes + 1)))
+                    : message;
+            if (plain.bodyBytes() > maxBytes) {
                 throw new JMSException(tooLarge(maxBytes));
             }
-            Bodies.toGateway(message.type(), body, out.fields, extras);
+            Bodies.toGateway(plain, out.fields, extras);
             message.properties().forEach((name, value) -> copy(name, value, out, extras));
         } catch (MalformedFrameException | IllegalArgumentException e) {
             throw new MessageFormatException("message not sent: " + e.getMessage());

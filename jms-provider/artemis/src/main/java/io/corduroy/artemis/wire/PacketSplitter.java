@@ -47,7 +47,7 @@ public final class PacketSplitter {
     /** Reads up to the end of one packet, and returns a copy of it without its length. */
     public Optional<ByteBuffer> read(ByteBuffer in) throws MalformedFrameException {
         while (in.hasRemaining()) {
-            arrived.read(in, Math.min(in.remaining(), expectedBytes - arrived.size()));
+            arrived.fill(in, expectedBytes);
             if (arrived.size() < expectedBytes) {
                 break;
             }

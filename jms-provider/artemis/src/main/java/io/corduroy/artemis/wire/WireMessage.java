@@ -2,6 +2,7 @@ package io.corduroy.artemis.wire;
 
 import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param address empty for none
  * @param id the JMSMessageID
  * @param type the form of the body
+ * @param bodyParts the body, in the chunks in which it has arrived
  */
 public record WireMessage(
         long number,
@@ -29,17 +31,62 @@ public record WireMessage(
         long timestampMs,
         int priority,
         Map<String, @Nullable Object> properties,
-        ByteBuffer body) {
+        List<ByteBuffer> bodyParts) {
     /** The most properties that a client may send in a message. */
     public static final int MAX_PROPERTIES = 10_000;
 
     /** What an entry of the properties takes on the heap beside its texts. */
     private static final int ENTRY_BYTES = 128;
 
-    /** An estimate of the memory that a client's message keeps reachable. Its body is a part of its packet. */
-    @SuppressWarnings("ByteBufferBackingArray") // the whole array stays in memory
+    /** What a buffer and its array take beside their bytes. */
+    private static final int PART_BYTES = 80;
+
+    /** A message whose body is in one part. */
+    public WireMessage(
+            long number,
+            String address,
+            @Nullable UUID id,
+            byte type,
+            boolean durable,
+            long expirationMs,
+            long timestampMs,
+            int priority,
+            Map<String, @Nullable Object> properties,
+            ByteBuffer body) {
+        this(number, address, id, type, durable, expirationMs, timestampMs, priority, properties, List.of(body));
+    }
+
+    /** The size of the body. */
+    public int bodyBytes() {
+        int bytes = 0;
+        for (ByteBuffer part : bodyParts) {
+            bytes += part.remaining();
+        }
+        return bytes;
+    }
+
+    /** The whole body, which is a copy if it has several parts. */
+    public ByteBuffer body() {
+        if (bodyParts.size() == 1) {
+            return bodyParts.get(0);
+        }
+        ByteBuffer whole = ByteBuffer.allocate(bodyBytes());
+        bodyParts.forEach(part -> whole.put(part.duplicate()));
+        return whole.flip();
+    }
+
+    /** The memory that a part of a body keeps reachable: its whole packet. */
+    @SuppressWarnings("ByteBufferBackingArray")
+    public static long heapBytesOf(ByteBuffer part) {
+        return (long) part.array().length + PART_BYTES;
+    }
+
+    /** An estimate of the memory that a client's message keeps reachable. */
     public int heapBytes() {
-        long bytes = body.array().length + 2L * address.length();
+        long bytes = 2L * address.length();
+        for (ByteBuffer part : bodyParts) {
+            bytes += heapBytesOf(part);
+        }
         for (Map.Entry<String, @Nullable Object> property : properties.entrySet()) {
             bytes += ENTRY_BYTES + 2L * property.getKey().length();
             if (property.getValue() instanceof String text) {
@@ -52,7 +99,7 @@ public record WireMessage(
     }
 
     /** The same with another body. */
-    public WireMessage withBody(ByteBuffer other) {
+    public WireMessage withBody(List<ByteBuffer> other) {
         return new WireMessage(
                 number, address, id, type, durable, expirationMs, timestampMs, priority, properties, other);
     }
@@ -76,6 +123,7 @@ public record WireMessage(
     }
 
     WireOutput write(WireOutput out) {
+        ByteBuffer body = body();
         return writeHead(
                 out.writeInt(body.remaining() + PacketSplitter.HEADER_BYTES).write(body));
     }
