@@ -148,6 +148,37 @@ class BusyConnectionTest {
         }
     }
 
+    @Test
+    void anAcknowledgmentDoesNotPassASendOfItsOwnSession() throws Exception {
+        Session filling = direct.createSession();
+        MessageProducer jobs = filling.createProducer(filling.createQueue("jobs"));
+        for (int i = 0; i < 3; i++) {
+            jobs.send(filling.createMessage());
+        }
+        try (Connection connection = connect("reconnectTimeoutMs=0")) {
+            startSending(connection, Senders.BLOCKING);
+            startConsuming(connection, Consuming.LISTENER);
+            connection.start();
+            Session session = connection.createSession();
+            MessageConsumer consumer = session.createConsumer(session.createQueue("jobs"));
+            MessageProducer results = session.createProducer(session.createQueue("results"));
+            Await.until("the backlog is consumed", () -> received.get() == BACKLOG);
+            results.send(consumer.receive());
+            Await.until("the first job is acknowledged", () -> statistic("jobs", "acknowledged") == 1);
+
+            relay.dropRequestsOfFirstSocket();
+            BytesMessage lost = session.createBytesMessage();
+            lost.writeBytes(new byte[Senders.BLOCKING.bodyBytes]);
+            results.send(lost, new Window());
+            assertThat(consumer.receive()).isNotNull();
+            assertThat(consumer.receive(500)).isNull();
+            relay.closeFirstSocket();
+
+            Await.until("the consumer has ended", () -> statistic("jobs", "consumers") == 0);
+            assertThat(statistic("jobs", "acknowledged")).isOne();
+        }
+    }
+
     private void exit(CompletableFuture<Boolean> exited) {
         try {
             relay.closeFirstSocket();
@@ -162,9 +193,13 @@ class BusyConnectionTest {
     }
 
     private int acknowledged() throws JMSException {
-        return Integer.parseInt(direct.administer(AdminVerb.QUEUE_STAT, Map.of("name", "in"))
+        return statistic("in", "acknowledged");
+    }
+
+    private int statistic(String queue, String column) throws JMSException {
+        return Integer.parseInt(direct.administer(AdminVerb.QUEUE_STAT, Map.of("name", queue))
                 .get(0)
-                .get("acknowledged"));
+                .get(column));
     }
 
     private void startConsuming(Connection connection, Consuming consuming) throws JMSException {
