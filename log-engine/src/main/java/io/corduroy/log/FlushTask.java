@@ -36,7 +36,7 @@ public final class FlushTask {
 
         /** The batches, then an {@link EndMark}. */
         List<ByteBuffer> sources() {
-            List<ByteBuffer> sources = new ArrayList<>(batches.size() + 1);
+            List<ByteBuffer> sources = new ArrayList<>(batches.size() + 2);
             long end = offset;
             for (RecordBatch batch : batches) {
                 sources.add(batch.bytes());

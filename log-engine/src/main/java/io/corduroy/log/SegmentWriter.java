@@ -1,5 +1,6 @@
 package io.corduroy.log;
 
+import java.nio.ByteBuffer;
 import io.corduroy.log.storage.Storage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * most of the one before it. Belongs to the flush in flight, and to the owner's thread between flushes.
  */
 final class SegmentWriter {
+
+    private static final int PAGE_BYTES = 4 << 10;
+    private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
     private final Storage storage;
     private final List<MaintenanceTask.Spare> returned = new ArrayList<>();
@@ -27,12 +31,30 @@ final class SegmentWriter {
             place(part);
         }
         if (sparse == null) {
-            part.file().open().write(part.offset(), part.sources());
+            part.file().open().write(part.offset(), fillingNewPage(part));
         } else {
             sparse.write(part);
         }
         long lengthBytes = part.lengthBytes();
         bulkBytes += fsynced && SparseSegment.isBulk(lengthBytes, part.limitOffset()) ? lengthBytes : 0;
+    }
+
+    /**
+     * Adds zeros to the end of a page that the write enters. The kernel reads an uncached page from the disk before it changes a
+     * part of it, and a spare's pages may have left the cache long ago. Holes need no read.
+     */
+    private static List<ByteBuffer> fillingNewPage(FlushTask.Part part) {
+        List<ByteBuffer> sources = part.sources();
+        long markEnd = part.offset() + part.lengthBytes() + EndMark.BYTES;
+        long end = Math.min(part.limitOffset(), pageEnd(markEnd));
+        if (end > Math.max(markEnd, pageEnd(part.offset() + EndMark.BYTES))) {
+            sources.add(ByteBuffer.wrap(ZEROS, 0, (int) (end - markEnd)));
+        }
+        return sources;
+    }
+
+    private static long pageEnd(long offset) {
+        return (offset + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
     }
 
     private void place(FlushTask.Part part) throws IOException {

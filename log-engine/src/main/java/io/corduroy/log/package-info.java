@@ -46,7 +46,7 @@
  * recognizes a newer batch and rejects the directory instead of truncating the batch as torn.
  *
  * <h2>The end mark</h2> Every write ends in 40 bytes that the next one overwrites. They belong to no batch, and are
- * zeros if the segment has no room for all of them.
+ * zeros if the segment has no room for all of them. Zeros may follow up to the end of a page; see {@code SegmentWriter}.
  *
  * <pre>
  *      0      8  zeros, where a batch has its checksum and length

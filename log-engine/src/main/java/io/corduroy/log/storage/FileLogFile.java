@@ -17,6 +17,8 @@ final class FileLogFile implements LogFile {
     /** A piece of this size is still in the processor's cache when the kernel copies it. */
     private static final int WRITE_BYTES = 256 << 10;
 
+    private static final int PAGE_BYTES = 4 << 10;
+
     private static final ThreadLocal<ByteBuffer> SCRATCH =
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(SCRATCH_BYTES));
 
@@ -45,7 +47,8 @@ final class FileLogFile implements LogFile {
     @Override
     public void write(long offset, List<ByteBuffer> sources) throws IOException {
         ByteBuffer scratch = SCRATCH.get();
-        scratch.clear().limit(WRITE_BYTES);
+        // Pieces end between pages, because the kernel reads an uncached page that a write covers in part.
+        scratch.clear().limit(WRITE_BYTES - (int) (offset % PAGE_BYTES));
         long writeAt = offset;
         for (ByteBuffer source : sources) {
             int from = source.position();
