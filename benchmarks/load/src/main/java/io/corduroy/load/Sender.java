@@ -41,13 +41,14 @@ final class Sender implements Runnable {
     @Override
     public void run() {
         try (Provider.LoadProducer outlet = provider.outlet(workload, number)) {
-            SendSchedule pace =
-                    new SendSchedule(span.startNs(), workload.ratePerSecond(), number, workload.producers());
-            long next = 0;
+            long startNs = workload.saturate() ? span.fromNs() : span.startNs();
+            SendSchedule pace = new SendSchedule(startNs, workload.ratePerSecond(), number, workload.producers());
+            long first = workload.saturate() ? saturate(outlet) : 0;
+            long next = first;
             long lastNs = SendPeriod.NONE;
-            for (long dueNs = pace.await(next);
+            for (long dueNs = pace.await(0);
                     next < messages && !span.isOver(dueNs, lastNs);
-                    dueNs = pace.await(next)) {
+                    dueNs = pace.await(next - first)) {
                 send(outlet, new Letter(number, next, dueNs));
                 if (dueNs >= span.fromNs()) {
                     sends.recordValue(Math.max(0, System.nanoTime() - dueNs));
@@ -63,6 +64,15 @@ final class Sender implements Runnable {
         } catch (Exception e) {
             failure.compareAndSet(null, e);
         }
+    }
+
+    /** Sends without pause until the warm-up ends, and returns the number of messages. */
+    private long saturate(Provider.LoadProducer outlet) throws Exception {
+        long count = 0;
+        for (long nowNs = System.nanoTime(); nowNs < span.fromNs(); nowNs = System.nanoTime()) {
+            send(outlet, new Letter(number, count++, nowNs));
+        }
+        return count;
     }
 
     /** Retries a failed send, as an application would, if the workload kills the server. */

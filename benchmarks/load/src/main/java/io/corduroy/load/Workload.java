@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
  * @param workMs how long a listener sleeps for each message
  * @param text whether bodies are realistic JSON instead of zeros
  * @param ratePerSecond total over all producers; 0 is unthrottled
+ * @param saturate whether the warm-up is unthrottled, so that the rate begins with the measurement
  * @param acknowledgeEvery 0: {@code AUTO_ACKNOWLEDGE}; otherwise {@code CLIENT_ACKNOWLEDGE} after so many messages
  * @param shares if not 0, consumers use a selector that matches one in this many messages; or the number of groups
  * @param killAfterMs if not 0, the server is killed and restarted this long after the warm-up
@@ -49,6 +50,7 @@ public record Workload(
         int workMs,
         boolean text,
         int ratePerSecond,
+        boolean saturate,
         int acknowledgeEvery,
         int shares,
         int killAfterMs,
@@ -142,6 +144,7 @@ public record Workload(
                 0,
                 false,
                 0,
+                false,
                 0,
                 0,
                 0,
@@ -230,6 +233,7 @@ public record Workload(
         options.put("work-ms", Integer.toString(workMs));
         options.put("text", Boolean.toString(text));
         options.put("rate", Integer.toString(ratePerSecond));
+        options.put("saturate", Boolean.toString(saturate));
         options.put("acknowledge-every", Integer.toString(acknowledgeEvery));
         options.put("shares", Integer.toString(shares));
         options.put("kill-after-ms", Integer.toString(killAfterMs));
@@ -268,6 +272,7 @@ public record Workload(
                 Integer.parseInt(all.get("work-ms")),
                 Boolean.parseBoolean(all.get("text")),
                 Integer.parseInt(all.get("rate")),
+                Boolean.parseBoolean(all.get("saturate")),
                 Integer.parseInt(all.get("acknowledge-every")),
                 Integer.parseInt(all.get("shares")),
                 Integer.parseInt(all.get("kill-after-ms")),

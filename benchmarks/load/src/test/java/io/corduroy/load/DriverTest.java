@@ -73,6 +73,14 @@ class DriverTest {
         assertThat(result.isRight()).as(result.asLine()).isTrue();
     }
 
+    @Test
+    void afterASaturatingWarmUpOnlyTheScheduledMessagesCount() throws Exception {
+        Result result = run("producers=2 rate=100 saturate=true warmup-ms=300");
+
+        assertThat(result.received()).isEqualTo(20);
+        assertThat(result.isRight()).as(result.asLine()).isTrue();
+    }
+
     @ParameterizedTest
     @EnumSource
     void everyCallPatternComesThroughWhole(CallPattern pattern) throws Exception {

@@ -39,7 +39,7 @@ public final class BareServer implements Closeable {
     private static final int FILE_BYTES = 64 << 20;
     private static final int BATCH_BYTES = 2 * MAX_FRAME_BYTES;
 
-    /** Makes bytes durable. */
+    /** Makes bytes durable, and leaves the buffer as it is. */
     interface Store {
         void store(ByteBuffer bytes) throws IOException;
     }
@@ -47,7 +47,7 @@ public final class BareServer implements Closeable {
     private final Store store;
     private final Selector selector = Selector.open();
     private final ServerSocketChannel listener = ServerSocketChannel.open();
-    private final ByteBuffer batch = ByteBuffer.allocateDirect(BATCH_BYTES);
+    private final ByteBuffer batch = ByteBuffer.allocateDirect(BATCH_BYTES + RingFile.PAGE_BYTES);
     private final ByteBuffer confirmation = ByteBuffer.allocateDirect(1).put(CONFIRMED);
     private final List<SocketChannel> unconfirmed = new ArrayList<>();
     private @Nullable SocketChannel consumer;
@@ -135,7 +135,7 @@ public final class BareServer implements Closeable {
         if (bodyBytes > MAX_BODY_BYTES || arrivedBytes > bodyBytes) {
             producer.close(); // a producer has one message under way
         } else if (arrivedBytes == bodyBytes) {
-            if (batch.remaining() < frame.position()) {
+            if (batch.position() + frame.position() > BATCH_BYTES) {
                 flush();
             }
             batch.put(frame.flip());
@@ -150,7 +150,7 @@ public final class BareServer implements Closeable {
         }
         store.store(batch.flip());
         if (consumer != null) {
-            send(consumer, batch.rewind());
+            send(consumer, batch);
         }
         for (SocketChannel producer : unconfirmed) {
             send(producer, confirmation.clear());

@@ -10,8 +10,7 @@ import java.nio.file.StandardOpenOption;
 /** A zeroed file that is overwritten from its start again when it is full, so that no fsync has to record a new size. */
 final class RingFile implements Closeable {
 
-    /** The page cache makes its units as large as the first writes, and an fsync of a small unit is cheaper. */
-    private static final int PAGE_BYTES = 4 << 10;
+    static final int PAGE_BYTES = 4 << 10;
 
     private final FileChannel file;
     private final int sizeBytes;
@@ -28,12 +27,24 @@ final class RingFile implements Closeable {
         file.force(true);
     }
 
-    /** Writes and fsyncs the remaining bytes. */
+    /**
+     * Writes and fsyncs the remaining bytes. It fills a page that they enter, which the kernel might otherwise read first.
+     *
+     * @param bytes followed by a page of spare capacity, whose bytes are the filling
+     */
     void store(ByteBuffer bytes) throws IOException {
         if (offset + bytes.remaining() > sizeBytes) {
             offset = 0;
         }
-        write(bytes);
+        int cachedBytes = (int) (-offset & (PAGE_BYTES - 1));
+        int lengthBytes = bytes.remaining();
+        ByteBuffer padded = bytes.duplicate();
+        if (lengthBytes > cachedBytes) {
+            padded.limit(padded.limit() + ((cachedBytes - lengthBytes) & (PAGE_BYTES - 1)));
+        }
+        long end = offset + lengthBytes;
+        write(padded);
+        offset = end;
         file.force(false);
     }
 

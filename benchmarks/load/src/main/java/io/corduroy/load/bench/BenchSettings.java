@@ -38,13 +38,7 @@ record BenchSettings(
     Measurement run(Scenario scenario, Contender contender, int round, Optional<Profiler> profiler)
             throws IOException, InterruptedException {
         try (RunningContender sitting = sit(scenario, contender, round)) {
-            if (!scenario.followsLoad()) {
-                return sitting.measure(scenario, round, List.of(), profiler);
-            }
-            Measurement load = sitting.measure(scenario, round, ScenarioRunner.WARM_UP, Optional.empty());
-            return load.result().isRight()
-                    ? sitting.measure(scenario, round, ScenarioRunner.SHORT_LEAD, profiler)
-                    : load;
+            return sitting.measure(scenario, round, List.of(), profiler);
         }
     }
 

@@ -22,8 +22,8 @@ record Scenario(String name, Durability durability, List<String> options) {
     /** Ends the name of a scenario that measures the first minute of new processes. */
     private static final String FRESH = "-fresh";
 
-    /** Ends the name of a scenario that measures new processes as soon as a saturating load has ended. */
-    private static final String AFTER_LOAD = "-after-load";
+    /** Such a scenario needs new processes, because only the first change of load in a JVM causes recompilation. */
+    private static final String AFTER_LOAD = "saturate=true";
 
     /** Ends the name of a scenario whose load comes from several processes, each with a queue of its own. */
     private static final String PROCESSES = "-processes";
@@ -59,7 +59,7 @@ record Scenario(String name, Durability durability, List<String> options) {
         }
         add("hot-queue", Durability.FSYNC, "producers=32", "consumers=4");
         add("rate-1000", Durability.FSYNC, "producers=4", "rate=1000", Driver.SETTLE + "=70000");
-        add("rate-1000" + AFTER_LOAD, Durability.FSYNC, "producers=4", "rate=1000", "measure-ms=20000");
+        add("rate-1000-after-load", Durability.FSYNC, "producers=4", "rate=1000", AFTER_LOAD, "measure-ms=20000");
         for (int rate = 500; rate <= 32_000; rate *= 2) {
             add("offered-" + rate, Durability.FSYNC, "producers=32", "rate=" + rate);
         }
@@ -259,11 +259,6 @@ record Scenario(String name, Durability durability, List<String> options) {
         return options.stream().anyMatch(option -> option.startsWith("rate="));
     }
 
-    /** Whether each turn follows a saturating load. Only the first change of load in a JVM causes recompilation. */
-    boolean followsLoad() {
-        return name.endsWith(AFTER_LOAD);
-    }
-
     /** Whether the driver starts first and requests the server's start. */
     boolean driverStarts() {
         return options.contains("shape=FIRST");
@@ -273,7 +268,7 @@ record Scenario(String name, Durability durability, List<String> options) {
     boolean isRepeatable() {
         return !killsServer()
                 && !name.endsWith(FRESH)
-                && !followsLoad()
+                && !options.contains(AFTER_LOAD)
                 && options.stream().noneMatch(option -> option.matches("shape=(BACKLOG|FIRST|LARGE)"));
     }
 

@@ -18,12 +18,10 @@ import java.util.stream.Stream;
 final class ScenarioRunner implements AutoCloseable {
 
     /** The warm-up is unthrottled: at 1,000 messages per second, JIT compilation takes a minute. */
-    static final List<String> WARM_UP = List.of("measure-ms=500", "rate=0");
-
-    /** Leaves a turn only the time to connect before it counts. */
-    static final List<String> SHORT_LEAD = List.of("warmup-ms=100");
+    private static final List<String> WARM_UP = List.of("measure-ms=500", "rate=0");
 
     private static final List<String> TURN = List.of("warmup-ms=500");
+    private static final List<String> TURN_OF_PATTERN = List.of("warmup-ms=100");
     private static final List<String> TURN_WHEN_FILLED = List.of("warmup-ms=500", "filled=true");
 
     private final BenchSettings round;
@@ -126,11 +124,8 @@ final class ScenarioRunner implements AutoCloseable {
 
     /** How long a turn takes, likewise. */
     static long turnMs(BenchSettings settings, Scenario scenario, Contender contender) {
-        List<String> options = settings.options(scenario, contender);
-        if (scenario.followsLoad()) {
-            return lengthMs(options, WARM_UP) + lengthMs(options, SHORT_LEAD);
-        }
-        return lengthMs(options, scenario.isRepeatable() ? turnOptions(scenario) : List.of());
+        return lengthMs(
+                settings.options(scenario, contender), scenario.isRepeatable() ? turnOptions(scenario) : List.of());
     }
 
     private static long lengthMs(List<String> options, List<String> more) {
@@ -141,7 +136,7 @@ final class ScenarioRunner implements AutoCloseable {
 
     private static List<String> turnOptions(Scenario scenario) {
         if (scenario.isPattern()) {
-            return SHORT_LEAD;
+            return TURN_OF_PATTERN;
         }
         return scenario.fillsOnce() ? TURN_WHEN_FILLED : TURN;
     }

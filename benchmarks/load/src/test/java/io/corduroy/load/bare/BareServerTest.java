@@ -156,10 +156,11 @@ final class BareServerTest implements Provider.Arrivals {
 
         try (RingFile file = new RingFile(path, 8_192)) {
             for (String letter : List.of("a", "b", "c")) {
-                file.store(ByteBuffer.wrap(letter.repeat(3_000).getBytes(StandardCharsets.US_ASCII)));
+                byte[] bytes = (letter.repeat(3_000) + "-".repeat(4_096)).getBytes(StandardCharsets.US_ASCII);
+                file.store(ByteBuffer.wrap(bytes, 0, 3_000));
             }
         }
 
-        assertThat(Files.readString(path)).isEqualTo("c".repeat(3_000) + "b".repeat(3_000) + "\0".repeat(2_192));
+        assertThat(Files.readString(path)).isEqualTo("c".repeat(3_000) + "-".repeat(1_096) + "b".repeat(1_904) + "-".repeat(2_192));
     }
 }
