@@ -1,8 +1,8 @@
 package io.corduroy.log;
 
-import java.nio.ByteBuffer;
 import io.corduroy.log.storage.Storage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -63,7 +63,7 @@ final class DirectWriter {
     /** Advances the buffer's position by what the socket takes. */
     void write(ByteBuffer bytes) {
         try {
-            InliningBarrier.<SocketChannel, ByteBuffer, IOException>run(SocketChannel::write, socket, bytes);
+            socket.write(bytes);
         } catch (IOException e) {
             // Netty repeats the attempt, and the link closes with the reason.
         }

@@ -184,19 +184,18 @@ final class FrameBatch implements FrameOutput {
         if ((value & ~0x7fL) == 0) {
             writeByte((int) value);
         } else {
-            end = (int) InliningBarrier.callLong(FrameBatch::putVarint, this, value);
+            putVarint(value);
         }
     }
 
-    /** Returns the index after the number. */
-    private long putVarint(long value) {
+    private void putVarint(long value) {
         int at = extend(MAX_VARINT_BYTES);
         long rest = value;
         for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
             fields[at++] = (byte) (rest | 0x80);
         }
         fields[at] = (byte) rest;
-        return at + 1L;
+        end = at + 1;
     }
 
     @Override

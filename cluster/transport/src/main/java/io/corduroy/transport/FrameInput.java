@@ -19,7 +19,7 @@ public final class FrameInput {
             throw new MalformedFrameException("the frame ends within a number");
         }
         byte first = in.get();
-        return first >= 0 ? first : InliningBarrier.callLong(FrameInput::readRest, in, first & 0x7f);
+        return first >= 0 ? first : readRest(in, first & 0x7f);
     }
 
     /** Apart from the first byte, which is usually the only one, so that callers stay small when compiled. */

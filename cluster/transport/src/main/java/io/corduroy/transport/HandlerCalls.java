@@ -1,5 +1,6 @@
 package io.corduroy.transport;
 
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -106,10 +107,10 @@ public final class HandlerCalls<F> {
     }
 
     /** For all events but frames. */
-    private void call(String name, InliningBarrier.Action<LinkHandler<F>, Link<F>, RuntimeException> event) {
+    private void call(String name, BiConsumer<LinkHandler<F>, Link<F>> event) {
         depth++;
         try {
-            InliningBarrier.run(event, handler(), link);
+            event.accept(handler(), link);
         } catch (RuntimeException | Error e) {
             failed(name, e);
         } finally {

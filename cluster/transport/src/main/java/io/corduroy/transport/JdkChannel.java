@@ -3,14 +3,13 @@ package io.corduroy.transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/** An outgoing NIO socket. It exposes the JDK's channel, and keeps Netty's read loop small for the JIT compiler. */
+/** An outgoing NIO socket. It exposes the JDK's channel. */
 final class JdkChannel extends NioSocketChannel {
     /** Lends one buffer to all sockets of an event loop. While a link holds on to it, the others use Netty's pool. */
     static final class ReadBuffer extends DefaultMaxMessagesRecvByteBufAllocator {
@@ -40,7 +39,7 @@ final class JdkChannel extends NioSocketChannel {
 
                 @Override
                 public ByteBuf allocate(ByteBufAllocator pool) {
-                    return InliningBarrier.call(ReadBuffer::lend, ReadBuffer.this, pool);
+                    return lend(pool);
                 }
             };
         }
@@ -48,20 +47,5 @@ final class JdkChannel extends NioSocketChannel {
 
     SocketChannel jdk() {
         return javaChannel();
-    }
-
-    @Override
-    protected int doReadBytes(ByteBuf into) throws Exception {
-        return InliningBarrier.call(JdkChannel::readInto, this, into);
-    }
-
-    private int readInto(ByteBuf into) throws Exception {
-        return super.doReadBytes(into);
-    }
-
-    @Override
-    public Channel read() {
-        InliningBarrier.run((pipeline, unused) -> pipeline.read(), pipeline(), this);
-        return this;
     }
 }

@@ -75,7 +75,7 @@ public final class NettyLoop implements Loop {
 
     @Override
     public void execute(Runnable task) {
-        InliningBarrier.run(EventLoop::execute, netty, task); // logs what the task throws
+        netty.execute(task); // logs what the task throws
     }
 
     @Override
@@ -190,8 +190,7 @@ public final class NettyLoop implements Loop {
 
     private void askForEndOfTurn() {
         if (!endOfTurnAsked && !netty.isShutdown()) { // a stopped loop still runs the tasks that were queued
-            InliningBarrier.run(
-                    SingleThreadEventLoop::executeAfterEventLoopIteration, (SingleThreadEventLoop) netty, endTurn);
+            ((SingleThreadEventLoop) netty).executeAfterEventLoopIteration(endTurn);
             endOfTurnAsked = true; // not before, since asking needs memory
         }
     }

@@ -122,12 +122,12 @@ final class SocketEvents extends ChannelInboundHandlerAdapter {
         } else if (chooser != null && link.isOpen()) {
             choose(ctx, (ByteBuf) input, chooser);
         }
-        InliningBarrier.run(TcpLink::onInput, link, (ByteBuf) input);
+        link.onInput((ByteBuf) input);
     }
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        InliningBarrier.run((reading, unused) -> reading.onInputEnd(), link, ctx);
+        link.onInputEnd();
     }
 
     @Override

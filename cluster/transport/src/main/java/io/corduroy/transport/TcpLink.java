@@ -148,14 +148,14 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     @Override
     public void send(F frame) {
         if (!ending) {
-            InliningBarrier.run(TcpSender<F>::send, sender, frame);
+            sender.send(frame);
         }
     }
 
     @Override
     public void sendNow(List<F> frames) {
         if (!ending) {
-            InliningBarrier.run(TcpSender<F>::sendNow, sender, frames);
+            sender.sendNow(frames);
         }
     }
 

@@ -163,7 +163,7 @@ final class TcpReceiver<F> {
                 return true;
             }
             burst = true;
-            InliningBarrier.run(HandlerCalls<F>::onFrame, handler, frame);
+            handler.onFrame(frame);
             splitter.releaseSpent();
             if (allowance != null) {
                 allowance.releaseFrame();

@@ -138,7 +138,7 @@ final class TcpSender<F> {
             }
             single.add(frame);
             try {
-                InliningBarrier.run(TcpSender<F>::sendNow, this, single);
+                sendNow(single);
             } finally {
                 single.clear();
             }

@@ -161,6 +161,7 @@ final class BareServerTest implements Provider.Arrivals {
             }
         }
 
-        assertThat(Files.readString(path)).isEqualTo("c".repeat(3_000) + "-".repeat(1_096) + "b".repeat(1_904) + "-".repeat(2_192));
+        assertThat(Files.readString(path))
+                .isEqualTo("c".repeat(3_000) + "-".repeat(1_096) + "b".repeat(1_904) + "-".repeat(2_192));
     }
 }

@@ -6,7 +6,6 @@ import io.corduroy.transport.CloseReason.Kind;
 import io.corduroy.transport.DispatchRoom;
 import io.corduroy.transport.FrameCodec;
 import io.corduroy.transport.HandlerCalls;
-import io.corduroy.transport.InliningBarrier;
 import io.corduroy.transport.Linger;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkOptions;
@@ -118,7 +117,7 @@ final class ChannelLink<F> implements Link<F> {
 
     @Override
     public boolean tryTransmit(F frame) {
-        return !ending && InliningBarrier.call(ChannelOutput<F>::tryTransmit, output, frame);
+        return !ending && output.tryTransmit(frame);
     }
 
     @Override
@@ -357,7 +356,7 @@ final class ChannelLink<F> implements Link<F> {
     private void handleFrame(Multiplexer<F> on, ByteBuffer bytes) {
         F frame;
         try {
-            frame = InliningBarrier.call(FrameCodec<F>::decode, codec, bytes);
+            frame = codec.decode(bytes);
         } catch (MalformedFrameException e) {
             onFault(new CloseReason(Kind.PROTOCOL_ERROR, TcpErrors.messageOf(e)));
             return;
@@ -373,7 +372,7 @@ final class ChannelLink<F> implements Link<F> {
             inBurst = true;
             on.onBurst(this);
         }
-        InliningBarrier.run(HandlerCalls<F>::onFrame, handler, frame);
+        handler.onFrame(frame);
     }
 
     /** Applies a change that may let waiting frames go. */

@@ -20,7 +20,6 @@ import io.corduroy.protocol.Times;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.Cancellable;
-import io.corduroy.transport.InliningBarrier;
 import io.corduroy.transport.Log;
 import io.corduroy.transport.Loop;
 import jakarta.jms.InvalidDestinationException;
@@ -247,7 +246,7 @@ public final class ConnectionCore implements EngineOutbox {
      * and writes its frames. The command may call back into any session of the connection.
      */
     public void runOrPost(Consumer<ClientEngine> command) {
-        if (ended || !connector.writesDirectly() || !InliningBarrier.call(EngineExecutor::tryRun, executor, command)) {
+        if (ended || !connector.writesDirectly() || !executor.tryRun(command)) {
             post(command);
         }
     }
@@ -542,10 +541,6 @@ public final class ConnectionCore implements EngineOutbox {
 
     @Override
     public boolean deliver(Delivery delivery) {
-        return InliningBarrier.call(ConnectionCore::offer, this, delivery);
-    }
-
-    private boolean offer(Delivery delivery) {
         DeliveryTarget target = targets.get(delivery.consumerId());
         return target != null && target.offer(delivery, afterTurn);
     }

@@ -1,12 +1,10 @@
 package io.corduroy.client.link;
 
 import io.corduroy.client.engine.ClientEngine;
-import io.corduroy.transport.InliningBarrier;
 import io.corduroy.transport.Log;
 import io.corduroy.transport.Loop;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -108,13 +106,13 @@ final class EngineExecutor {
     }
 
     void post(Consumer<ClientEngine> command) {
-        InliningBarrier.run(Queue::add, commands, command);
+        commands.add(command);
         askDrain();
     }
 
     /** Queues a command without waking the loop. It runs with the next command, on that one's thread, or after a millisecond. */
     void defer(Consumer<ClientEngine> command) {
-        InliningBarrier.run(Queue::add, commands, new Deferred(command));
+        commands.add(new Deferred(command));
         if (error != null) {
             shared.watch.wake();
         } else if (!deferring.get() && deferring.compareAndSet(false, true)) {
@@ -273,7 +271,7 @@ final class EngineExecutor {
 
     private void run(Consumer<ClientEngine> command) {
         try {
-            InliningBarrier.run(Consumer::accept, command, engine);
+            command.accept(engine);
         } catch (Error e) {
             interrupted = error == null && command != onTurnEnd ? command : interrupted;
             onError(e);

@@ -14,7 +14,6 @@ import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.CloseReason;
-import io.corduroy.transport.InliningBarrier;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.Loop;
@@ -113,7 +112,7 @@ final class EngineLinks {
     void send(int number, ClientFrame frame) {
         EngineLink to = links.get(number);
         if (to != null) {
-            InliningBarrier.run(EngineLink::send, to, frame);
+            to.send(frame);
         }
     }
 
@@ -121,7 +120,7 @@ final class EngineLinks {
         Link<Frame> link = link(number);
         if (link != null) {
             if (loop.inLoop()) {
-                InliningBarrier.run(Link::send, link, frame);
+                link.send(frame);
             } else {
                 gather(link, frame);
             }
@@ -147,7 +146,7 @@ final class EngineLinks {
         if (link != null) {
             gatheredFor = null;
             try {
-                InliningBarrier.run(Link::sendNow, link, gathered);
+                link.sendNow(gathered);
             } finally {
                 gathered.clear();
             }
@@ -257,7 +256,7 @@ final class EngineLinks {
                 }
                 plannedLoss =
                         received instanceof ServerFrame.Refused refused && refused.code() == ErrorCode.SHUTTING_DOWN;
-                InliningBarrier.run(EngineLink::passOn, this, received);
+                engine.onFrame(number, received, nowMs());
             }
         }
 
@@ -267,10 +266,6 @@ final class EngineLinks {
                     number,
                     login != null && frame instanceof ClientFrame.Hello hello ? login.withToken(hello) : frame,
                     acceptsRuns);
-        }
-
-        private void passOn(ServerFrame frame) {
-            engine.onFrame(number, frame, nowMs());
         }
 
         @Override

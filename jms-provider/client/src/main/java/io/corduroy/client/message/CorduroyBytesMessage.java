@@ -8,7 +8,6 @@ import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
-import io.corduroy.transport.InliningBarrier;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
@@ -150,7 +149,7 @@ public final class CorduroyBytesMessage extends CorduroyMessage implements Bytes
             throw new MessageNotReadableException("the body is write-only; call reset() first");
         }
         if (reader == null) {
-            reader = InliningBarrier.call((message, unused) -> message.newReader(), this, this);
+            reader = newReader();
         }
         return reader;
     }

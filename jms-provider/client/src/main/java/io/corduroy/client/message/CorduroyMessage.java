@@ -20,7 +20,6 @@ import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.protocol.message.SenderProperties;
-import io.corduroy.transport.InliningBarrier;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -211,8 +210,7 @@ public class CorduroyMessage implements Message {
         if (properties.setSender(sender, userIdVerified)) {
             changed();
         }
-        return InliningBarrier.<CorduroyMessage, BodyCompression, ByteBuffer, JMSException>call(
-                CorduroyMessage::encode, this, compression);
+        return encode(compression);
     }
 
     /**

@@ -15,7 +15,6 @@ import io.corduroy.client.receive.ListenerExecutor;
 import io.corduroy.client.receive.ReceiveDeadline;
 import io.corduroy.client.receive.RedeliveryNotice;
 import io.corduroy.client.transaction.TransactionFence;
-import io.corduroy.transport.InliningBarrier;
 import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -513,7 +512,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     /** Calls a listener; returns false if it has thrown. */
     boolean onMessage(MessageListener listener, Message message, CorduroyDestination from) {
         try {
-            InliningBarrier.run(MessageListener::onMessage, listener, message);
+            listener.onMessage(message);
             return true;
         } catch (RuntimeException | Error e) {
             String fate = seen.recoversAfterFailure() ? "will be redelivered" : "stays unacknowledged";

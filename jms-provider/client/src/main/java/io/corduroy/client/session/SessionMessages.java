@@ -15,10 +15,8 @@ import io.corduroy.client.transaction.TransactionName;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
-import io.corduroy.transport.InliningBarrier;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
-import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -90,10 +88,8 @@ final class SessionMessages {
     /** The same for a browser, which consumes nothing. */
     CorduroyMessage browsedMessageOf(Delivery delivery, CorduroyDestination destination, @Nullable BodyDownload body)
             throws JMSException {
-        CorduroyMessage message = delivery.pieces() == 0
-                ? InliningBarrier.<MessageDecoder, ByteBuffer, CorduroyMessage, JMSException>call(
-                        MessageDecoder::decode, decoder, delivery.message())
-                : decodeLarge(delivery, body);
+        CorduroyMessage message =
+                delivery.pieces() == 0 ? decoder.decode(delivery.message()) : decodeLarge(delivery, body);
         message.onDelivered(delivery, destination);
         message.setStrictPropertyNames(options.strictPropertyNames());
         return message;

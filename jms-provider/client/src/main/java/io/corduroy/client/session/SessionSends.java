@@ -27,7 +27,6 @@ import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.codec.FrameCheck;
-import io.corduroy.transport.InliningBarrier;
 import io.corduroy.transport.Log;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.IllegalStateException;
@@ -280,12 +279,12 @@ public final class SessionSends {
                     to.name,
                     waits ? new PendingResponse<>() : null,
                     listener == null ? null : completions.expect(listener, message));
-            InliningBarrier.run(SessionSends::submit, this, posted);
+            submit(posted);
         } finally {
             sendLock.unlock();
         }
         if (posted.sender != null) {
-            ProducerIdentity producer = InliningBarrier.call(SessionSends::awaitConfirmation, this, posted.sender);
+            ProducerIdentity producer = awaitConfirmation(posted.sender);
             if (producer.number() != id.producer() || producer.logId() != id.logId()) {
                 try {
                     return setHeaders(ours, message, to, posted.request, producer);
@@ -456,10 +455,6 @@ public final class SessionSends {
 
         @Override
         public void onConfirmed(ProducerIdentity identity) {
-            InliningBarrier.run(Posted::confirm, this, identity);
-        }
-
-        private void confirm(ProducerIdentity identity) {
             if (sender != null) {
                 if (!request.persistent() && !nearLimit) {
                     routes.onAccepted(name, !request.groupId().isEmpty());

@@ -12,7 +12,6 @@ import io.corduroy.client.receive.DeliveryGate;
 import io.corduroy.client.receive.ReceiveDeadline;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
-import io.corduroy.transport.InliningBarrier;
 import io.corduroy.transport.Log;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
@@ -300,7 +299,7 @@ final class UnacknowledgedMessages {
         if (consumer.acknowledgmentWait == Wait.TRANSMISSION && !core.writeReceipt(delivery)) {
             return false;
         }
-        if (run == null || !InliningBarrier.call(AcknowledgmentRun::add, run, delivery)) {
+        if (run == null || !run.add(delivery)) {
             beginRun(consumer, delivery);
         }
         return true;
@@ -310,7 +309,7 @@ final class UnacknowledgedMessages {
         boolean reportsTaken = ownMode == Session.AUTO_ACKNOWLEDGE || ownMode == Session.DUPS_OK_ACKNOWLEDGE;
         AcknowledgmentRun run = new AcknowledgmentRun(sessionId, first, reportsTaken);
         consumer.acknowledgments = run;
-        InliningBarrier.run(ConnectionCore::defer, core, run);
+        core.defer(run);
     }
 
     /** The session has queued a send and does not wait for it. Its next acknowledgment must follow that. */

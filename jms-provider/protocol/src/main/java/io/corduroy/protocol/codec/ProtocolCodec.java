@@ -7,7 +7,6 @@ import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.FrameCodec;
 import io.corduroy.transport.FrameOutput;
-import io.corduroy.transport.InliningBarrier;
 import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -72,10 +71,6 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
      */
     @Override
     public void encode(Frame frame, FrameOutput out) {
-        InliningBarrier.run(ProtocolCodec::write, frame, out);
-    }
-
-    private static void write(Frame frame, FrameOutput out) {
         FieldWriter fields = new FieldWriter(out).type(frame);
         if (frame instanceof ClientFrame received) {
             received.dispatch(new ClientFrameWriter(fields));
