@@ -83,6 +83,9 @@ final class Consumers {
         Completion<Nothing> outcome = request.awaited() ? session.replies.done() : Completion.ignored();
         CoreConsumer consumer = open.get(request.consumer());
         List<Unsettled> messages = consumer == null ? List.of() : consumer.take(request.number(), request.individual());
+        if (!request.individual()) {
+            session.transactions.onRangeAcknowledged();
+        }
         if (consumer != null && !messages.isEmpty()) {
             session.transactions.accept(consumer, messages, outcome);
         } else if (consumer != null && consumer.isRepeated(request.number())) {

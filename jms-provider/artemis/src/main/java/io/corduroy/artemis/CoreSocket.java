@@ -33,7 +33,7 @@ final class CoreSocket extends StreamSocket {
     private static final int MIN_TIME_TO_LIVE_MS = 100;
     private static final int DEFAULT_TIME_TO_LIVE_MS = 60_000;
 
-    /** If the socket closes while the client reads an error, the client may report only that it was disconnected. */
+    /** If the socket closes while the client reads the last packet, it may miss the error, or leave a call waiting. */
     private static final int ERROR_LINGER_MS = 500;
 
     private static final FrameText TEXT = new FrameText(
@@ -232,7 +232,7 @@ final class CoreSocket extends StreamSocket {
         super.onDismissed(why);
     }
 
-    /** An error that another node would not repeat only closes the socket, so that the client fails over. */
+    /** An error that another node would not repeat only disconnects, so that the client fails over. */
     @Override
     public void onFailed(Failure failure) {
         if (failed) {
@@ -240,10 +240,10 @@ final class CoreSocket extends StreamSocket {
         }
         failed = true;
         if (failure.code().passes() || Errors.isOfConnection(failure)) {
-            refuse(failure.code(), failure.text());
-            return;
+            write(PINGS, new Response.Disconnect());
+        } else {
+            write(channelOfRequest, Errors.refusal(failure, Request.UNCORRELATED));
         }
-        write(channelOfRequest, Errors.refusal(failure, Request.UNCORRELATED));
         end(Completion.ignored());
         LoopTasks.schedule(link.loop(), ERROR_LINGER_MS, () -> refuse(failure.code(), failure.text()));
     }

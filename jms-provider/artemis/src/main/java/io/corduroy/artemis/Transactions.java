@@ -39,6 +39,9 @@ final class Transactions {
     /** Whether the application has acknowledged a message that a rollback would return. */
     private boolean hasAcknowledged;
 
+    /** Whether its client reports each message that the application gets, as it does with CLIENT_ACKNOWLEDGE. */
+    private boolean reportsSeen;
+
     private int timeoutSeconds;
 
     Transactions(CoreSession session) {
@@ -84,6 +87,11 @@ final class Transactions {
             }
             completion.onDone(Nothing.NOTHING);
         }
+    }
+
+    /** With individual acknowledgment, a client never acknowledges a range. */
+    void onRangeAcknowledged() {
+        reportsSeen = session.mode.commitsSends() && !session.mode.commitsAcknowledgments() && session.client.isJms;
     }
 
     /** The broker has taken an acknowledged message back, as after a failover. The transaction's sends must not commit without it. */
@@ -138,7 +146,7 @@ final class Transactions {
      */
     void rollback(boolean firstWasSeen, Completion<Nothing> completion) {
         Tally all = new Tally();
-        session.consumers.returnHeld(firstWasSeen && !hasAcknowledged, all);
+        session.consumers.returnHeld(firstWasSeen && !hasAcknowledged && !reportsSeen, all);
         end(all);
         all.then(completion);
     }

@@ -17,10 +17,12 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
+import io.corduroy.artemis.wire.Response;
 import io.corduroy.harness.ArtemisClient;
 import io.corduroy.harness.ArtemisClient.Packet;
 import io.corduroy.harness.CorePackets;
 import io.corduroy.harness.Sizes;
+import io.corduroy.server.EmbeddedBroker;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
@@ -159,6 +161,21 @@ class BadInputTest extends CoreFixture {
         assertThat(client.call(input).error()).contains(error);
 
         client.must(CorePackets.send(SESSION, head(name, BYTES, Map.of()), new byte[1]));
+    }
+
+    /** Only that packet ends the calls of a client that is closing its connection just then. */
+    @Test
+    void theServerSaysThatItEndsAConnection() throws IOException {
+        EmbeddedBroker stopping = EmbeddedBroker.inMemory(Map.of("artemis.address", "127.0.0.1:0"));
+        int port =
+                URI.create("tcp://" + stopping.artemisAddress().orElseThrow()).getPort();
+        try (ArtemisClient client = new ArtemisClient(port).logIn()) {
+            stopping.close();
+
+            assertThat(client.readToEnd())
+                    .extracting(ArtemisClient.Packet::type)
+                    .endsWith(new Response.Disconnect().type());
+        }
     }
 
     @Test

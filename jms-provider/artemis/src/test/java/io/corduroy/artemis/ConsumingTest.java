@@ -9,12 +9,15 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
+import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.apache.activemq.artemis.core.client.impl.ClientConsumerInternal;
+import org.apache.activemq.artemis.jms.client.ActiveMQMessageConsumer;
 import org.apache.activemq.artemis.jms.client.ActiveMQQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +48,29 @@ class ConsumingTest extends CoreFixture {
 
         consumer.close();
         assertThat(rest()).isEmpty();
+    }
+
+    @Test
+    void aRecoveryChargesNothingIfAClientAcknowledgingSessionHasSeenNothing() throws JMSException {
+        send("a", "b");
+        Session session = session("", Session.CLIENT_ACKNOWLEDGE);
+        MessageConsumer consumer = session.createConsumer(queue());
+        next(consumer).acknowledge();
+        Await.until("the client has the next message", () -> bufferedBy(consumer) > 0);
+
+        session.recover();
+
+        assertThat(show(next(consumer))).isEqualTo("b");
+    }
+
+    private static int bufferedBy(MessageConsumer consumer) {
+        try {
+            Field core = ActiveMQMessageConsumer.class.getDeclaredField("consumer");
+            core.setAccessible(true);
+            return ((ClientConsumerInternal) core.get(consumer)).getBufferSize();
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("this version of Artemis' client keeps its consumer elsewhere", e);
+        }
     }
 
     @Test

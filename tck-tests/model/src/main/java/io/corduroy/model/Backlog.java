@@ -459,7 +459,11 @@ final class Backlog {
     private void release(Session session, Predicate<Copy> which, long nowMs) {
         boolean local = session.recoversLocally && !session.closing;
         Redelivery redelivery = source.kind() == Kind.READER ? Redelivery.IMMEDIATE : model.history.redelivery();
-        for (Copy copy : settle(session, which)) {
+        List<Copy> returned = settle(session, which);
+        if (returned.isEmpty() && session.mayChargeUnseen && !session.closing && redelivery == Redelivery.DELAYED) {
+            waiting.forEach(copy -> copy.delayed = true); // whichever is counted also waits
+        }
+        for (Copy copy : returned) {
             copy.holder = null;
             copy.uncounted |= session.uncounted;
             copy.unreported += local ? 1 : 0;

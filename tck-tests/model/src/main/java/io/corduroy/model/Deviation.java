@@ -13,7 +13,7 @@ enum Deviation {
     GROUP_MOVES_EARLY,
     /** A consumer keeps prefetching while its connection is stopped. */
     PREFETCH_WHILE_STOPPED,
-    /** A recovery counts the oldest prefetched message as delivered. With priorities, and so beside a sentinel, automatic listeners do not fail. */
+    /** A recovery counts the oldest prefetched message as failed. With priorities, and so beside a sentinel, automatic listeners do not fail. */
     RECOVER_COUNTS_PREFETCH,
     /** Messages that come back from individual acknowledgment are not counted as delivered. */
     INDIVIDUAL_UNCOUNTED,

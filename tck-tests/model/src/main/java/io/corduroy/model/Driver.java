@@ -108,14 +108,14 @@ final class Driver extends Run {
                 case PREPARE -> receiver.prepare();
                 default -> receiver.settleFromOutside(action == Action.COMMIT);
             }
-        } catch (JMSException e) {
+        } catch (JMSException | XAException e) {
             onCallFailed(receiver, e);
             perform(step);
         }
     }
 
     /** Only a call on a connection that the provider has ended may fail. */
-    void onCallFailed(Receiver receiver, JMSException cause) {
+    void onCallFailed(Receiver receiver, Exception cause) {
         try {
             if (!receiver.disconnection.hasHappened()) {
                 fail(cause);
@@ -135,7 +135,7 @@ final class Driver extends Run {
     }
 
     /** Replaces the connections that are known to have ended. */
-    private void reconnect() throws JMSException, InterruptedException {
+    private void reconnect() throws JMSException, XAException, InterruptedException {
         for (Map.Entry<Integer, Receiver> each : List.copyOf(receivers.entrySet())) {
             Receiver old = each.getValue();
             if (old.disconnection.isReported() && old.disconnection.hasHappened()) {
@@ -187,7 +187,7 @@ final class Driver extends Run {
                 if (receiver.isStarted() || idleRounds == 0) {
                     try {
                         received |= receiver.receive(received ? 0 : timeoutMs);
-                    } catch (JMSException e) {
+                    } catch (JMSException | XAException e) {
                         onCallFailed(receiver, e);
                     }
                 }

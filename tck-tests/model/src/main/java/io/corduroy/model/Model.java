@@ -27,6 +27,9 @@ final class Model {
         /** Set where {@link Deviation#INDIVIDUAL_UNCOUNTED} applies. */
         boolean uncounted;
 
+        /** Set where {@link Deviation#RECOVER_COUNTS_PREFETCH} applies. */
+        boolean mayChargeUnseen;
+
         /** Set where {@link Deviation#RECOVERS_LOCALLY} applies. */
         boolean recoversLocally;
 

@@ -5,9 +5,11 @@ import io.corduroy.model.History.Kind;
 import io.corduroy.model.History.Mode;
 import io.corduroy.model.History.Source;
 import jakarta.jms.BytesMessage;
+import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.XAConnection;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -61,6 +63,8 @@ final class Receiver {
         script = new SplittableRandom(seed);
         session = model.connect(name);
         session.uncounted = client.mode() == Mode.INDIVIDUAL && driver.deviates(Deviation.INDIVIDUAL_UNCOUNTED);
+        session.mayChargeUnseen = (client.mode() == Mode.CLIENT || client.mode() == Mode.INDIVIDUAL)
+                && driver.deviates(Deviation.RECOVER_COUNTS_PREFETCH);
         session.recoversLocally = client.mode() != Mode.TRANSACTED && driver.deviates(Deviation.RECOVERS_LOCALLY);
         boolean named = client.sources().stream().anyMatch(source -> source.kind() == Kind.DURABLE);
         String clientId = named ? driver.names.prefix() + "-" + name : null;
@@ -116,11 +120,13 @@ final class Receiver {
     void close(boolean withConnection) throws JMSException, XAException, InterruptedException {
         if (withConnection && session.learnsOfGaps) {
             stop();
-            disconnection.beforeClose();
         }
         boolean excluded = excludeFailures();
         if (withConnection && client.mode() == Mode.XA) { // a branch outlives its connection
             settle(work.isPrepared());
+        }
+        if (withConnection) {
+            disconnection.beforeClose();
         }
         model.closing(session, modelled, withConnection);
         if (withConnection) {
@@ -140,9 +146,14 @@ final class Receiver {
         failing.release(excluded ? 1 : 0);
     }
 
-    /** Closes a connection that the provider has ended. */
-    void discard() throws JMSException {
+    /** Closes a connection that the provider has ended, and recovers its branch as a transaction manager would. */
+    void discard() throws JMSException, XAException, InterruptedException {
         disconnection.closeConnection();
+        if (work.isInDoubt()) {
+            try (Connection recovering = driver.connect(Mode.XA, null)) {
+                work.rollBackThrough((XAConnection) recovering);
+            }
+        }
         model.closed(session, modelled);
         consumers.clear();
     }

@@ -8,6 +8,8 @@ import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.UUID;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -38,6 +40,10 @@ final class Work {
     private final Mode mode;
     private @Nullable Xid branch;
     private boolean prepared;
+
+    /** From the call that prepares a branch until its decision has returned. */
+    private @Nullable Xid inDoubt;
+
     private volatile @Nullable Message lastReceived;
 
     Work(Connection connection, Mode mode, int individualMode) throws JMSException {
@@ -72,6 +78,7 @@ final class Work {
     void prepare() throws XAException {
         if (branch != null && !prepared) {
             resource().end(branch, XAResource.TMSUCCESS);
+            inDoubt = branch;
             prepared = resource().prepare(branch) == XAResource.XA_OK;
             branch = prepared ? branch : null;
         }
@@ -87,6 +94,7 @@ final class Work {
         } else if (branch != null) {
             boolean onePhase = !prepared;
             resource().commit(end(branch), onePhase);
+            inDoubt = null;
         }
     }
 
@@ -98,6 +106,22 @@ final class Work {
             session.recover();
         } else if (branch != null) {
             resource().rollback(end(branch));
+            inDoubt = null;
+        }
+    }
+
+    boolean isInDoubt() {
+        return inDoubt != null;
+    }
+
+    /** The branch may never have been prepared, or be decided already. */
+    void rollBackThrough(XAConnection other) throws JMSException, XAException {
+        XAResource resource = other.createXASession().getXAResource();
+        byte[] id = Objects.requireNonNull(inDoubt).getGlobalTransactionId();
+        for (Xid listed : resource.recover(XAResource.TMSTARTRSCAN)) {
+            if (Arrays.equals(listed.getGlobalTransactionId(), id)) {
+                resource.rollback(listed);
+            }
         }
     }
 

@@ -66,6 +66,22 @@ public sealed interface Response {
         }
     }
 
+    /**
+     * Precedes the end of the socket. Without it, a client that is just closing would wait for {@code callTimeout}. It names no
+     * node, which the client would drop from its topology.
+     */
+    record Disconnect() implements Response {
+        @Override
+        public int type() {
+            return 11;
+        }
+
+        @Override
+        public void write(WireOutput out) {
+            out.writeNullableText("none");
+        }
+    }
+
     /** Fails the request with this correlation, and also any call that waits on the channel. */
     record Refused(int code, String text, long correlation) implements Response {
         @Override
