@@ -122,8 +122,12 @@ class SharedLogReadsTest {
         }
         fill(() -> streams.forEach(each -> append(each, 4)));
 
-        assertThat(catchUp(streams.stream().filter(each -> each.id % 8 == 0).toList(), true))
-                .isLessThanOrEqualTo(1.5);
+        List<Stream> some = streams.stream().filter(each -> each.id % 8 == 0).toList();
+        int readsBefore = partition.reads;
+
+        assertThat(catchUp(some, true)).isLessThanOrEqualTo(1.5);
+        long batches = some.stream().mapToLong(each -> each.end / 4).sum();
+        assertThat(partition.reads - readsBefore).as("tasks for reader threads").isLessThan((int) batches * 2 / 3);
     }
 
     @Test

@@ -128,9 +128,9 @@ class StreamTest {
 
         List<String> all = new ArrayList<>();
         int inPlace = 0;
-        for (Fetched each = readInPlace(0, 50_000); each.count() > 0; each = readInPlace(all.size(), 50_000)) {
+        for (Fetched each = readInPlace(0, 10_000); each.count() > 0; each = readInPlace(all.size(), 10_000)) {
             assertThat(texts(each)).hasSize(each.count());
-            assertThat(each.stored().map(StoredMessages::sizeBytes).orElse(0)).isLessThanOrEqualTo(50_000);
+            assertThat(each.stored().map(StoredMessages::sizeBytes).orElse(0)).isLessThanOrEqualTo(10_000);
             inPlace += each.stored().isPresent() ? each.count() : 0;
             all.addAll(texts(each));
         }

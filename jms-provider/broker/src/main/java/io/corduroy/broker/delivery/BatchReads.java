@@ -59,14 +59,19 @@ final class BatchReads {
 
     /** Starts one read for batches that are neither cached nor {@linkplain #isLoading loading}. */
     void load(int lane, WantedBatches batches) {
+        await(() -> loads--, lane, batches);
+        loads++;
+    }
+
+    /** The same for a reader that limits its reads itself, and is notified. */
+    void await(ReadWaiter waiter, int lane, WantedBatches batches) {
         long first = batches.position(0);
         List<ReadWaiter> waiters = request(lane, first, first + 1, () -> port.requestRead(lane, batches));
-        loads++;
         for (int i = 1; i < batches.count(); i++) {
             spansOf(lane).putIfAbsent(batches.position(i), new Span(first, batches.position(i) + 1, waiters));
         }
         waiters.add(() -> {
-            loads--;
+            waiter.onReadEnded();
             for (int i = 1; i < batches.count(); i++) {
                 spansOf(lane)
                         .computeIfPresent(batches.position(i), (at, span) -> span.readPosition == first ? null : span);

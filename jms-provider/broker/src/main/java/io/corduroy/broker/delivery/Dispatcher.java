@@ -9,6 +9,7 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.tuning.Threshold;
 import io.corduroy.broker.tuning.Tuning;
 import io.corduroy.broker.waiting.ListMemory;
+import io.corduroy.log.WantedBatches;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.PriorityQueue;
@@ -202,6 +203,11 @@ public final class Dispatcher {
     /** Reads an uncached batch, and the following ones if {@code onwards}. */
     public void awaitRead(ReadWaiter waiter, int lane, long position, boolean onwards) {
         reads.await(waiter, lane, position, onwards);
+    }
+
+    /** Reads batches that are neither cached nor {@linkplain #isLoading loading} in one task, then notifies the waiter. */
+    public void awaitRead(ReadWaiter waiter, int lane, WantedBatches batches) {
+        reads.await(waiter, lane, batches);
     }
 
     /** Creates the read-ahead for one reader of backlogs. */

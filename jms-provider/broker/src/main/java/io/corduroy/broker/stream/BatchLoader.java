@@ -12,6 +12,7 @@ import io.corduroy.log.RecordBatch;
 import io.corduroy.log.WantedBatches;
 import io.corduroy.protocol.stream.Streams;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +82,7 @@ final class BatchLoader {
     void prefetch(Lane lane, long fromOffset, long endOffset, long bytes) {
         StreamBatches batches = new StreamBatches(lane, fromOffset, endOffset);
         boolean sequential = batches.hasBatch() && windows.isMuchRead(batches.position());
+        Missing missing = new Missing();
         long wanted = bytes;
         long room = log.config().readCacheBytes() / CACHE_PART;
         for (;
@@ -94,12 +96,13 @@ final class BatchLoader {
                 if (sequential) {
                     readOnwards(batches.position());
                 } else {
-                    readRun(new StreamBatches(lane, batches.offset(), endOffset));
+                    missing.add(batches);
                 }
             }
             wanted -= batches.bytes();
             room -= Math.max(batches.bytes(), sequential ? batches.gap() : loaded == null ? 0 : loaded.lengthBytes());
         }
+        missing.read();
     }
 
     /** Reads everything from a batch on, but not what the next sequential read has loaded. */
@@ -113,37 +116,54 @@ final class BatchLoader {
         if (starts.size() > dispatcher.tuning().get(Threshold.REMEMBERED_STARTS)) {
             starts.remove(startsByAge.remove());
         }
-        read(position, bytes, bytes);
-    }
-
-    /** Reads a batch of a stream, and its next ones for as long as they make up most of what is read. */
-    private void readRun(StreamBatches run) {
-        long first = run.position();
-        long wanted = 0;
-        while (true) {
-            long bytes = run.bytes() + BATCH_OVERHEAD_BYTES;
-            wanted += bytes;
-            long last = run.position() - first;
-            long next = last + run.gap();
-            if (next == last
-                    || next >= readAheadBytes
-                    || !WantedBatches.isDense(wanted, next)
-                    || log.isCached(first + next)) {
-                long lastBytes = Math.min(bytes, next == last ? readAheadBytes : Math.min(run.gap(), readAheadBytes));
-                read(first, (int) last + 1, (int) (last + lastBytes));
-                return;
-            }
-            run.advance();
-        }
-    }
-
-    private void read(long position, int aheadBytes, int expectedBytes) {
         dispatcher.awaitRead(
                 () -> pendingReads--,
                 Streams.LANE,
                 position,
-                position + Math.max(1, aheadBytes),
-                () -> shell.submitRead(LogKind.DURABLE, log.read(position, aheadBytes, expectedBytes)));
+                position + Math.max(1, bytes),
+                () -> shell.submitRead(LogKind.DURABLE, log.read(position, bytes, bytes)));
         pendingReads++;
+    }
+
+    /** Lets the cache drop the batches that a response has covered, unless they also hold much of other destinations. */
+    void pass(StreamBatches served) {
+        for (; served.hasBatch(); served.advance()) {
+            RecordBatch batch = served.isWhole() ? log.peek(served.position()) : null;
+            if (batch != null && WantedBatches.isDense(served.bytes(), batch.lengthBytes())) {
+                log.pass(batch.position());
+            }
+        }
+    }
+
+    /** Collects a stream's missing batches, so that a reader thread is woken once for several. */
+    private final class Missing {
+        private final long[] positions = new long[dispatcher.tuning().get(Threshold.STREAM_BATCHES_PER_READ)];
+        private int count;
+        private long totalBytes;
+        private long shortBytes;
+
+        void add(StreamBatches batch) {
+            if (count > 0 && batch.position() <= positions[count - 1]) {
+                read();
+            }
+            long bytes = Math.min(readAheadBytes, batch.bytes() + BATCH_OVERHEAD_BYTES);
+            shortBytes = count == 0 ? bytes : Math.min(shortBytes, bytes);
+            totalBytes += bytes;
+            positions[count++] = batch.position();
+            if (count == positions.length || totalBytes >= readAheadBytes) {
+                read();
+            }
+        }
+
+        void read() {
+            if (count > 0) {
+                WantedBatches batches = new WantedBatches(
+                        Arrays.copyOf(positions, count), (int) (totalBytes / count), (int) shortBytes);
+                dispatcher.awaitRead(() -> pendingReads--, Streams.LANE, batches);
+                pendingReads++;
+                count = 0;
+                totalBytes = 0;
+            }
+        }
     }
 }

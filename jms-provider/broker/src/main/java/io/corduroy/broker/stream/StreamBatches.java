@@ -33,6 +33,12 @@ final class StreamBatches {
         return offset < endOffset;
     }
 
+    /** Whether the range covers the rest of the stream's messages in the batch. */
+    boolean isWhole() {
+        long following = lane.nextRetained(nextOffset);
+        return following < 0 || lane.positionOf(following) != position;
+    }
+
     /** The first offset in the batch, or the end of the range. */
     long offset() {
         return offset;

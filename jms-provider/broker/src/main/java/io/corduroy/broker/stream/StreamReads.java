@@ -365,6 +365,7 @@ public final class StreamReads {
                 .map(StoredMessages::sizeBytes)
                 .orElse(response.messages().remaining());
         loader.windows.onServed(new StreamBatches(lane, offset, offset + response.count()));
+        loader.pass(new StreamBatches(lane, offset, offset + response.count()));
         // Once only without progress: in a small cache, reading ahead can evict the awaited batch.
         if (!evicted && (response.count() > 0 || !read.prefetched)) {
             read.prefetched = true;

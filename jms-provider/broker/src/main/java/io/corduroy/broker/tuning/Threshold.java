@@ -188,6 +188,8 @@ public enum Threshold {
     MIN_TRANSFER_BYTES(1, 4 << 10),
     /** The log positions at which stream reads are known to continue. */
     REMEMBERED_STARTS(0, 256),
+    /** The scattered batches of a stream that one reader thread loads in a row. */
+    STREAM_BATCHES_PER_READ(1, 32),
 
     // Sliced requests, consumers and lists
 
