@@ -6,12 +6,14 @@ import io.corduroy.server.heap.Heap;
 import io.corduroy.server.heap.Share;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.MirrorGateway;
+import io.corduroy.transport.Loop;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -43,6 +45,8 @@ final class ClientRegistry {
     /** How many more bytes all links' {@link CommandHandoff}s may queue on other loops. */
     final AtomicLong handoffRoomBytes;
 
+    private final Map<Loop, SharedHandoff> handoffs = new ConcurrentHashMap<>();
+
     /** Mirror requests whose responses, of up to 256 KiB each, are not written yet. */
     final Semaphore mirrorRequests = new Semaphore(32);
 
@@ -59,6 +63,11 @@ final class ClientRegistry {
     ClientRegistry(int maxLinks, Heap heap) {
         handoffRoomBytes = new AtomicLong(heap.bytes(Share.HANDOFF));
         this.maxLinks = maxLinks;
+    }
+
+    /** What the gateway connections of a loop share. */
+    SharedHandoff handoffOf(Loop loop) {
+        return handoffs.computeIfAbsent(loop, SharedHandoff::new);
     }
 
     /** Counts a new link; false if there are too many, or the node is closing. */

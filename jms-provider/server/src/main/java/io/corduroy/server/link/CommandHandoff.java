@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandHandoff {
 
-    private static final int BURST_BYTES = 256 * 1024;
+    static final int BURST_BYTES = 256 * 1024;
     private static final long HIGH_BYTES = 2 * 1024 * 1024;
     private static final long LOW_BYTES = 512 * 1024;
 
@@ -42,6 +42,7 @@ final class CommandHandoff {
 
     private final ReadingPauses pauses;
     private final Executor linkLoop;
+    private final @Nullable SharedHandoff shared;
     private final AtomicLong underWayBytes = new AtomicLong();
     private volatile boolean paused;
     private volatile long resumeAtBytes;
@@ -51,7 +52,14 @@ final class CommandHandoff {
     private int burstBytes;
     private @Nullable PartitionDoor destination;
 
-    CommandHandoff(ClientInstanceId client, ReadingPauses pauses, Executor linkLoop, AtomicLong roomBytes) {
+    /** @param shared null for a link whose turn ends before that of its loop, so that it would wait for other sockets to be read */
+    CommandHandoff(
+            ClientInstanceId client,
+            ReadingPauses pauses,
+            Executor linkLoop,
+            AtomicLong roomBytes,
+            @Nullable SharedHandoff shared) {
+        this.shared = shared;
         this.roomBytes = roomBytes;
         this.client = client;
         this.pauses = pauses;
@@ -61,13 +69,13 @@ final class CommandHandoff {
     /** Takes a command whose payloads may be kept. */
     void add(PartitionDoor target, Command command, int bytes) {
         if (destination != target) {
-            flush();
+            endBurst();
             destination = target;
         }
         burst.add(command);
         burstBytes += Math.max(bytes, workOf(command));
         if (burstBytes >= BURST_BYTES) {
-            flush();
+            endBurst();
         }
     }
 
@@ -98,8 +106,16 @@ final class CommandHandoff {
         return (int) Math.min(messages * MESSAGE_BYTES, HIGH_BYTES + 1);
     }
 
-    /** Submits the collected commands. Call at the end of a turn, and before any other call to a partition. */
+    /** Submits all commands now. Call before any other call to a partition. */
     void flush() {
+        endBurst();
+        if (shared != null) {
+            shared.flush();
+        }
+    }
+
+    /** Submits the collected commands by the end of the loop's turn. Call at the end of the link's turn. */
+    void endBurst() {
         PartitionDoor target = destination;
         if (target == null || burst.isEmpty()) {
             return;
@@ -114,13 +130,18 @@ final class CommandHandoff {
             paused = true;
             pauses.add(ReadingPauses.HANDOVER);
         }
-        target.loop().execute(() -> {
+        Runnable task = () -> {
             commands.forEach(command -> target.execute(client, command));
             roomBytes.addAndGet(bytes);
             if (underWayBytes.addAndGet(-bytes) <= resumeAtBytes && paused) {
                 linkLoop.execute(this::resume);
             }
-        });
+        };
+        if (shared == null) {
+            target.loop().execute(task);
+        } else {
+            shared.add(target.loop(), task, bytes);
+        }
     }
 
     private void resume() {

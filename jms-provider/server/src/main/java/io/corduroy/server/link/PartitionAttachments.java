@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +46,7 @@ final class PartitionAttachments {
             ClientLogin client,
             UserQuota quota,
             AdminEndpoint admin,
-            AtomicLong handoffRoomBytes) {
+            ClientRegistry registry) {
         this.owner = owner;
         this.link = owner.link();
         this.pauses = owner.pauses();
@@ -55,7 +54,12 @@ final class PartitionAttachments {
         this.client = client;
         this.quota = new LinkQuota(quota, owner, client.protocolVersion());
         this.admin = new AdminFrames(admin, context.codec(), client, link, this::respond);
-        this.handover = new CommandHandoff(client.instance(), pauses, link.loop(), handoffRoomBytes);
+        this.handover = new CommandHandoff(
+                client.instance(),
+                pauses,
+                link.loop(),
+                registry.handoffRoomBytes,
+                owner.gateway().isPresent() && !owner.isTcp() ? registry.handoffOf(link.loop()) : null);
         this.window = owner.isTcp() ? new RequestWindow(pauses) : null;
         this.attached = new @Nullable AttachedPort[context.partitions().size() + 1];
     }
@@ -123,7 +127,7 @@ final class PartitionAttachments {
     }
 
     void onTurnEnd() {
-        handover.flush();
+        handover.endBurst();
     }
 
     void onWritable() {

@@ -288,7 +288,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         state = State.OPEN;
         user = quota;
         counters.accepted.increment();
-        attachments = new PartitionAttachments(this, context, client, quota, admin, registry.handoffRoomBytes);
+        attachments = new PartitionAttachments(this, context, client, quota, admin, registry);
         open.raiseFrameLimit();
         send(welcome);
         clockSentNs = open.loop().nowNs();
