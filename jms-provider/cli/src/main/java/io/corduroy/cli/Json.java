@@ -22,12 +22,21 @@ final class Json {
     // Up to 15 digits, which readers that parse numbers as doubles keep exactly.
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,14})(\\.\\d{1,6})?");
 
-    /** Cells that are text even if they look like a number: a queue may be called 42. */
+    /**
+     * Cells that are text even if they look like a number: a queue may be called 42. The others have no fixed type, and scripts rely on
+     * that: a list with one partition is a number, and so is a limit unless it is {@code unlimited}.
+     */
     private static final Set<String> TEXT_COLUMNS = Set.of(
             "name",
             "user",
             "kind",
             "topic",
+            "topics",
+            "mirror",
+            "logger",
+            "directory",
+            "detail",
+            "generated-password",
             "queue",
             "group",
             "member",

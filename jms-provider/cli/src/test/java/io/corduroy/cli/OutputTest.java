@@ -2,6 +2,7 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.protocol.AdminColumn;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.LinkedHashMap;
@@ -13,6 +14,20 @@ import org.junit.jupiter.api.Test;
 class OutputTest {
 
     private static final List<String> COLUMNS = List.of("name", "messages", "exclusive");
+
+    @Test
+    void whatUsersNameStaysTextInJsonEvenIfItLooksLikeANumber() {
+        for (AdminColumn column : List.of(
+                AdminColumn.NAME,
+                AdminColumn.TOPICS,
+                AdminColumn.MIRROR,
+                AdminColumn.LOGGER,
+                AdminColumn.DIRECTORY,
+                AdminColumn.DETAIL,
+                AdminColumn.GENERATED)) {
+            assertThat(Json.object(Map.of(column.key(), "42"))).isEqualTo("{\"" + column.key() + "\": \"42\"}");
+        }
+    }
 
     @Test
     void aTableHasItsNumbersToTheRight() {
