@@ -33,6 +33,12 @@ final class CoreConsumer implements Receiver.Listener {
     private static final int MAX_CHUNK_BYTES = 512 << 10;
     private static final int MAX_PAUSE_MS = 2_000;
 
+    /** The client's default. A consumer with a smaller window wants little buffered. */
+    private static final int USUAL_WINDOW_BYTES = 1 << 20;
+
+    /** That window holds so few messages of this size that the consumer would wait for the broker each time it has read them. */
+    private static final int AHEAD_FROM_BYTES = USUAL_WINDOW_BYTES / 4;
+
     private final CoreSession session;
     private final CoreSocket socket;
     private final long id;
@@ -47,6 +53,12 @@ final class CoreConsumer implements Receiver.Listener {
     private OptionalLong forced = OptionalLong.empty();
     private long creditBytes;
     private boolean unlimited;
+
+    /** The first credit. */
+    private int windowBytes;
+
+    private boolean needsAhead;
+    private boolean keepsAhead;
     private long latestBytes = Integer.MAX_VALUE;
     private long grantedCount;
     private boolean hasGroups;
@@ -93,6 +105,7 @@ final class CoreConsumer implements Receiver.Listener {
 
     void onCredit(int bytes) {
         unlimited |= bytes == -1;
+        windowBytes = windowBytes == 0 ? bytes : windowBytes;
         creditBytes = bytes <= 0 ? 0 : creditBytes + bytes;
         grantCredit();
     }
@@ -110,8 +123,11 @@ final class CoreConsumer implements Receiver.Listener {
                 : unlimited
                         ? Integer.MAX_VALUE
                         : Math.max(0, Math.floorDiv(creditBytes + latestBytes - 1, latestBytes));
+        boolean keptAhead = keepsAhead;
+        keepsAhead = needsAhead && active && !paused;
+        receiver().keepAhead(keepsAhead);
         receiver().credit(count);
-        if (count == 0 && grantedCount > 0) {
+        if (count == 0 && !keepsAhead && (grantedCount > 0 || keptAhead)) {
             receiver().withdraw();
         }
         grantedCount = count;
@@ -167,6 +183,8 @@ final class CoreConsumer implements Receiver.Listener {
         int deliveryCount = browses ? 0 : inbound.delivery().deliveryCount();
         int chunkBytes = Math.max(MIN_CHUNK_BYTES, Math.min(MAX_CHUNK_BYTES, session.mode.minLargeBytes()));
         grantedCount--;
+        needsAhead =
+                !browses && windowBytes >= USUAL_WINDOW_BYTES && message.body().remaining() >= AHEAD_FROM_BYTES;
         hasGroups |= message.properties().containsKey(Messages.GROUP_ID);
         lastNumber = message.number();
         firstNumber = Math.min(firstNumber, lastNumber);

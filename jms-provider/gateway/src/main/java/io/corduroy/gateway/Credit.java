@@ -47,6 +47,7 @@ final class Credit {
     private final LaneRangeSet unsent = new LaneRangeSet();
 
     private long credit;
+    private boolean keepsAhead;
     private long waitingSinceMs;
     private int taken;
     private boolean returnsSurplus;
@@ -72,6 +73,10 @@ final class Credit {
         returnsSurplus = false;
         drain.request(null);
         wake();
+    }
+
+    void keepAhead(boolean keeps) {
+        keepsAhead = keeps;
     }
 
     void withdraw() {
@@ -208,7 +213,7 @@ final class Credit {
     /** Passes the credit on to the broker, and returns whether there is any. */
     private boolean demand(long room) {
         int lost = receiver.inBranches.lostCount(); // other messages may come before them
-        long wanted = Math.min(room, Math.max(credit, browses ? 1 : 0));
+        long wanted = Math.min(room, Math.max(keepsAhead ? credit + 1 : credit, browses ? 1 : 0));
         if (!host.socket.isWritable() || returns.arePending()) {
             wanted = 0;
         } else if (lost > 0 && !memory.awaitsBytes()) {

@@ -191,6 +191,14 @@ public final class Receiver {
         credit.set(messages);
     }
 
+    /**
+     * Whether one message beyond the credit waits here, so that further credit need not wait for the broker. Only for a client that
+     * has chosen to buffer messages. It takes effect with the next {@link #credit}.
+     */
+    public void keepAhead(boolean keeps) {
+        credit.keepAhead(keeps);
+    }
+
     /** The client has given up credit, so messages that would wait here are left to its competitors. */
     public void withdraw() {
         credit.withdraw();
