@@ -16,10 +16,13 @@ import java.util.regex.Pattern;
 
 /** Chooses among the protocols of a shared port, each named by its address setting. Any thread. */
 final class ProtocolChoice implements SharedPort.Chooser {
-    /** The first two have a frame length and a type before their magic number. No input matches two. */
+    /**
+     * The first two have a frame length and a type before their magic number, and a client's second socket has only those. No input
+     * matches two.
+     */
     private static final Map<String, Pattern> BEGINNINGS = Map.of(
             Settings.LISTEN_ADDRESS.key(),
-            Pattern.compile("(?s)\\x00.{4}CDRY"),
+            Pattern.compile("(?s)\\x00.{4}CDRY|\\x00{3}\\x12\\x85"),
             ListenerProtocol.OPENWIRE.setting(),
             Pattern.compile("(?s)\\x00.{4}ActiveMQ"),
             ListenerProtocol.AMQP.setting(),

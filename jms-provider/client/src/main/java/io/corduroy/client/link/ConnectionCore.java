@@ -36,6 +36,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -78,6 +79,7 @@ public final class ConnectionCore implements EngineOutbox {
         }
     }
 
+    private final AtomicLong returnedSends = new AtomicLong();
     private final LinkConnector connector;
     private final ClientLoop shared;
     private final SendPacing pacing;
@@ -448,12 +450,22 @@ public final class ConnectionCore implements EngineOutbox {
 
     // With the executor's lock
 
+    /** A send outside a transaction is queued, and its call returns without a confirmation. Any thread. */
+    public void onSendReturning() {
+        returnedSends.incrementAndGet();
+    }
+
+    /** How many such sends there have been. Any thread. */
+    public long returnedSends() {
+        return returnedSends.get();
+    }
+
     /** Runs an action when a session's acknowledgments for a partition would survive this process. */
     public void whenAcknowledgmentsWritten(int partition, int sessionId, Runnable action) {
         links.acknowledgmentWrites.awaitAcknowledgment(partition, sessionId, null, action);
     }
 
-    /** The same for one message whose acknowledgment may overtake the session's sends, so that a receipt can stand in for it. */
+    /** The same for one message whose acknowledgment may overtake the connection's sends, so that a receipt can stand in for it. */
     public void whenAcknowledgmentWritten(Delivery delivery, int sessionId, Runnable action) {
         links.acknowledgmentWrites.awaitAcknowledgment(delivery.partition(), sessionId, delivery, action);
     }

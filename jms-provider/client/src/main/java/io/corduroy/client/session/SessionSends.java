@@ -315,15 +315,15 @@ public final class SessionSends {
     /** Chooses the thread that writes a send, so that it shares the write with the frame before or after it. */
     private void submit(Posted posted) {
         boolean waits = posted.sender != null;
-        if (!waits) {
-            session.deliveries.seen.onSendQueued();
-        }
         if (!waits && posted.bytes <= MAX_DEFERRED_BYTES && session.deliveries.seen.acknowledgesOnReturn()) {
             core.defer(posted);
         } else if (waits ? !core.sharedLoop().hasBlockingSends() : core.hasDeferred()) {
             core.runOrPost(posted);
         } else {
             core.post(posted);
+        }
+        if (!waits && !posted.request.transacted()) {
+            core.onSendReturning();
         }
     }
 

@@ -49,7 +49,9 @@ final class UnacknowledgedMessages {
     private final boolean ackSync;
     private final boolean clientAckSync;
     private volatile boolean inBranch;
-    private volatile boolean hasQueuedSend;
+
+    /** The connection's count of returned sends when this session last acknowledged behind them. */
+    private volatile long followedSends;
 
     /** The message in a listener that acknowledges by returning. Guarded by the gate's lock. */
     private @Nullable Delivery listened;
@@ -287,7 +289,7 @@ final class UnacknowledgedMessages {
         AcknowledgmentRun run = consumer.acknowledgments;
         // A long run would hold back credit.
         if (consumer.acknowledgmentWait == Wait.CONFIRMATION
-                || hasQueuedSend
+                || core.returnedSends() != followedSends
                 || (run != null && run.waiting() >= consumer.prefetch() / 4)) {
             return false;
         }
@@ -312,16 +314,15 @@ final class UnacknowledgedMessages {
         core.defer(run);
     }
 
-    /** The session has queued a send and does not wait for it. Its next acknowledgment must follow that. */
-    void onSendQueued() {
-        hasQueuedSend = true;
-    }
-
-    /** Call for an acknowledgment that is queued behind the session's sends. */
+    /**
+     * Call for an acknowledgment that is queued behind the connection's sends. A send that has returned may forward the message, also
+     * on another session, so the acknowledgment must not outlive it in a crash.
+     */
     private boolean takeQueuedSend() {
-        boolean queued = hasQueuedSend;
-        hasQueuedSend = false;
-        return queued;
+        long before = followedSends;
+        long returned = core.returnedSends();
+        followedSends = returned;
+        return returned != before;
     }
 
     /**

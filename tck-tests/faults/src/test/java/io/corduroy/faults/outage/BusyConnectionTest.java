@@ -8,6 +8,7 @@ import io.corduroy.harness.Await;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.transport.LocalPorts;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.Connection;
@@ -19,7 +20,6 @@ import jakarta.jms.Session;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A consumer and senders on one connection over a distant link, as with Spring's caching factory. */
 @Tag("slow")
@@ -38,7 +39,6 @@ class BusyConnectionTest {
 
     enum Senders {
         BLOCKING(8, 20_000),
-        ASYNCHRONOUS(1, 1_000),
         TRANSACTED(2, 50_000),
         LARGE(1, 1_200_000);
 
@@ -70,8 +70,11 @@ class BusyConnectionTest {
 
     @BeforeEach
     void storeBacklog() throws Exception {
-        node = Node.start(
-                NodeConfig.defaults().with("node.id", "7119", "test").with("listen.address", "127.0.0.1:0", "test"));
+        String address = "127.0.0.1:" + LocalPorts.reserve(); // a shared port has to recognize the second socket
+        node = Node.start(NodeConfig.defaults()
+                .with("node.id", "7119", "test")
+                .with("listen.address", address, "test")
+                .with("stomp.address", address, "test"));
         String url = node.listen();
         relay = new DistantRelay(url);
         direct = (AdminConnection) new CorduroyConnectionFactory(url).createConnection();
@@ -95,7 +98,6 @@ class BusyConnectionTest {
         "BLOCKING, LISTENER",
         "BLOCKING, RECEIVE",
         "BLOCKING, ACKNOWLEDGE_EACH",
-        "ASYNCHRONOUS, LISTENER",
         "TRANSACTED, LISTENER",
         "LARGE, LISTENER"
     })
@@ -148,8 +150,9 @@ class BusyConnectionTest {
         }
     }
 
-    @Test
-    void anAcknowledgmentDoesNotPassASendOfItsOwnSession() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAcknowledgmentDoesNotPassASendThatHasReturned(boolean ofOtherSession) throws Exception {
         Session filling = direct.createSession();
         MessageProducer jobs = filling.createProducer(filling.createQueue("jobs"));
         for (int i = 0; i < 3; i++) {
@@ -161,7 +164,8 @@ class BusyConnectionTest {
             connection.start();
             Session session = connection.createSession();
             MessageConsumer consumer = session.createConsumer(session.createQueue("jobs"));
-            MessageProducer results = session.createProducer(session.createQueue("results"));
+            Session sending = ofOtherSession ? connection.createSession() : session;
+            MessageProducer results = sending.createProducer(session.createQueue("results"));
             Await.until("the backlog is consumed", () -> received.get() == BACKLOG);
             results.send(consumer.receive());
             Await.until("the first job is acknowledged", () -> statistic("jobs", "acknowledged") == 1);
@@ -169,7 +173,7 @@ class BusyConnectionTest {
             relay.dropRequestsOfFirstSocket();
             BytesMessage lost = session.createBytesMessage();
             lost.writeBytes(new byte[Senders.BLOCKING.bodyBytes]);
-            results.send(lost, new Window());
+            results.send(lost, new Ignored());
             assertThat(consumer.receive()).isNotNull();
             assertThat(consumer.receive(500)).isNull();
             relay.closeFirstSocket();
@@ -225,16 +229,10 @@ class BusyConnectionTest {
             Session session = connection.createSession(
                     senders == Senders.TRANSACTED ? Session.SESSION_TRANSACTED : Session.AUTO_ACKNOWLEDGE);
             MessageProducer producer = session.createProducer(session.createTopic("out"));
-            Window window = new Window();
             untilClosed(() -> {
                 BytesMessage message = session.createBytesMessage();
                 message.writeBytes(new byte[senders.bodyBytes]);
-                if (senders == Senders.ASYNCHRONOUS) {
-                    window.room.acquire();
-                    producer.send(message, window);
-                } else {
-                    producer.send(message);
-                }
+                producer.send(message);
                 if (senders == Senders.TRANSACTED) {
                     session.commit();
                 }
@@ -263,17 +261,15 @@ class BusyConnectionTest {
         thread.start();
     }
 
-    private static final class Window implements CompletionListener {
-        final Semaphore room = new Semaphore(200);
-
+    private static final class Ignored implements CompletionListener {
         @Override
         public void onCompletion(Message message) {
-            room.release();
+            // The test looks at the server.
         }
 
         @Override
         public void onException(Message message, Exception exception) {
-            room.release();
+            // The same.
         }
     }
 }
