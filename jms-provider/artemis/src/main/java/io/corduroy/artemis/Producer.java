@@ -32,7 +32,7 @@ final class Producer {
         final String address;
         final long number;
 
-        /** Null unless it is small, has a destination, and nothing tells its sender of a failure. */
+        /** Null unless it may be kept, has a destination, and nothing tells its sender of a failure. */
         ProducerCredit.@Nullable Repeatable again;
 
         Sending(String address, long number) {
@@ -82,7 +82,7 @@ final class Producer {
             }
             Completion<DestinationName> resolved = outcome.after(to -> {
                 int bytes = awaited || transaction != null ? Integer.MAX_VALUE : message.heapBytes();
-                if (bytes <= ProducerCredit.MAX_KEPT_BYTES) {
+                if (credit.mayKeep(address, bytes)) {
                     sending.again = new ProducerCredit.Repeatable(
                             bytes, repeated -> transmit(message, address, to, null, repeated));
                 }

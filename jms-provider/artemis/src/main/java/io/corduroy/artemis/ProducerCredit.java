@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * The latest rejected message then shows when there is room again: its sender takes it for sent, so it may be repeated.
  */
 final class ProducerCredit {
-    /** A larger message is not kept. It needs credit of its own, so every other send throws. */
-    static final int MAX_KEPT_BYTES = 128 << 10;
+    /** A larger message can be repeated only if its address had rejected one before, or every send would hold it twice. */
+    static final int SMALL_BYTES = 128 << 10;
 
-    /** The same holds when all of a node's sessions together have kept so much. */
+    /** A message is not kept if all of a node's sessions together would keep more. The next sends then find out. */
     static final int MAX_KEPT_BYTES_OF_NODE = 4 << 20;
 
     /** Beyond so many messages, a client is slowed by their responses instead. */
@@ -57,6 +57,9 @@ final class ProducerCredit {
         boolean told;
 
         boolean checking;
+
+        /** Whether it has stored no message since its latest rejection. */
+        boolean mayBeFull;
 
         @Nullable
         Repeatable kept;
@@ -110,7 +113,15 @@ final class ProducerCredit {
         Account account = accounts.get(address);
         if (account != null && number > account.latestRejected) {
             drop(account);
+            account.mayBeFull = false;
+            removeIfIdle(address, account);
         }
+    }
+
+    /** Whether a message has to stay at hand while it is sent, in case it is rejected. */
+    boolean mayKeep(String address, int heapBytes) {
+        Account account = accounts.get(address);
+        return heapBytes <= (account != null && account.mayBeFull ? MAX_KEPT_BYTES_OF_NODE : SMALL_BYTES);
     }
 
     /** A full destination has rejected a send that no caller waits for. */
@@ -120,6 +131,7 @@ final class ProducerCredit {
         }
         Account account = accountOf(address);
         account.rejected = true;
+        account.mayBeFull = true;
         if (number > account.latestRejected) {
             account.latestRejected = number;
             drop(account);
@@ -157,6 +169,7 @@ final class ProducerCredit {
     private void checkRoom(String address, Account account, boolean isSending) {
         Consumer<Boolean> onKnown = isFull -> {
             if (!isFull) {
+                account.mayBeFull &= account.kept == null;
                 drop(account);
             }
             account.checking = false;
@@ -184,8 +197,16 @@ final class ProducerCredit {
             account.requestedBytes = 0;
             account.told = account.rejected;
         }
-        if (!account.rejected && account.beyondLimit == 0) {
-            accounts.remove(address);
+        removeIfIdle(address, account);
+    }
+
+    private void removeIfIdle(String address, Account account) {
+        if (!account.rejected
+                && !account.mayBeFull
+                && !account.checking
+                && account.beyondLimit == 0
+                && account.requestedBytes == 0) {
+            accounts.remove(address, account);
         }
     }
 

@@ -31,7 +31,7 @@ final class Temporaries {
     private static final String OF_TOPIC = "_AMQX=-1";
 
     /** A socket replaces at most so many lost temporary queues. */
-    static final int MAX_REPLACED = 16;
+    static final int MAX_REPLACED = 100;
 
     private final CoreClient client;
     private final Map<String, Entry> own = new HashMap<>(0);

@@ -206,17 +206,27 @@ class SendingTest extends CoreFixture {
         assertThat(received).isSorted().doesNotHaveDuplicates();
     }
 
-    @Test
-    void aRejectedMessageThatIsTooLargeToKeepStillMakesSendsThrow() throws JMSException {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "minLargeMessageSize=1000000"})
+    void largeSendsThatWaitForNothingThrowUntilThereIsRoom(String options) throws JMSException {
         administer(AdminVerb.QUEUE_CREATE, Map.of("name", name, "max-messages", "1"));
-        Session session = session("blockOnDurableSend=false&minLargeMessageSize=1000000", Session.AUTO_ACKNOWLEDGE);
+        Session session = session("blockOnDurableSend=false&" + options, Session.AUTO_ACKNOWLEDGE);
         MessageProducer producer = session.createProducer(queue());
-        Message message = session.createTextMessage("x".repeat(ProducerCredit.MAX_KEPT_BYTES));
+        String text = "x".repeat(ProducerCredit.SMALL_BYTES);
+        BooleanSupplier returns = () -> catchThrowable(() -> producer.send(session.createTextMessage(text))) == null;
+        Await.until("a send throws", () -> !returns.getAsBoolean());
 
-        Await.until("a send throws", () -> catchThrowable(() -> producer.send(message)) != null);
+        long returned =
+                IntStream.range(0, 100).filter(i -> returns.getAsBoolean()).count();
 
+        assertThat(returned)
+                .as("a race in the client can keep the credit of a refusal")
+                .isLessThan(20);
         assertThat(rest()).isNotEmpty();
-        Await.until("a send returns", () -> catchThrowable(() -> producer.send(message)) == null);
+        Await.until("the queue gets another message", () -> {
+            boolean returnedNow = returns.getAsBoolean();
+            return returnedNow || !stat("messages").equals("0");
+        });
         next(session.createConsumer(queue()));
     }
 

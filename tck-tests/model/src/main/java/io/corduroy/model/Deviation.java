@@ -39,6 +39,8 @@ enum Deviation {
     CLOSE_FORGETS_ROLLBACKS,
     /** A listener's rollback races with the connection's stop and start. The driver keeps the two apart. */
     ROLLBACK_RACES_STOP,
+    /** Without a window, a listener asks for no further message after a rollback while it was stopped. The driver avoids that. */
+    STOPPED_ROLLBACK_STALLS,
     /** A listener's rollback blocks a session that has other consumers. Such listeners do not fail. */
     ROLLBACK_BLOCKS_SESSION,
     /** A DUPS_OK_ACKNOWLEDGE listener that fails does not get its message again. Such listeners do not fail. */

@@ -242,7 +242,10 @@ final class Receiver {
     void settleFromOutside(boolean commit) throws JMSException, XAException {
         boolean starts =
                 !commit && !started && client.mode() == Mode.TRANSACTED && driver.deviates(Deviation.ROLLBACK_STARTS);
-        if (!client.mode().isAutomatic() && !(client.listens() && (started || starts))) {
+        boolean stalls = !commit
+                && driver.deviates(Deviation.STOPPED_ROLLBACK_STALLS)
+                && driver.options.query().contains("consumerWindowSize=0");
+        if (!client.mode().isAutomatic() && !(client.listens() && (started || starts || stalls))) {
             settle(commit);
             if (starts) {
                 work.connection.start();

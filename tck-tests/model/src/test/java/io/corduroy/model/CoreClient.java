@@ -52,6 +52,7 @@ final class CoreClient implements ForeignClient {
             Deviation.INDIVIDUAL_UNCOUNTED,
             Deviation.INDIVIDUAL_UNSEEN,
             Deviation.ROLLBACK_RACES_STOP,
+            Deviation.STOPPED_ROLLBACK_STALLS,
             Deviation.ROLLBACK_BLOCKS_SESSION,
             Deviation.FAILOVER_FAILS_CALLS);
 
