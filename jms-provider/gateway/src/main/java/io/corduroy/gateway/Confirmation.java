@@ -7,12 +7,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A send's outcome on its way to the client, and its part of the {@link Backlog}. If the message has passed a limit in order to leave
+ * A send's outcome on its way to the client, and its part of the {@link UnfinishedCalls}. If the message has passed a limit in order to leave
  * memory, the confirmation is withheld for as long as the message would have waited. It does not refer to the message.
  */
 final class Confirmation implements Completion<Nothing> {
     private final GatewayEngine host;
-    private final Backlog.Ticket ticket;
+    private final UnfinishedCalls.Ticket ticket;
     private final Completion<Nothing> completion;
     private final @Nullable Supplier<Runnable> withholdCredit;
     private int holds;
@@ -28,7 +28,7 @@ final class Confirmation implements Completion<Nothing> {
         this.withholdCredit = withholdCredit;
         this.host = host;
         this.completion = completion;
-        this.ticket = host.backlog.add(paced ? Backlog.Kind.CALL : Backlog.Kind.UNPACED_SEND, bytes);
+        this.ticket = host.backlog.add(paced ? UnfinishedCalls.Kind.CALL : UnfinishedCalls.Kind.UNPACED_SEND, bytes);
     }
 
     /** Slows the client, by its credit if it has any, until the result is run. */

@@ -389,7 +389,7 @@ public final class GatewayConnection {
             limitBlocking();
             host.engine.onTurnEnd();
             for (SessionPool.Session session : host.receivingSessions.all) {
-                host.engine.whenAcknowledged(session.id(), host.backlog.add(Backlog.Kind.CALL)::release);
+                host.engine.whenAcknowledged(session.id(), host.backlog.add(UnfinishedCalls.Kind.CALL)::release);
             }
             host.backlog.whenEmpty(() -> host.run(this::endAfterReturns));
         });

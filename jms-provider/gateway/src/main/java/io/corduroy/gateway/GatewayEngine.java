@@ -43,7 +43,7 @@ final class GatewayEngine extends EngineHost {
 
     final Gateway gateway;
     final Link<?> socket;
-    final Backlog backlog;
+    final UnfinishedCalls backlog;
     final Throttle throttle;
     final Steps steps;
     final Names names;
@@ -83,7 +83,7 @@ final class GatewayEngine extends EngineHost {
         this.socket = socket;
         this.listener = listener;
         throttle = new Throttle(this, login.credentials().account);
-        backlog = new Backlog(
+        backlog = new UnfinishedCalls(
                 socket, gateway.context.buffers(), gateway.context.tuning(), listener, () -> run(this::freeMemory));
         steps = new Steps(this, backlog);
         IntSupplier sessionIds = () -> ++lastSessionId;

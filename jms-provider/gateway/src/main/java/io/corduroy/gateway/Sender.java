@@ -62,7 +62,7 @@ public final class Sender {
     public void sendInflated(
             int compressedBytes, Inflation message, @Nullable Transaction transaction, Completion<Nothing> completion) {
         unfinished++;
-        Backlog.Ticket ticket = host.backlog.add(Backlog.Kind.CALL, compressedBytes);
+        UnfinishedCalls.Ticket ticket = host.backlog.add(UnfinishedCalls.Kind.CALL, compressedBytes);
         host.gateway.compressedBytes.addAndGet(compressedBytes);
         host.steps.addPart(
                 Steps.Caller.of(transaction == null ? this : transaction),

@@ -48,9 +48,9 @@ final class Steps {
     private final class Step implements Runnable {
         final Caller caller;
         final Consumer<? super Step> body;
-        final Backlog.Ticket ticket;
+        final UnfinishedCalls.Ticket ticket;
 
-        Step(Caller caller, Backlog.Kind kind, Consumer<? super Step> body) {
+        Step(Caller caller, UnfinishedCalls.Kind kind, Consumer<? super Step> body) {
             this.caller = caller;
             this.body = body;
             this.ticket = backlog.add(kind);
@@ -108,11 +108,11 @@ final class Steps {
     private final Set<Object> parkedOwners = new HashSet<>(0);
     private final Set<Call<?>> aside = new LinkedHashSet<>(0);
     private final EngineHost host;
-    private final Backlog backlog;
+    private final UnfinishedCalls backlog;
     private final Runnable advance = this::advance;
     private boolean busy;
 
-    Steps(EngineHost host, Backlog backlog) {
+    Steps(EngineHost host, UnfinishedCalls backlog) {
         this.host = host;
         this.backlog = backlog;
     }
@@ -123,12 +123,12 @@ final class Steps {
     }
 
     void add(Caller caller, Consumer<Runnable> step) {
-        queue(new Step(caller, Backlog.Kind.CALL, step));
+        queue(new Step(caller, UnfinishedCalls.Kind.CALL, step));
     }
 
     /** The same for a call that has its own ticket of the backlog. */
     void addPart(Caller caller, Consumer<Runnable> step) {
-        queue(new Step(caller, Backlog.Kind.PART, step));
+        queue(new Step(caller, UnfinishedCalls.Kind.PART, step));
     }
 
     private void queue(Step step) {
@@ -155,7 +155,7 @@ final class Steps {
 
     /** The same, until the step runs its second argument to step aside. */
     <T> void await(Caller caller, Completion<T> completion, BiConsumer<Completion<T>, Runnable> step) {
-        queue(new Step(caller, Backlog.Kind.LOOKUP, begun -> {
+        queue(new Step(caller, UnfinishedCalls.Kind.LOOKUP, begun -> {
             Call<T> call = new Call<>(completion, begun);
             step.accept(outside(Completion.of(call::onDone, call::onFailed)), call::stepAside);
         }));
@@ -172,7 +172,7 @@ final class Steps {
     }
 
     <T> void start(Caller caller, Completion<T> completion, Consumer<Completion<T>> step) {
-        Backlog.Ticket ticket = backlog.add(Backlog.Kind.CALL);
+        UnfinishedCalls.Ticket ticket = backlog.add(UnfinishedCalls.Kind.CALL);
         addPart(caller, done -> {
             step.accept(outside(completion.precededBy(ticket::release)));
             done.run();

@@ -12,7 +12,7 @@ final class BatchSource {
     private final int lane;
     private final int readAheadBytes;
     private final Dispatcher dispatcher;
-    private final Throttle throttle;
+    private final CompactionRate throttle;
     private @Nullable RecordBatch last;
     private boolean reading;
 
@@ -20,7 +20,7 @@ final class BatchSource {
      * @param lane any lane of the log
      * @param readAheadBytes how much a read loads if the batches lie close together; 0 if it loads only one
      */
-    BatchSource(PartitionLog log, int lane, int readAheadBytes, Dispatcher dispatcher, Throttle throttle) {
+    BatchSource(PartitionLog log, int lane, int readAheadBytes, Dispatcher dispatcher, CompactionRate throttle) {
         this.log = log;
         this.lane = lane;
         this.readAheadBytes = readAheadBytes;

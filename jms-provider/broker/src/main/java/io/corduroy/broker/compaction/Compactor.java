@@ -61,7 +61,7 @@ public final class Compactor {
                 logs,
                 journal,
                 dispatcher,
-                new Throttle(),
+                new CompactionRate(),
                 context.config().readAheadBytes(),
                 context.config().memoryBytes(),
                 perStep);

@@ -123,7 +123,7 @@ final class Pass {
             }
             record.read(batch.record(lane.recordIndexOf(offset)), batch.baseTimestampMs());
             int keyBytes = examine(offset);
-            workspace.throttle().charge(Throttle.MESSAGE_BYTES + keyBytes);
+            workspace.throttle().charge(CompactionRate.MESSAGE_BYTES + keyBytes);
             work += Workspace.workOf(offset, nextOffset - 1) + keyBytes / KEY_BYTES_PER_WORK;
             nextOffset = offset + 1;
         }

@@ -44,7 +44,7 @@ final class PassSchedule {
         long oldCount = Math.max(0, lane.liveCount() - newCount);
         double oldBytes = (double) Math.min(mark.compactedBytes(), lane.retainedBytes());
         double newBytes = Math.max(1, lane.retainedBytes() - oldBytes);
-        double readMs = (oldBytes + (double) oldCount * Throttle.MESSAGE_BYTES) / Throttle.BYTES_PER_MS;
+        double readMs = (oldBytes + (double) oldCount * CompactionRate.MESSAGE_BYTES) / CompactionRate.BYTES_PER_MS;
         double demand = Math.min(1, WAIT_FACTOR * readMs / sinceMs);
         if (demand < TOMBSTONE_DEMAND
                 && mark.hasDueTombstones(stream.settings().compaction().tombstoneRetentionMs(), wallClockMs)) {

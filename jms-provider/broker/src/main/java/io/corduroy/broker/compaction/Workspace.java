@@ -16,7 +16,7 @@ record Workspace(
         Logs logs,
         Journal journal,
         Dispatcher dispatcher,
-        Throttle throttle,
+        CompactionRate throttle,
         int readAheadBytes,
         long memoryBytes,
         int perStep) {

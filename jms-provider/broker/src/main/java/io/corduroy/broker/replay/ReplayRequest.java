@@ -134,7 +134,7 @@ final class ReplayRequest {
                     start.from[lane] = Math.max(start.from[lane], present.retainedFrom());
                 }
             }
-            count(new Selection(work, subscription, kind, selector), 0, ends, 0);
+            count(new ReplayedMessages(work, subscription, kind, selector), 0, ends, 0);
         } else if (obstacle.isPresent() && !request.flag(AdminArgument.DRY_RUN)) {
             fail(ErrorCode.IN_USE, obstacle.get());
         } else if (request.flag(AdminArgument.CHECK)) {
@@ -145,7 +145,7 @@ final class ReplayRequest {
         }
     }
 
-    private void count(Selection selection, int lane, long[] ends, long count) {
+    private void count(ReplayedMessages selection, int lane, long[] ends, long count) {
         if (lane == ends.length) {
             succeed(count, selection.expiredCount());
         } else if (start.from[lane] >= ends[lane]) {

@@ -21,11 +21,11 @@ final class ReplayRunner {
     final Set<Subscription> starting = new HashSet<>();
 
     private static final class Run {
-        final Selection selection;
-        Consumer<Selection> whenEnded = selection -> {};
+        final ReplayedMessages selection;
+        Consumer<ReplayedMessages> whenEnded = selection -> {};
         boolean busy;
 
-        Run(Selection selection) {
+        Run(ReplayedMessages selection) {
             this.selection = selection;
         }
     }
@@ -35,13 +35,14 @@ final class ReplayRunner {
     }
 
     /** Runs an action when a replay is complete or aborted. */
-    void whenEnded(Replay replay, Consumer<Selection> action) {
+    void whenEnded(Replay replay, Consumer<ReplayedMessages> action) {
         runOf(replay).whenEnded = action;
     }
 
     private Run runOf(Replay replay) {
         return runs.computeIfAbsent(
-                replay, any -> new Run(new Selection(work, replay.subscription(), replay.kind(), replay.selector())));
+                replay,
+                any -> new Run(new ReplayedMessages(work, replay.subscription(), replay.kind(), replay.selector())));
     }
 
     void run() {

@@ -40,7 +40,7 @@ public final class Futures {
     /** The same with a given number of actions in progress. */
     public static <I, T> CompletableFuture<List<T>> throttled(
             Call call, int parallel, Collection<I> items, Function<I, CompletableFuture<T>> action) {
-        return new Throttle<>(call.session().loop(), parallel, items.iterator(), action).start();
+        return new ItemPacing<>(call.session().loop(), parallel, items.iterator(), action).start();
     }
 
     /** Turns an exception of the action into a failed future. */

@@ -38,8 +38,8 @@ public final class DataApis {
         Semaphore permits = new Semaphore(batches);
         BufferPool pool = new BufferPool(Math.min(batches, MAX_POOLED_BUFFERS));
         apis.add(ApiKeys.FETCH, 4, 18, FetchRequestData.class, (call, request) -> {
-            ReadAhead ahead = call.connection()
-                    .get(ReadAhead.class, () -> new ReadAhead(call.session().loop(), permits, pool));
+            NextFetches ahead = call.connection()
+                    .get(NextFetches.class, () -> new NextFetches(call.session().loop(), permits, pool));
             ResponseMemory responses = call.listener()
                     .get(
                             ResponseMemory.class,

@@ -69,7 +69,7 @@ final class FetchOperation {
     private boolean mayWait;
     private boolean awaitsRoom;
 
-    FetchOperation(Call call, ReadAhead ahead, ResponseMemory memory, FetchRequestData request) {
+    FetchOperation(Call call, NextFetches ahead, ResponseMemory memory, FetchRequestData request) {
         if (request.sessionEpoch() > 0) {
             throw Errors.FETCH_SESSION_ID_NOT_FOUND.exception();
         }

@@ -33,7 +33,7 @@ final class PartitionFetch {
     private static final int AHEAD_READER = 1;
 
     private final Call call;
-    private final ReadAhead ahead;
+    private final NextFetches ahead;
     private final String topic;
     private final TopicPartition name;
     private final Uuid topicId;
@@ -51,7 +51,7 @@ final class PartitionFetch {
 
     PartitionFetch(
             Call call,
-            ReadAhead ahead,
+            NextFetches ahead,
             FetchTopic topic,
             FetchPartition wanted,
             boolean uncommitted,

@@ -1,6 +1,6 @@
 package io.corduroy.kafka.transaction;
 
-import io.corduroy.kafka.api.Arrival;
+import io.corduroy.kafka.api.Acceptance;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -20,7 +20,7 @@ final class TransactionCalls {
     private TransactionCalls() {}
 
     static Caller caller(Call call, String transactionalId, long producerId, short epoch) {
-        Arrival arrival = Arrival.of(call);
+        Acceptance arrival = Acceptance.of(call);
         return new Caller(transactionalId, producerId, epoch, arrival.number(), arrival.timeMs());
     }
 

@@ -1,7 +1,7 @@
 package io.corduroy.kafka.wire;
 
+import io.corduroy.kafka.api.Acceptance;
 import io.corduroy.kafka.api.Apis;
-import io.corduroy.kafka.api.Arrival;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.ConnectionState;
 import io.corduroy.kafka.api.FailureLog;
@@ -109,7 +109,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         this.apis = apis;
         this.link = link;
         this.state = new ConnectionState(records);
-        state.get(Arrival.class, () -> Arrival.at(context.monotonicMs()));
+        state.get(Acceptance.class, () -> Acceptance.at(context.monotonicMs()));
         this.memory = new RequestMemory(requests);
         this.refusals = refusals;
         this.failures = new FailureLog(refusals);

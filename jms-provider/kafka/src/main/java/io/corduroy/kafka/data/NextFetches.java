@@ -15,7 +15,7 @@ import java.util.function.Function;
  * The batches that one connection's client will probably fetch next. A client fetches a partition again only when it has
  * processed the last response, so the server converts the next records meanwhile.
  */
-final class ReadAhead {
+final class NextFetches {
 
     private static final int MAX_BATCHES = 16;
     private static final int KEEP_MS = 2_000;
@@ -29,7 +29,7 @@ final class ReadAhead {
     private final Map<PartitionAddress, Prepared> prepared = new HashMap<>();
 
     /** All connections share the permits, one for each batch, and the pool. */
-    ReadAhead(Loop loop, Semaphore permits, BufferPool pool) {
+    NextFetches(Loop loop, Semaphore permits, BufferPool pool) {
         this.loop = loop;
         this.permits = permits;
         this.pool = pool;

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the messages that a replay takes from a lane, one record's worth at a time. A dry run uses it too. */
-final class Selection {
+final class ReplayedMessages {
     private static final int BYTES_PER_RANGE = 64;
 
     private final LogWork work;
@@ -37,7 +37,7 @@ final class Selection {
     /** The messages chosen below a sequence. */
     record Portion(long next, List<LaneRange> ranges) {}
 
-    Selection(LogWork work, Subscription subscription, ReplayKind kind, @Nullable Selector selector) {
+    ReplayedMessages(LogWork work, Subscription subscription, ReplayKind kind, @Nullable Selector selector) {
         this.work = work;
         budget = new SelectorBudget(work.state.tuning());
         this.subscription = subscription;

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Gives each unfinished call of a connection a ticket, and stops reading its socket while there are too many. */
-final class Backlog {
+final class UnfinishedCalls {
     /** Decides the limits that a ticket counts for. */
     enum Kind {
         CALL,
@@ -87,7 +87,7 @@ final class Backlog {
     private @Nullable Runnable whenEmpty;
 
     /** @param freeMemory lets the sends that wait at a limit pass it */
-    Backlog(
+    UnfinishedCalls(
             Link<?> socket,
             BufferBudget buffers,
             GatewayTuning tuning,

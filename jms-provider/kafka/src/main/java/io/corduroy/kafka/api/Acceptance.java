@@ -9,17 +9,17 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param number rises with each connection
  * @param timeMs by the monotonic clock of the node's partitions
  */
-public record Arrival(long number, long timeMs) {
+public record Acceptance(long number, long timeMs) {
     private static final AtomicLong CONNECTIONS = new AtomicLong();
 
     /** A connection is accepted now. */
-    public static Arrival at(long timeMs) {
-        return new Arrival(CONNECTIONS.incrementAndGet(), timeMs);
+    public static Acceptance at(long timeMs) {
+        return new Acceptance(CONNECTIONS.incrementAndGet(), timeMs);
     }
 
     /** The arrival of a request's connection. */
-    public static Arrival of(Call call) {
-        return call.connection().get(Arrival.class, () -> {
+    public static Acceptance of(Call call) {
+        return call.connection().get(Acceptance.class, () -> {
             throw new IllegalStateException("the connection has not recorded its arrival");
         });
     }

@@ -1,7 +1,7 @@
 package io.corduroy.broker.compaction;
 
 /** Limits the rate at which the compaction of one log partition reads, writes and examines bytes. */
-final class Throttle {
+final class CompactionRate {
     static final long BYTES_PER_MS = 128 << 10;
 
     /** What examining a message counts as, besides its key and the read of its batch. */

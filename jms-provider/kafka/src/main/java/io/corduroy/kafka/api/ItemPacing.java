@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts an action for each item of a request, a few at a time and a few in each turn of the loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // failures complete the result
-final class Throttle<I, T> {
+final class ItemPacing<I, T> {
     private final Loop loop;
     private final int parallel;
     private final Iterator<I> items;
@@ -20,7 +20,7 @@ final class Throttle<I, T> {
     private int running;
     private boolean sliceDue;
 
-    Throttle(Loop loop, int parallel, Iterator<I> items, Function<I, CompletableFuture<T>> action) {
+    ItemPacing(Loop loop, int parallel, Iterator<I> items, Function<I, CompletableFuture<T>> action) {
         this.loop = loop;
         this.parallel = parallel;
         this.items = items;
