@@ -109,6 +109,7 @@ final class MultiplexingTest {
             Pair pair = new Pair(clients.get(i), serverOf(firstId + i).get(Recorder.TIMEOUT_S, TimeUnit.SECONDS));
             assertThat(pair.server.next().text()).isEqualTo(HELLO);
             assertThat(pair.client.next()).isEqualTo(welcome);
+            settle(pair.client.link().loop()); // the client records the welcome before it ends the handshake
             pairs.add(pair);
         }
         return pairs;
@@ -257,7 +258,6 @@ final class MultiplexingTest {
         try (Channels channels = listen()) {
             Pair lone = open(channels, Optional.empty(), 1).get(0);
             Link<Note> link = lone.client.link();
-            settle(link.loop());
             pause(lone);
 
             link.send(Note.ofBytes(1, SocketBacklog.LARGE_BYTES + 1));
