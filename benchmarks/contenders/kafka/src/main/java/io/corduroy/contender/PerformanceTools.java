@@ -1,6 +1,7 @@
 package io.corduroy.contender;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toMap;
 
 import io.corduroy.load.bench.Directories;
 import io.corduroy.load.report.Median;
@@ -145,7 +146,10 @@ public final class PerformanceTools {
             admin.createTopics(List.of(new NewTopic(topic, PARTITIONS, (short) 1)))
                     .all()
                     .get();
-            admin.listOffsets(Map.of(new TopicPartition(topic, PARTITIONS - 1), OffsetSpec.latest()))
+            // Kafka's producer can loop on sequence errors if it sends to a partition that has no leader yet.
+            admin.listOffsets(IntStream.range(0, PARTITIONS)
+                            .boxed()
+                            .collect(toMap(each -> new TopicPartition(topic, each), each -> OffsetSpec.latest())))
                     .all()
                     .get();
         }
