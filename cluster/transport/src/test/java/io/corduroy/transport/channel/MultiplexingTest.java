@@ -349,6 +349,37 @@ final class MultiplexingTest {
     }
 
     @Test
+    void aBypassThatWasFullWhileItsLinkPausedIsReadAgain() throws Exception {
+        int count = 3 * ServerBypass.MAX_WAITING;
+        try (Channels channels = listen();
+                Socket first = welcomed(channels);
+                Socket second = new Socket(InetAddress.getLoopbackAddress(), channels.port())) {
+            Recorder server = serverOf(1).get();
+            assertThat(server.next().text()).isEqualTo(HELLO);
+            write(first, "00000012" + "8500" + "00".repeat(16));
+            write(second, "00000012" + read(first));
+            assertThat(read(second)).isEqualTo("830000");
+            server.link().pauseReading();
+            settle(server.link().loop());
+
+            StringBuilder twins = new StringBuilder();
+            for (int number = 128; number < 128 + count; number++) {
+                String varint = "%02x%02x".formatted(0x80 | (number & 0x7f), number >> 7);
+                twins.append("00000007" + "8400" + varint + "00" + varint);
+            }
+            write(second, twins.toString());
+            lastId.set(2);
+            open(channels).assertWorks(); // the server has had turns since
+            assertThat(server.notes).isEmpty();
+            server.link().resumeReading();
+
+            for (int number = 128; number < 128 + count; number++) {
+                assertThat(server.next().number()).isEqualTo(number);
+            }
+        }
+    }
+
+    @Test
     void aSocketWithAnUnknownKeyIsClosed() throws Exception {
         try (Channels channels = listen();
                 Socket socket = new Socket(InetAddress.getLoopbackAddress(), channels.port())) {
