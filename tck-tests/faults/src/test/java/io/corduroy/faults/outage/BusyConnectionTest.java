@@ -18,13 +18,19 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,30 +64,39 @@ class BusyConnectionTest {
         ACKNOWLEDGE_EACH
     }
 
+    private enum Fault {
+        CUT_FIRST_SOCKET,
+        CUT_SECOND_SOCKET,
+        RESTART
+    }
+
     private interface Work {
         void run() throws JMSException, InterruptedException;
     }
 
     private final AtomicInteger received = new AtomicInteger();
     private final AtomicInteger sent = new AtomicInteger();
+    private NodeConfig config;
     private Node node;
     private AdminConnection direct;
     private DistantRelay relay;
 
     @BeforeEach
-    void storeBacklog() throws Exception {
+    void storeBacklog(@TempDir Path directory) throws Exception {
         String address = "127.0.0.1:" + LocalPorts.reserve(); // a shared port has to recognize the second socket
-        node = Node.start(NodeConfig.defaults()
+        config = NodeConfig.defaults()
                 .with("node.id", "7119", "test")
+                .with("node.data", directory.toString(), "test")
                 .with("listen.address", address, "test")
-                .with("stomp.address", address, "test"));
+                .with("stomp.address", address, "test");
+        node = Node.start(config);
         String url = node.listen();
         relay = new DistantRelay(url);
         direct = (AdminConnection) new CorduroyConnectionFactory(url).createConnection();
         Session session = direct.createSession(Session.SESSION_TRANSACTED);
         MessageProducer producer = session.createProducer(session.createQueue("in"));
         for (int i = 0; i < BACKLOG; i++) {
-            producer.send(session.createMessage());
+            producer.send(session.createTextMessage(Integer.toString(i)));
         }
         session.commit();
     }
@@ -181,6 +196,53 @@ class BusyConnectionTest {
             Await.until("the consumer has ended", () -> statistic("jobs", "consumers") == 0);
             assertThat(statistic("jobs", "acknowledged")).isOne();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void eachMessageArrivesOnceAndInOrderThroughCutsAndARestartWhileTheSecondSocketIsOpen(long seed) throws Exception {
+        Random random = new Random(seed);
+        List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
+        Collections.shuffle(faults, random);
+        try (Connection connection = connect("prefetch=" + (100 + random.nextInt(900)))) {
+            startSending(connection, Senders.BLOCKING);
+            Session session = connection.createSession();
+            MessageConsumer consumer = session.createConsumer(session.createQueue("in"));
+            connection.start();
+
+            int withSecond = 2;
+            for (Fault fault : faults) {
+                while (relay.socketCount() < withSecond) {
+                    receiveNext(consumer);
+                }
+                for (int left = 50 + random.nextInt(300); left > 0; left--) {
+                    receiveNext(consumer);
+                }
+                int sockets = relay.socketCount();
+                switch (fault) {
+                    case CUT_FIRST_SOCKET -> relay.cut(sockets - 2);
+                    case CUT_SECOND_SOCKET -> relay.cut(sockets - 1);
+                    case RESTART -> {
+                        node.close();
+                        node = Node.start(config);
+                        node.listen();
+                    }
+                }
+                withSecond = sockets + (fault == Fault.CUT_SECOND_SOCKET ? 1 : 2);
+                awaitSends(2 * Senders.BLOCKING.threads);
+            }
+            while (received.get() < BACKLOG) {
+                receiveNext(consumer);
+            }
+
+            Await.until("all are acknowledged", () -> statistic("in", "messages") == 0);
+            assertThat(consumer.receiveNoWait()).isNull();
+        }
+    }
+
+    private void receiveNext(MessageConsumer consumer) throws JMSException {
+        assertThat(received).as("messages before the backlog ends").hasValueLessThan(BACKLOG);
+        assertThat(consumer.receive().getBody(String.class)).isEqualTo(Integer.toString(received.getAndIncrement()));
     }
 
     private void exit(CompletableFuture<Boolean> exited) {

@@ -55,13 +55,23 @@ final class DistantRelay implements AutoCloseable {
         routes.get(0).broker.close();
     }
 
+    /** Ends a socket, counted from 0, with all that is under way. */
+    void cut(int number) throws IOException {
+        routes.get(number).client.close();
+        routes.get(number).broker.close();
+    }
+
     private void accept() throws IOException {
         while (!listener.isClosed()) {
             Socket client = listener.accept();
-            Route route = new Route(client, new Socket(listener.getInetAddress(), brokerPort), new AtomicBoolean());
-            routes.add(route);
-            forward(route.client, route.broker, route.dropsRequests);
-            forward(route.broker, route.client, new AtomicBoolean());
+            try {
+                Route route = new Route(client, new Socket(listener.getInetAddress(), brokerPort), new AtomicBoolean());
+                routes.add(route);
+                forward(route.client, route.broker, route.dropsRequests);
+                forward(route.broker, route.client, new AtomicBoolean());
+            } catch (IOException e) {
+                client.close(); // the broker is down
+            }
         }
     }
 
@@ -107,9 +117,8 @@ final class DistantRelay implements AutoCloseable {
     @Override
     public void close() throws IOException {
         listener.close();
-        for (Route route : routes) {
-            route.client.close();
-            route.broker.close();
+        for (int number = 0; number < routes.size(); number++) {
+            cut(number);
         }
     }
 }
