@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Release 0.7.0 hides the backlog of a large topic's newest subscriptions when it reads a checkpoint. This build delivers it. */
@@ -28,9 +29,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 final class MisreadCheckpointTest {
     private static final String ONE_LOG = "node.partitions=1";
+    private static final int ALL = 100;
 
     private final Build current = Build.current();
-    private final Shops shops = new Shops();
+    private final Shops shops = new Shops(ALL);
     private final List<BrokerProcess> nodes = new ArrayList<>();
 
     @TempDir
@@ -55,7 +57,7 @@ final class MisreadCheckpointTest {
                 .doesNotContain("\"shop89\"");
         restart(server, current);
 
-        assertThat(shops.receiveAll(server.url(), 0, Shops.ALL)).hasSize(200).containsOnly(true);
+        assertThat(shops.receiveAll(server.url(), 0, ALL)).hasSize(200).containsOnly(true);
         requireEmptyAndSound(server, "data");
     }
 
@@ -67,7 +69,7 @@ final class MisreadCheckpointTest {
         shops.begin(server.url());
         restart(server, released);
         shops.publish(server.url(), 5);
-        shops.receiveAll(server.url(), 0, Shops.ONLINE);
+        shops.receiveAll(server.url(), 0, ALL - Shops.OFFLINE);
         shops.receiveOnlyNewest(server.url(), 95, 5);
         shops.unsubscribeNewest(server.url());
         restart(server, released);
@@ -84,7 +86,7 @@ final class MisreadCheckpointTest {
 
         shops.checkDepths(server.url());
         assertThat(shops.receiveAll(server.url(), 95, 96).subList(0, 20)).containsOnly(true);
-        shops.receiveAll(server.url(), 0, Shops.ALL);
+        shops.receiveAll(server.url(), 0, ALL);
         requireEmptyAndSound(server, "data");
     }
 
@@ -109,19 +111,14 @@ final class MisreadCheckpointTest {
             restart(node, current);
             awaitHealthy(url);
         }
-        Await.until(
-                "the replicas agree",
-                () -> IntStream.rangeClosed(1, 3)
-                                .noneMatch(id ->
-                                        Files.exists(directory.resolve("node-" + id + "/partition-1/state-repaired")))
-                        && rebuilt(nodes.get(2)));
+        Await.until("the replicas agree", () -> noRepairIsPending() && rebuilt(nodes.get(2)));
         awaitHealthy(url);
 
         for (int id = 1; id <= 3; id++) {
             lead(url, id);
             shops.checkDepths(url);
         }
-        assertThat(shops.receiveAll(url, 0, Shops.ALL)).hasSize(100).containsOnly(allMisread);
+        assertThat(shops.receiveAll(url, 0, ALL)).hasSize(100).containsOnly(allMisread);
     }
 
     @Test
@@ -145,7 +142,35 @@ final class MisreadCheckpointTest {
         restart(nodes.get(1), released);
         lead(url, 2);
 
-        assertThat(shops.receiveAll(url, 0, Shops.ALL)).hasSize(100);
+        assertThat(shops.receiveAll(url, 0, ALL)).hasSize(100);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SIXTH", "SEVENTH"})
+    void aRollingUpgradeKeepsTheBacklogsOf300Subscriptions(Release release) throws Exception {
+        Shops many = new Shops(300);
+        Build released = release.build();
+        String url = startCluster(released);
+        many.begin(url);
+        for (BrokerProcess node : nodes) {
+            restart(node, released);
+            awaitHealthy(url);
+        }
+
+        for (BrokerProcess node : nodes) {
+            restart(node, current);
+            awaitHealthy(url);
+            many.publish(url, 2);
+        }
+        Await.until("the replicas agree", this::noRepairIsPending);
+        Await.until(
+                "the level is raised",
+                () -> current.corduroy("cluster", "upgrade", "--url", url).status() == 0);
+        awaitHealthy(url);
+        nodes.get(0).kill();
+
+        assertThat(many.receiveAll(url, 0, 300)).hasSize(300 * 6 + Shops.OFFLINE * 20);
+        many.checkDepths(url);
     }
 
     @Test
@@ -165,7 +190,7 @@ final class MisreadCheckpointTest {
                 .succeeded();
 
         BrokerProcess split = start(current, "split");
-        assertThat(shops.receiveAll(split.url(), 0, Shops.ALL)).hasSize(200).containsOnly(false);
+        assertThat(shops.receiveAll(split.url(), 0, ALL)).hasSize(200).containsOnly(false);
         requireEmptyAndSound(split, "split");
     }
 
@@ -217,6 +242,11 @@ final class MisreadCheckpointTest {
                 () -> current.corduroy("cluster", "status", "--check", "--ignore=disk-low,disk-slow", "--url", url)
                                 .status()
                         == 0);
+    }
+
+    private boolean noRepairIsPending() {
+        return IntStream.rangeClosed(1, 3)
+                .noneMatch(id -> Files.exists(directory.resolve("node-" + id + "/partition-1/state-repaired")));
     }
 
     private static boolean rebuilt(BrokerProcess node) throws IOException {

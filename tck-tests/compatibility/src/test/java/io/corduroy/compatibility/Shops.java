@@ -17,16 +17,20 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** A topic with 100 durable subscriptions. It knows what each of them has yet to receive. */
+/** A topic with many durable subscriptions. It knows what each of them has yet to receive. */
 final class Shops {
-    static final int ALL = 100;
-    static final int ONLINE = 90;
+    static final int OFFLINE = 10;
 
     private static final int LARGE_BYTES = 1_500_000;
     private static final long WAIT_MS = 300_000;
 
     private final List<List<Integer>> owed = new ArrayList<>();
+    private final int size;
     private int published;
+
+    Shops(int size) {
+        this.size = size;
+    }
 
     private static JMSContext connect(String url) {
         return new CorduroyConnectionFactory(url).createContext(JMSContext.SESSION_TRANSACTED);
@@ -46,13 +50,13 @@ final class Shops {
     /** Creates the subscriptions and publishes. All but the ten newest consume. */
     void begin(String url) throws JMSException {
         try (JMSContext context = connect(url)) {
-            for (int shop = 0; shop < ALL; shop++) {
+            for (int shop = 0; shop < size; shop++) {
                 open(context, shop).close();
                 owed.add(new ArrayList<>());
             }
         }
         publish(url, 20);
-        receiveAll(url, 0, ONLINE);
+        receiveAll(url, 0, size - OFFLINE);
     }
 
     void publish(String url, int count) {
@@ -95,7 +99,7 @@ final class Shops {
         return marks;
     }
 
-    private static List<Boolean> receive(JMSContext context, int shop, List<Integer> expected) throws JMSException {
+    private List<Boolean> receive(JMSContext context, int shop, List<Integer> expected) throws JMSException {
         List<Boolean> marks = new ArrayList<>();
         try (JMSConsumer consumer = open(context, shop)) {
             for (int number : expected) {
@@ -104,7 +108,7 @@ final class Shops {
                 assertThat(message.getIntProperty("number"))
                         .as("next message of shop %d", shop)
                         .isEqualTo(number);
-                if (shop >= ONLINE) {
+                if (shop >= size - OFFLINE) {
                     assertThat(message.getBody(byte[].class)).isEqualTo(body(number));
                 }
                 marks.add(message.getJMSRedelivered());
