@@ -191,6 +191,7 @@ public final class ClusterSimulation implements Run {
     private void untilEnoughIsCommitted(long troubleEndUs) {
         long end = troubleEndUs + LONGEST_AGREEMENT_US;
         while (world.violations().isEmpty() && totals.of("committed batches") < ENOUGH_BATCHES) {
+            population.endFreezes(); // the only sender may be frozen for minutes
             world.run(world.nowUs() + SECOND_US / 10);
             if (world.nowUs() > end) {
                 world.violated("only " + totals.of("committed batches") + " batches are committed after "
@@ -219,7 +220,7 @@ public final class ClusterSimulation implements Run {
         cluster.atRest().forEach(PartitionFinalCheck::requireNothingInDoubt);
         cluster.atRest().forEach(PartitionFinalCheck::requireInOrder);
         new FinalCheck(world, ledger, cluster::life).judge();
-        new RetentionCheck(world, ledger).judge(PartitionFinalCheck.retainedOn(cluster.atRest()));
+        new RetentionCheck(world, ledger).judge(() -> PartitionFinalCheck.retainedOn(cluster.atRest()));
     }
 
     @Override

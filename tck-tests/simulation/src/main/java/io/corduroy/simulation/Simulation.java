@@ -124,7 +124,7 @@ public final class Simulation implements Run {
             node.atRest().forEach(PartitionFinalCheck::requireNothingInDoubt);
             node.atRest().forEach(PartitionFinalCheck::requireInOrder);
             new FinalCheck(world, ledger, any -> node.life()).judge();
-            new RetentionCheck(world, ledger).judge(PartitionFinalCheck.retainedOn(node.atRest()));
+            new RetentionCheck(world, ledger).judge(() -> PartitionFinalCheck.retainedOn(node.atRest()));
         }
         return this;
     }

@@ -137,6 +137,13 @@ class ClusterSimulationTest {
 
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
+    void aRunWhoseOnlySenderIsFrozenGoesOn() {
+        assertThat(new Shape(3, 1).prepare(7_100_155, false).run().world().violations())
+                .isEmpty();
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
     void theSameSeedGoesTheSameWay() {
         for (long seed = 1; seed <= 3L * SimulationTest.SCALE; seed++) {
             Run once = cluster(seed, NODES, 1, false).run();

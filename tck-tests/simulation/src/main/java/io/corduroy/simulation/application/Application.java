@@ -64,6 +64,12 @@ final class Application {
         }
     }
 
+    void thaw() {
+        if (!isGone()) {
+            clients.forEach(SimulatedClient::thaw);
+        }
+    }
+
     void calmDown() {
         clients.forEach(SimulatedClient::calmDown);
         if (coordinator != null) {

@@ -200,6 +200,11 @@ public final class Population {
         }
     }
 
+    /** Thaws all applications, which then work on. */
+    public void endFreezes() {
+        places.forEach(place -> place.application.thaw());
+    }
+
     /** Lets all applications finish, and starts consumers for the remaining messages. */
     public void calmDown() {
         calm = true;

@@ -189,6 +189,10 @@ public final class SimulatedClient {
         return resumptions;
     }
 
+    void thaw() {
+        freezer.thaw();
+    }
+
     /** Kills the process, without notifying the broker. */
     public void kill() {
         world.note("killed", name, name.hashCode());

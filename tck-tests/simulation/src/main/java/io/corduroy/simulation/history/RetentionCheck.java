@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Checks retention at the end of a run: the limits hold and no message is retained twice. If no limit was reached and
@@ -57,8 +58,20 @@ public final class RetentionCheck {
         this.ledger = ledger;
     }
 
-    /** Checks all destinations. The shares of a partitioned one are combined. */
-    public void judge(List<Retained> all) {
+    /**
+     * Checks all destinations. The shares of a partitioned one are combined. A sweep with small records on a slow disk
+     * outlasts the applications, so it may go on for as long as it discards.
+     */
+    public void judge(Supplier<List<Retained>> reader) {
+        List<Retained> all = reader.get();
+        int before = Integer.MAX_VALUE;
+        while (world.violations().isEmpty()
+                && count(all) < before
+                && all.stream().anyMatch(each -> isTooLarge(each) || isTooOld(each))) {
+            before = count(all);
+            world.run(world.nowUs() + LATE_MS * 1_000);
+            all = reader.get();
+        }
         Map<DestinationName, List<Retained>> byDestination = new TreeMap<>();
         for (Retained each : all) {
             judgeBounds(each);
@@ -67,6 +80,22 @@ public final class RetentionCheck {
                     .add(each);
         }
         byDestination.values().forEach(shares -> judgeWhole(shares.get(0).with(shares)));
+    }
+
+    private static int count(List<Retained> all) {
+        return all.stream().mapToInt(each -> each.numbers.size()).sum();
+    }
+
+    private static boolean isTooLarge(Retained retained) {
+        long limit = retained.settings.retentionBytes();
+        return retained.settings.limitsRetention() && limit > 0 && retained.bytes > limit;
+    }
+
+    private boolean isTooOld(Retained retained) {
+        long limitMs = retained.settings.retentionMs();
+        return retained.settings.limitsRetention()
+                && limitMs > 0
+                && retained.oldestMs < world.nowMs() - world.clockErrorMs() - limitMs - LATE_MS;
     }
 
     private void judgeWhole(Retained retained) {
@@ -92,15 +121,11 @@ public final class RetentionCheck {
         if (retained.unmeasured > 0) {
             world.violated(retained.destination + " has not measured " + retained.unmeasured + " retained messages");
         }
-        if (!settings.limitsRetention()) {
-            return;
-        }
-        if (settings.retentionBytes() > 0 && retained.bytes > settings.retentionBytes()) {
+        if (isTooLarge(retained)) {
             world.violated(retained.destination + " retains " + retained.bytes + " bytes, " + settings.retentionBytes()
                     + " are allowed");
         }
-        if (settings.retentionMs() > 0
-                && retained.oldestMs < world.nowMs() - world.clockErrorMs() - settings.retentionMs() - LATE_MS) {
+        if (isTooOld(retained)) {
             world.violated(retained.destination + " retains a message of " + retained.oldestMs + ", now it is "
                     + world.nowMs() + ", for longer than " + settings.retentionMs() + " ms");
         }
