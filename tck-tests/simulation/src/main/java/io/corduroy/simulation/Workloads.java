@@ -29,7 +29,8 @@ final class Workloads {
     private Workloads() {}
 
     static World worldOf(Mix mix, long seed, boolean keepsTrace) {
-        World world = new World(seed, keepsTrace);
+        // Zones are repaired under load, and a replica with tiny windows stores less than the applications send.
+        World world = new World(seed, keepsTrace, mix != Mix.ZONES);
         if (mix == Mix.SELECTORS) {
             world.upgradeEarly();
         }

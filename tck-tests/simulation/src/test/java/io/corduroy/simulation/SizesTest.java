@@ -20,6 +20,9 @@ class SizesTest {
     /** Only about one burst in 50 lets a receive window grow to the default prefetch. */
     private static final long FULL_WINDOW_SEED = 871;
 
+    /** Few transactions beyond the send window are complete before the faults end. */
+    private static final long LARGE_TRANSACTION_SEED = 11_295;
+
     @Test
     void drawsBothSidesOfAThreshold() {
         Chance chance = new World(1, false).chance("sizes");
@@ -43,7 +46,7 @@ class SizesTest {
     @Test
     @Tag("full")
     void burstsExceedTheLargeThresholds() {
-        Totals totals = totalsOf(Sizes.SEND_WINDOW, 30);
+        Totals totals = totalsOf(Sizes.SEND_WINDOW, 30, LARGE_TRANSACTION_SEED);
 
         for (int threshold : List.of(Sizes.CHUNK, Sizes.SEND_WINDOW)) {
             assertThat(totals.of("backlogs above " + threshold)).isPositive();

@@ -40,7 +40,7 @@ public final class World {
         this(seed, keepsTrace, true);
     }
 
-    private World(long seed, boolean keepsTrace, boolean mayShrink) {
+    public World(long seed, boolean keepsTrace, boolean mayShrink) {
         this.seed = seed;
         thresholds = new Thresholds(seed, mayShrink);
         Chance upgrade = new Chance(seed, "upgrade");
