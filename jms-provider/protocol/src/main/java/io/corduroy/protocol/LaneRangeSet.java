@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** A set of messages of one destination, stored as ranges per lane. Compact while the sequences are contiguous. */
 public class LaneRangeSet {
 
-    private final @Nullable Lane[] lanes = new @Nullable Lane[LaneRange.LANES];
+    /** Never written. An idle consumer has about 20 sets that stay empty, and they share it. */
+    private static final @Nullable Lane[] NO_LANES = new @Nullable Lane[LaneRange.LANES];
+
+    private @Nullable Lane[] lanes = NO_LANES;
     private long count;
 
     /** An empty set. */
@@ -71,7 +74,9 @@ public class LaneRangeSet {
     }
 
     public void clear() {
-        Arrays.fill(lanes, null);
+        if (lanes != NO_LANES) {
+            Arrays.fill(lanes, null);
+        }
         count = 0;
     }
 
@@ -124,7 +129,9 @@ public class LaneRangeSet {
         LaneRangeSet copy = new LaneRangeSet();
         for (int number = 0; number < lanes.length; number++) {
             Lane lane = lanes[number];
-            copy.lanes[number] = lane == null ? null : lane.copy();
+            if (lane != null) {
+                copy.put(number, lane.copy());
+            }
         }
         copy.count = count;
         return copy;
@@ -168,9 +175,16 @@ public class LaneRangeSet {
         Lane lane = lanes[number];
         if (lane == null) {
             lane = new Lane();
-            lanes[number] = lane;
+            put(number, lane);
         }
         count += lane.add(first, last);
+    }
+
+    private void put(int number, Lane lane) {
+        if (lanes == NO_LANES) {
+            lanes = new @Nullable Lane[LaneRange.LANES];
+        }
+        lanes[number] = lane;
     }
 
     /**
