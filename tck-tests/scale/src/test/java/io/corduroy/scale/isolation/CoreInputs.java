@@ -72,7 +72,8 @@ final class CoreInputs extends StreamSocketInputs {
                 input("ProducerCredit", "for many addresses", CoreInputs::credit),
                 input("QueryAddress QueryQueue", "many names", CoreInputs::queries),
                 input("QueryQueue ForceDelivery", "behind a send that waits", CoreInputs::waitingResponses),
-                input("CreateQueue CreateAddress", "long texts in many sessions", CoreInputs::createdInSessions),
+                input("CreateQueue CreateAddress", "long texts in many sessions", CoreInputs::createdInSessions)
+                        .spoilingServer(),
                 input("Acknowledge Expired Commit Rollback ConsumerCredit Signal", "the widest ranges", this::ranges),
                 input("Xa", "branches that never end", CoreInputs::branches),
                 input(

@@ -223,7 +223,9 @@ final class KafkaInputs implements Catalogue {
     private static String compressed(Target target) throws Exception {
         String topic = create(target, "kafka-compressed", 1);
         Compression gzip = Compression.gzip().build();
-        ask(target, produce(topic, 64, records(gzip, 17, 1_000_000)), 8).is("MESSAGE_TOO_LARGE");
+        // A batch that keeps coming back gets the error that a producer does not retry.
+        ask(target, produce(topic, 64, records(gzip, 17, 1_000_000)), 8)
+                .is("MESSAGE_TOO_LARGE", "RECORD_LIST_TOO_LARGE");
         // At full size, this one request decompresses to more than the heap.
         ask(target, produce(topic, size(20, 256), records(gzip, 2, 1_000_000)), 8)
                 .is("NONE");
