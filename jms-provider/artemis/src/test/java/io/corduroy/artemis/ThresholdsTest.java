@@ -11,8 +11,10 @@ import io.corduroy.server.EmbeddedBroker;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageEOFException;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import jakarta.jms.StreamMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,6 +130,28 @@ class ThresholdsTest {
                             reader.createSharedDurableConsumer(reader.createTopic(each.getKey()), "s" + each.getKey())))
                     .isEqualTo(each.getValue());
         }
+    }
+
+    @Test
+    void aStreamOfSeveralPartsIsStoredWhole() throws Exception {
+        List<Long> values = random.longs(30_000).boxed().toList();
+        Session session = session("");
+        MessageProducer producer = session.createProducer(session.createQueue("q"));
+        StreamMessage sent = session.createStreamMessage();
+        for (long value : values) {
+            sent.writeLong(value);
+        }
+
+        producer.send(sent);
+        restart();
+
+        Session reader = session("");
+        StreamMessage received =
+                (StreamMessage) reader.createConsumer(reader.createQueue("q")).receive();
+        for (long value : values) {
+            assertThat(received.readLong()).isEqualTo(value);
+        }
+        assertThat(catchThrowable(received::readLong)).isInstanceOf(MessageEOFException.class);
     }
 
     @Test

@@ -15,6 +15,8 @@ import io.corduroy.transport.MalformedFrameException;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Converts bodies. A program on the Core API may write anything under any type, so what does not parse is stored as bytes. */
@@ -29,6 +31,8 @@ final class Bodies {
     private static final byte LARGE_EMBEDDED = 8;
 
     private static final int MAX_MAP_ENTRIES = 100_000;
+    /** A little less than the capacity that a writer reaches by doubling. */
+    private static final int STREAM_PART_BYTES = 60 << 10;
 
     private Bodies() {}
 
@@ -87,12 +91,18 @@ final class Bodies {
         return out.toBuffer();
     }
 
-    private static ByteBuffer readStream(WireInput in) throws MalformedFrameException {
-        ValueWriter out = new ValueWriter();
+    /** In parts, because one array that doubles would need up to three times the body's size. */
+    private static ByteBuffer[] readStream(WireInput in) throws MalformedFrameException {
+        List<ByteBuffer> parts = new ArrayList<>();
         while (in.remaining() > 0) {
-            out.writeValue(Values.read(in, true));
+            ValueWriter out = new ValueWriter();
+            int partEnd = Math.max(0, in.remaining() - STREAM_PART_BYTES);
+            while (in.remaining() > partEnd) {
+                out.writeValue(Values.read(in, true));
+            }
+            parts.add(out.toBuffer());
         }
-        return out.toBuffer();
+        return parts.toArray(ByteBuffer[]::new);
     }
 
     static byte typeOf(BodyType type) {
