@@ -32,10 +32,6 @@ final class Consumers {
         open.values().forEach(CoreConsumer::grantCredit);
     }
 
-    void endPauses() {
-        open.values().forEach(CoreConsumer::endPause);
-    }
-
     Optional<CoreConsumer> find(long id) {
         return Optional.ofNullable(open.get(id));
     }

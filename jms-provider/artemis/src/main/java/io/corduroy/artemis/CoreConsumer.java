@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 final class CoreConsumer implements Receiver.Listener {
     private static final int MIN_CHUNK_BYTES = 1 << 10;
     private static final int MAX_CHUNK_BYTES = 512 << 10;
-    private static final int MAX_PAUSE_MS = 2_000;
 
     /** The client's default. A consumer with a smaller window wants little buffered. */
     private static final int USUAL_WINDOW_BYTES = 1 << 20;
@@ -61,10 +60,6 @@ final class CoreConsumer implements Receiver.Listener {
     private boolean keepsAhead;
     private long latestBytes = Integer.MAX_VALUE;
     private long grantedCount;
-    private boolean hasGroups;
-    private boolean closed;
-    private boolean paused;
-    private long pauseCount;
 
     /** The numbers of the deliveries since the latest rollback. */
     private long firstNumber = Long.MAX_VALUE;
@@ -93,7 +88,7 @@ final class CoreConsumer implements Receiver.Listener {
 
     @Override
     public Redelivery redelivery() {
-        return session.mode.xa() ? Redelivery.BY_BROKER_IN_BRANCHES : Redelivery.BY_BROKER;
+        return Redelivery.BY_BROKER;
     }
 
     @Override
@@ -118,13 +113,13 @@ final class CoreConsumer implements Receiver.Listener {
 
     void grantCredit() {
         boolean active = browses || session.consumers.isStarted();
-        long count = !active || transfer != null || paused
+        long count = !active || transfer != null
                 ? 0
                 : unlimited
                         ? Integer.MAX_VALUE
                         : Math.max(0, Math.floorDiv(creditBytes + latestBytes - 1, latestBytes));
         boolean keptAhead = keepsAhead;
-        keepsAhead = needsAhead && active && !paused;
+        keepsAhead = needsAhead && active;
         receiver().keepAhead(keepsAhead);
         receiver().credit(count);
         if (count == 0 && !keepsAhead && (grantedCount > 0 || keptAhead)) {
@@ -139,32 +134,6 @@ final class CoreConsumer implements Receiver.Listener {
                 endForced();
                 grantCredit();
             });
-        }
-    }
-
-    /**
-     * From its prepare to its decision, a branch keeps its groups from this consumer too, and other messages would pass them. The
-     * pause is limited, because another connection may decide the branch.
-     */
-    void awaitDecision() {
-        if (hasGroups && !closed) {
-            paused = true;
-            long number = ++pauseCount;
-            LoopTasks.schedule(socket.link.loop(), MAX_PAUSE_MS, () -> {
-                if (number == pauseCount) {
-                    endPause();
-                }
-            });
-            grantCredit();
-        }
-    }
-
-    void endPause() {
-        if (paused) {
-            paused = false;
-            if (!closed && socket.link.isOpen()) {
-                grantCredit();
-            }
         }
     }
 
@@ -185,7 +154,6 @@ final class CoreConsumer implements Receiver.Listener {
         grantedCount--;
         needsAhead =
                 !browses && windowBytes >= USUAL_WINDOW_BYTES && message.body().remaining() >= AHEAD_FROM_BYTES;
-        hasGroups |= message.properties().containsKey(Messages.GROUP_ID);
         lastNumber = message.number();
         firstNumber = Math.min(firstNumber, lastNumber);
         if (!browses) {
@@ -306,7 +274,6 @@ final class CoreConsumer implements Receiver.Listener {
 
     /** The client has acknowledged what the application has seen. */
     void close(Completion<Nothing> completion) {
-        closed = true;
         stopTransfer();
         forced = OptionalLong.empty();
         receiver().close(List.of(), Outcome.UNSEEN, completion);
@@ -320,7 +287,6 @@ final class CoreConsumer implements Receiver.Listener {
     /** Only for a deleted queue does Artemis end a consumer without telling the application. */
     @Override
     public void onClosed(Failure failure) {
-        closed = true;
         stopTransfer();
         held.clear();
         firstNumber = Long.MAX_VALUE;

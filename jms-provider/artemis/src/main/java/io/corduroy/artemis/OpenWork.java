@@ -6,17 +6,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
-/** Knows which of a socket's XA branches are suspended and which consumers they have used, and enforces their timeouts. */
+/** Knows which of a socket's XA branches are suspended, and enforces their timeouts. */
 final class OpenWork {
     private static final int TICK_MS = 1_000;
 
     private final CoreClient client;
     private final Set<BranchId> suspended = new HashSet<>(0);
     private final Map<BranchId, Long> deadlineTicks = new HashMap<>(0);
-    private final Map<BranchId, Set<CoreConsumer>> consumers = new HashMap<>(0);
     private long ticks;
     private boolean ticking;
 
@@ -44,21 +42,10 @@ final class OpenWork {
         return suspended.contains(id);
     }
 
-    void onAcknowledged(BranchId id, CoreConsumer consumer) {
-        consumers.computeIfAbsent(id, absent -> new HashSet<>(2)).add(consumer);
-    }
-
-    /** The branch is being prepared, or committed in one phase. */
-    void onSealed(BranchId id) {
-        suspended.remove(id);
-        deadlineTicks.remove(id);
-        consumers.getOrDefault(id, Set.of()).forEach(CoreConsumer::awaitDecision);
-    }
-
+    /** The branch takes no more work: it is being prepared or decided. */
     void onEnded(BranchId id) {
         suspended.remove(id);
         deadlineTicks.remove(id);
-        Optional.ofNullable(consumers.remove(id)).ifPresent(used -> used.forEach(CoreConsumer::endPause));
     }
 
     private void scheduleTick() {

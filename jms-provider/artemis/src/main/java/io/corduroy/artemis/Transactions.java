@@ -82,9 +82,6 @@ final class Transactions {
         } else {
             hasAcknowledged = true;
             messages.forEach(work::accept);
-            if (branch != null) {
-                session.client.openWork.onAcknowledged(branch, consumer);
-            }
             completion.onDone(Nothing.NOTHING);
         }
     }
@@ -215,7 +212,7 @@ final class Transactions {
                 refuseUnended(step, id, slot);
                 return;
             } else if (open && (step == Step.PREPARE || step == Step.COMMIT_ONE_PHASE)) {
-                openWork.onSealed(id);
+                openWork.onEnded(id);
             }
         }
         switch (step) {
@@ -229,7 +226,6 @@ final class Transactions {
                 branches.begin(id);
                 branch = id;
                 openWork.setSuspended(id, false);
-                session.consumers.endPauses(); // its application does not wait for the decision
                 openWork.onStarted(id, step == Step.START ? timeoutSeconds : 0);
                 slot.respond(XA_OK);
             }

@@ -182,6 +182,37 @@ class XaTest extends CoreFixture {
     }
 
     @Test
+    void aSessionGoesOnInTheGroupOfItsPreparedBranch() throws Exception {
+        sendInGroup("first");
+        XASession session = xaSession();
+        MessageConsumer consumer = session.createConsumer(queue());
+        Xid prepared = forward(session, consumer, "first");
+        session.getXAResource().prepare(prepared);
+
+        sendInGroup("second");
+        send("other");
+
+        session.getXAResource().commit(forward(session, consumer, "second"), true);
+        session.getXAResource().commit(prepared, false);
+        assertThat(available(consumer)).containsExactly("other");
+    }
+
+    @Test
+    void theRollbackOfAPreparedBranchKeepsItsGroupInOrder() throws Exception {
+        sendInGroup("first");
+        XASession session = xaSession();
+        MessageConsumer consumer = session.createConsumer(queue());
+        Xid xid = forward(session, consumer, "first");
+        session.getXAResource().prepare(xid);
+        sendInGroup("second");
+        send("other");
+
+        session.getXAResource().rollback(xid);
+
+        assertThat(available(consumer)).containsExactly("first*", "second", "other");
+    }
+
+    @Test
     void aConsumerOfGroupsGoesOnIfAnotherConnectionDecidesItsBranch() throws Exception {
         sendInGroup("first");
         XASession session = xaSession();

@@ -162,8 +162,8 @@ public final class Receiver {
         ConsumerOptions options = new ConsumerOptions(target.streamOptions());
         if (browses) {
             options = (listener.browsesHeld() ? options.withBrowsesHeld() : options).withStrictByteLimit();
-        } else if (redelivery != Redelivery.BY_BROKER_IN_BRANCHES) {
-            options = options.withKeepsCopies();
+        } else {
+            options = options.ofGateway(redelivery == Redelivery.BY_CLIENT);
         }
         GatewayTuning tuning = host.gateway.context.tuning();
         host.engine.openConsumer(

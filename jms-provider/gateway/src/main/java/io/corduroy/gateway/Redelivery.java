@@ -5,7 +5,5 @@ public enum Redelivery {
     /** The client keeps its copies, and holds the messages again. */
     BY_CLIENT,
     /** The client drops its copies, so the messages return to the broker as failed. */
-    BY_BROKER,
-    /** The same for a receiver in XA branches. The broker also applies its redelivery settings to a prepared branch. */
-    BY_BROKER_IN_BRANCHES
+    BY_BROKER
 }

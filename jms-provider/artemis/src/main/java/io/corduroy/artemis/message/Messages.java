@@ -39,7 +39,7 @@ public final class Messages {
     private static final String COMPRESSED = "_AMQ_LARGE_COMPRESSED";
     private static final String ROUTING = "_AMQ_ROUTING_TYPE";
     private static final String TYPE = "JMSType";
-    public static final String GROUP_ID = "_AMQ_GROUP_ID";
+    static final String GROUP_ID = "_AMQ_GROUP_ID";
     private static final String GROUP_SEQUENCE = "_AMQ_GROUP_SEQUENCE";
     private static final String USER = "_AMQ_VALIDATED_USER";
     private static final String DELIVERY_TIME = "_AMQ_SCHED_DELIVERY";

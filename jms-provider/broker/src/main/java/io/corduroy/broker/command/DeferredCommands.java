@@ -160,7 +160,7 @@ public final class DeferredCommands {
         }
         Consumer consumer = acknowledgingConsumer(client, command);
         if (consumer != null) {
-            return consumer.redelivery().keepsCopies() ? OptionalInt.empty() : OptionalInt.of(consumer.session());
+            return consumer.redelivery().isOfGateway() ? OptionalInt.empty() : OptionalInt.of(consumer.session());
         }
         Producer producer = producerOf(command) == 0 ? null : state.producer(producerOf(command));
         return producer == null ? OptionalInt.empty() : OptionalInt.of(producer.session());
@@ -184,7 +184,7 @@ public final class DeferredCommands {
         // A crash must not find a message consumed and its session's earlier send lost. A gateway does not show its
         // clients' sessions.
         Producer own = client.client().producer(consumer.session());
-        return !consumer.redelivery().keepsCopies() && (own == null || !line.counts.containsKey(own.number()));
+        return !consumer.redelivery().isOfGateway() && (own == null || !line.counts.containsKey(own.number()));
     }
 
     private boolean admits(AttachedClient client, Command command, boolean urgent) {

@@ -35,7 +35,7 @@ public final class SessionCleanup implements AttachedClients.Sessions {
         client.work.then(() -> {
             if (consumer.link().isOpen() || consumer.isClosed()) {
                 deliveries.returnSeen(client.work, consumer);
-            } else if (client.vanished && consumer.redelivery().keepsCopies()) {
+            } else if (client.vanished && consumer.redelivery().isOfGateway()) {
                 deliveries.returnPresumed(client.work, consumer);
             } else {
                 deliveries.returnAbandoned(client.work, consumer);

@@ -561,7 +561,7 @@ final class DispatchStep {
                 sentLane == lane % LaneRange.FIRST_PERSISTENT_FOR_NOBODY ? ServerFrame.Deliver.SAME_LANE : sentLane,
                 destination.settings().stream(),
                 presumed
-                        && consumer.redelivery().keepsCopies()
+                        && consumer.redelivery().isOfGateway()
                         && WireFeature.PRESUMED_DELIVERIES.isIn(consumer.link().protocolVersion()));
     }
 }

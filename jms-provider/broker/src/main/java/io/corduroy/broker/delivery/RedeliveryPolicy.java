@@ -15,7 +15,7 @@ import java.util.TreeMap;
  */
 public final class RedeliveryPolicy {
     /** No overrides. */
-    public static final RedeliveryPolicy OF_DESTINATION = new RedeliveryPolicy(Map.of(), false);
+    public static final RedeliveryPolicy OF_DESTINATION = new RedeliveryPolicy(Map.of(), false, false);
 
     private static final Set<DestinationSetting> ALLOWED = EnumSet.of(
             DestinationSetting.MAX_DELIVERIES,
@@ -27,9 +27,11 @@ public final class RedeliveryPolicy {
 
     private final Map<String, String> changes;
 
+    private final boolean ofGateway;
     private final boolean keepsCopies;
 
-    private RedeliveryPolicy(Map<String, String> changes, boolean keepsCopies) {
+    private RedeliveryPolicy(Map<String, String> changes, boolean ofGateway, boolean keepsCopies) {
+        this.ofGateway = ofGateway;
         this.keepsCopies = keepsCopies;
         this.changes = changes;
     }
@@ -49,15 +51,20 @@ public final class RedeliveryPolicy {
                 throw new InvalidArgumentException("setting \"" + key + "\" is the destination's, not a consumer's");
             }
         }
-        return new RedeliveryPolicy(Map.copyOf(changes), false);
+        return new RedeliveryPolicy(Map.copyOf(changes), false, false);
     }
 
-    /** This policy for a consumer that redelivers its own copies after a rollback. */
-    public RedeliveryPolicy keepingCopies() {
-        return new RedeliveryPolicy(changes, true);
+    /** This policy for a gateway's consumer. */
+    public RedeliveryPolicy ofGateway(boolean keepsCopies) {
+        return new RedeliveryPolicy(changes, true, keepsCopies);
     }
 
-    /** Whether the consumer does that. */
+    /** Whether the consumer is a gateway's, which acknowledges through other sessions than its own. */
+    public boolean isOfGateway() {
+        return ofGateway;
+    }
+
+    /** Whether the gateway's client redelivers its own copies after a rollback. */
     public boolean keepsCopies() {
         return keepsCopies;
     }
@@ -80,7 +87,7 @@ public final class RedeliveryPolicy {
     private RedeliveryPolicy with(DestinationSetting setting, String value) {
         Map<String, String> changed = new TreeMap<>(changes);
         changed.put(setting.key(), value);
-        return new RedeliveryPolicy(changed, keepsCopies);
+        return new RedeliveryPolicy(changed, ofGateway, keepsCopies);
     }
 
     /** Whether a redelivery delay blocks the consumer. */

@@ -28,9 +28,9 @@ public final class UndecidedSession implements Holder {
         this.session = session;
     }
 
-    /** A consumer has acknowledged in the transaction. One that keeps its copies may go on in their groups. */
+    /** A consumer has acknowledged in the transaction. A gateway's may go on in their groups. */
     public void onAcknowledged(Consumer consumer) {
-        if (consumer.redelivery().keepsCopies()) {
+        if (consumer.redelivery().isOfGateway()) {
             through = through == null ? new HashSet<>(2) : through;
             through.add(consumer.sessionName());
         }

@@ -139,16 +139,21 @@ public record ConsumerOptions(Map<String, String> map) {
         return with(REOPENS, "true");
     }
 
-    /**
-     * Since version 4: the consumer acknowledges through other sessions, and redelivers its own copies after their rollback. Those
-     * messages and their groups therefore stay with it.
-     */
-    public boolean keepsCopies() {
+    /** Since version 4: the consumer is a gateway's. It acknowledges through other sessions, and its groups stay with it meanwhile. */
+    public boolean isOfGateway() {
         return map.containsKey(KEEPS_COPIES);
     }
 
-    public ConsumerOptions withKeepsCopies() {
-        return with(KEEPS_COPIES, "true");
+    /**
+     * Whether the gateway's client redelivers its own copies after a rollback, so that those messages stay with the consumer. A
+     * broker before 0.8.0 assumes that of every gateway's consumer.
+     */
+    public boolean keepsCopies() {
+        return "true".equals(map.get(KEEPS_COPIES));
+    }
+
+    public ConsumerOptions ofGateway(boolean keepsCopies) {
+        return with(KEEPS_COPIES, String.valueOf(keepsCopies));
     }
 
     /** Since version 5: the first {@linkplain io.corduroy.protocol.frame.ClientFrame.Credit#byteLimit byte limit}; here 0 allows nothing. */

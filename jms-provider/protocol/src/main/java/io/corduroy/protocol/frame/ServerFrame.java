@@ -421,7 +421,7 @@ public sealed interface ServerFrame extends Frame {
      *     differ if it was sent to a stream, which has one lane. Since protocol version 2
      * @param fromStream whether the sequence is a stream's offset. Since protocol version 2
      * @param presumed whether the count includes a delivery that a failed node may never have made. Since protocol version 5, and only
-     *     for a consumer that keeps copies
+     *     for a gateway's consumer
      */
     record Deliver(
             int partition,
