@@ -150,16 +150,28 @@ final class Queues {
         } else if (request.browses() && client.isJms) {
             found.onDone(byName);
         } else if (!CoreNames.queueOf(queue).equals(queue)) {
-            subscriptions.find(
-                    CoreNames.queueOf(queue),
-                    found.after(stored -> found.onDone(
-                            stored.filter(each -> queue.startsWith(each.info().address() + "::"))
-                                    .orElse(byName))));
+            findQualified(queue, found.after(stored -> found.onDone(stored.orElse(byName))));
         } else {
             find(
                     queue,
                     found.after(stored -> stored.ifPresentOrElse(found::onDone, () -> found.onFailed(missing(queue)))));
         }
+    }
+
+    /**
+     * Finds the subscription that {@code address::queue} means. If the first part is no address, it is that of a client ID or
+     * subscription name with two colons, which the client leaves out when it creates the subscription.
+     */
+    private void findQualified(String name, Completion<Optional<Source>> completion) {
+        String address = name.substring(0, name.indexOf("::"));
+        subscriptions.find(CoreNames.queueOf(name), completion.after(stored -> {
+            if (stored.isEmpty() || stored.get().info().address().equals(address)) {
+                completion.onDone(stored);
+            } else {
+                client.addresses.find(
+                        address, completion.after(found -> completion.onDone(stored.filter(each -> !found.exists()))));
+            }
+        }));
     }
 
     /** The selector of another socket's non-durable subscription is unknown, so the broker compares it with the consumer's. */

@@ -87,6 +87,24 @@ class SubscriptionsTest extends CoreFixture {
     }
 
     @Test
+    void aClientIdOrSubscriptionNameMayHaveTwoColons() throws JMSException {
+        Session withId = session("clientID=id::" + name, Session.AUTO_ACKNOWLEDGE);
+        Session session = session();
+        Topic topic = session.createTopic(name);
+        withId.createDurableConsumer(topic, "s").close();
+        session.createSharedDurableConsumer(topic, "app::" + name).close();
+
+        send(session, topic, "a");
+
+        assertThat(available(withId.createDurableConsumer(topic, "s"))).containsExactly("a");
+        try (MessageConsumer shared = session.createSharedDurableConsumer(topic, "app::" + name)) {
+            assertThat(available(shared)).containsExactly("a");
+        }
+        session.unsubscribe("app::" + name);
+        assertThatThrownBy(() -> session.unsubscribe(name)).isInstanceOf(InvalidDestinationException.class);
+    }
+
+    @Test
     void aSharedSubscriptionIsNotReplacedByAnotherSelector() throws JMSException {
         Session session = session();
         Topic topic = session.createTopic(name);

@@ -468,7 +468,7 @@ public enum AdminVerb {
             reads(ALL_PARTITIONS, VISIBLE_ROWS, STEPS, CHARGED)
                     .accepts(NAME, PARTITION, HELD)
                     .returns(Columns.TOPIC_LAYOUT)),
-    /** Needs retention and no consumers. Not atomic across partitions. One row. */
+    /** Needs retention and no consumers. Atomic across partitions from cluster level 3. One row. */
     QUEUE_REWIND(
             "queue.rewind",
             "Deliver a queue's retained messages again.",

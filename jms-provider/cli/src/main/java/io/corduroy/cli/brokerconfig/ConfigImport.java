@@ -59,11 +59,11 @@ public final class ConfigImport {
         } else {
             new ClassicBroker(sources, target).convert(root, broker);
         }
-        if (Stream.of("openwire", "amqp", "stomp", "websocket")
+        if (Stream.of("artemis", "openwire", "amqp", "stomp", "websocket")
                 .anyMatch(key -> target.settings.containsKey(key + ".address"))) {
             broker.differsByDefault(
                     "message size",
-                    "over OpenWire, AMQP and STOMP, a message must fit gateway.max-message-size and a sixteenth of the heap");
+                    "over Core, OpenWire, AMQP and STOMP, a message must fit gateway.max-message-size and a sixteenth of the heap");
         }
         sources.placeholders.check();
         target.access.writeTo(target.definitions);

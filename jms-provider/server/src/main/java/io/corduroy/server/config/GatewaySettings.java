@@ -82,7 +82,7 @@ public final class GatewaySettings {
             "gateway.max-message-size",
             ValueType.bytes(MIB / 16, 1024 * MIB),
             100 * MIB,
-            "Maximum size of an OpenWire, AMQP, STOMP or Core message, also after decompression. The node holds each one in memory.");
+            "Maximum size of an OpenWire, AMQP, STOMP or Core message, also after decompression. The node holds each one in memory, so a sixteenth of the heap is the limit too.");
 
     public static final Setting<Long> OVERSIZED_GRACE = Setting.of(
             "gateway.oversized-grace-period",

@@ -182,7 +182,7 @@ public final class Settings {
             "listen.max-connections",
             ValueType.integer(1, 1_000_000),
             10_000,
-            "Maximum number of client connections; further ones are rejected.");
+            "Maximum number of client connections; further ones are rejected. The default is lowered to fit a small heap.");
 
     public static final Setting<Long> LISTEN_HANDSHAKE_TIMEOUT = Setting.of(
             "listen.handshake-timeout",
@@ -299,7 +299,7 @@ public final class Settings {
             "log.tail-cache",
             ValueType.bytes(MIB, 64 * GIB),
             4 * MIB,
-            "Cache per partition for the most recent writes, so that consumers that keep up do not read from disk.",
+            "Cache per partition for the most recent writes, so that consumers that keep up do not read from disk. The default grows to 16MiB on a large machine.",
             "Larger values usually cost more in garbage collection than they save in reads.");
 
     public static final Setting<Long> LOG_READ_CACHE = Setting.of(

@@ -181,10 +181,12 @@ public final class ValueType<T> {
     /** Rewrites a destination's flag or size from any spelling of the configuration file to one that every server reads. */
     public static String canonical(DestinationSetting setting, String text) {
         return switch (setting) {
-            case EXCLUSIVE, COMPACT -> flag().parse(text).map(String::valueOf).orElse(text);
             case MAX_BYTES, RETENTION_SIZE ->
                 parseBytes(text).map(String::valueOf).orElse(text);
-            default -> text;
+            default ->
+                setting.allowed().startsWith("true")
+                        ? flag().parse(text).map(String::valueOf).orElse(text)
+                        : text;
         };
     }
 

@@ -70,7 +70,7 @@ final class MetricDefinitions {
             gauge("segments", "Log segment files.", PartitionSnapshot::segments),
             gauge("destinations", "Queues and topics.", PartitionSnapshot::destinationCount),
             gauge("clients", "Attached clients.", PartitionSnapshot::clients),
-            gauge("messages", "Messages not yet acknowledged.", PartitionSnapshot::messages),
+            gauge("messages", "Messages not yet acknowledged, without delayed ones.", PartitionSnapshot::messages),
             gauge(
                     "oldest.message.age.ms",
                     "Age of the oldest queued message among the destinations that have their own metrics.",
@@ -149,7 +149,7 @@ final class MetricDefinitions {
                     partition -> partition.flushes().latencyMicros(1)));
 
     static final List<Metric<DestinationSnapshot>> OF_DESTINATION = List.of(
-            gauge("messages", "Messages not yet acknowledged.", DestinationSnapshot::messages),
+            gauge("messages", "Messages not yet acknowledged, without delayed ones.", DestinationSnapshot::messages),
             gauge(
                     "consumers",
                     "Open consumers; 0 on a follower.",
@@ -186,7 +186,7 @@ final class MetricDefinitions {
             counter("acknowledged", "Messages acknowledged.", DestinationSnapshot::acknowledged),
             counter("redelivered", "Deliveries marked as redelivered.", DestinationSnapshot::redelivered),
             counter("expired", "Messages expired.", DestinationSnapshot::expired),
-            counter("dead.lettered", "Messages moved to the dead-letter queue.", DestinationSnapshot::deadLettered),
+            counter("dead.lettered", "Messages that reached their delivery limit.", DestinationSnapshot::deadLettered),
             counter("dropped", "Messages discarded by the overflow policy drop-oldest.", DestinationSnapshot::dropped),
             counter("compacted", "Messages removed by compaction.", DestinationSnapshot::compacted),
             gauge(

@@ -165,6 +165,16 @@ class ConfigInputTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"yes", "ON", "True"})
+    void aDestinationsFlagsHaveSeveralSpellings(String flag) {
+        NodeConfig config = parse(
+                "destinations.defaults.exclusive: " + flag + "\ndestinations.defaults.redelivery-blocking: " + flag);
+
+        assertThat(config.settingsOf(QUEUE).exclusive()).isTrue();
+        assertThat(config.settingsOf(QUEUE).redeliveryBlocking()).isTrue();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"48Mi", "48M", "48MiB", "49152Ki"})
     void binarySizesHaveSeveralSpellings(String size) {
         NodeConfig config = parse("log.segment-size: " + size + "\ndestinations.defaults.max-bytes: " + size);
