@@ -375,7 +375,7 @@ public final class Subscriptions {
         try {
             options.checkSeenClaims();
             RedeliveryPolicy policy = RedeliveryPolicy.of(options.redeliverySettings());
-            return options.isOfGateway() ? policy.ofGateway(options.keepsCopies()) : policy;
+            return options.keepsCopies() ? policy.keepingCopies() : options.isOfGateway() ? policy.ofGateway() : policy;
         } catch (InvalidArgumentException e) {
             throw Refused.invalid(String.valueOf(e.getMessage()));
         }

@@ -55,8 +55,13 @@ public final class RedeliveryPolicy {
     }
 
     /** This policy for a gateway's consumer. */
-    public RedeliveryPolicy ofGateway(boolean keepsCopies) {
-        return new RedeliveryPolicy(changes, true, keepsCopies);
+    public RedeliveryPolicy ofGateway() {
+        return new RedeliveryPolicy(changes, true, false);
+    }
+
+    /** The same if the gateway's client redelivers its own copies after a rollback. */
+    public RedeliveryPolicy keepingCopies() {
+        return new RedeliveryPolicy(changes, true, true);
     }
 
     /** Whether the consumer is a gateway's, which acknowledges through other sessions than its own. */
@@ -64,7 +69,7 @@ public final class RedeliveryPolicy {
         return ofGateway;
     }
 
-    /** Whether the gateway's client redelivers its own copies after a rollback. */
+    /** Whether the gateway's client keeps its copies. */
     public boolean keepsCopies() {
         return keepsCopies;
     }
