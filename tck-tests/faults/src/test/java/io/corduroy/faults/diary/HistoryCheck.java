@@ -72,9 +72,15 @@ public final class HistoryCheck {
                     Work sender = senders.get(message);
                     return seen.isEmpty()
                             ? sender != null && sender.outcome() == Outcome.DONE
-                            : last(seen).work.outcome() == Outcome.UNDONE;
+                            : remainsAfter(last(seen).work);
                 })
                 .count();
+    }
+
+    /** A transaction that forwards a message leaves one, whichever way it is decided. */
+    private static boolean remainsAfter(Work receiving) {
+        return receiving.outcome() == Outcome.UNDONE
+                || (receiving.outcome() == Outcome.UNKNOWN && !receiving.sent().isEmpty());
     }
 
     /** For people: how much there was to judge. */

@@ -62,6 +62,14 @@ class JudgmentTest {
     }
 
     @Test
+    void waitsForAMessageThatAnUndecidedTransactionForwards() {
+        isSent(1);
+        diary("mover", "BEGAN TRANSACTED", "RECEIVED p/1", "SENDING mover/1", "ASKED");
+
+        assertThat(new HistoryCheck(works, 0).outstanding()).isEqualTo(1);
+    }
+
+    @Test
     void findsWhatWasReleasedAndDidNotCome() {
         isSent(2);
         diary("c", "BEGAN TRANSACTED", "RECEIVED p/1", "UNDONE", "RECEIVED p/2", "BEGAN TRANSACTED");
