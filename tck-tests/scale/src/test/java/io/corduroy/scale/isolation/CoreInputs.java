@@ -345,6 +345,12 @@ final class CoreInputs extends StreamSocketInputs {
                 LOGIN,
                 MANY,
                 i -> join(session(channel(i)), packet(-11, channel(i), LONG_NAME, sized(new byte[] {1}), true, true)));
+        // The subscriptions are durable and can fill the memory for destinations, where the next client needs a queue.
+        try (ArtemisClient client = connect(target).logIn()) {
+            for (int i = 0; i < 10; i++) {
+                client.must(packet(35, SESSION, "nonDurable." + i));
+            }
+        }
     }
 
     private void ranges(Target target) throws Exception {
