@@ -28,18 +28,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A fourth node comes and copies a backlog from three that are at work: applications lose nothing, and no process
- * needs more memory for it than its settings say. It prints the latency before and during the copy.
+ * A fourth node comes and copies a backlog from three that are at work: applications hardly notice, and no process
+ * needs more memory for it than its settings say.
  *
- * <p>For meaningful timings, use an idle machine with a processor for each node and free disk space of four times the
- * backlog: {@code mvn -Pfull -pl tck-tests/faults -am verify -Dtest=JoiningTest
- * -Dsurefire.failIfNoSpecifiedTests=false -Dcopy.mib=10240}.
+ * <p>For meaningful timings, use an idle machine with free disk space of four times the backlog: {@code mvn -Pfull -pl
+ * tck-tests/faults -am verify -Dtest=JoiningTest -Dsurefire.failIfNoSpecifiedTests=false -Dcopy.mib=10240
+ * -Dpatience=1}.
  */
 @Tag("full")
 class JoiningTest {
     private static final int MIB = Integer.getInteger("copy.mib", 64);
     private static final String RATE = System.getProperty("copy.rate", "64MiB");
+    /** Timings are checked only with {@code -Dpatience=1}. */
+    private static final boolean JUDGE_TIMES = Integer.getInteger("patience", 3) == 1;
 
+    private static final double VOTED = 2;
     private static final int PER_SECOND = 500;
     private static final long CALM_US = 50_000;
     private static final int MOST_WARM_UP_S = 10;
@@ -58,7 +61,7 @@ class JoiningTest {
 
     @Test
     @Timeout(value = 12, unit = TimeUnit.HOURS)
-    void applicationsGoOnWhileANodeCopiesABacklog() throws Exception {
+    void applicationsHardlyNoticeThatANodeCopiesABacklog() throws Exception {
         Path directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir", "target")), "joining-");
         List<String> memory = List.of("-Xmx" + HEAP_MIB + "m", "-XX:MaxDirectMemorySize=" + DIRECT_MIB + "m");
         try (Servers servers = Servers.onLoopback(directory, FOUNDERS, 1, memory, "cluster.copy-rate=" + RATE)) {
@@ -116,6 +119,11 @@ class JoiningTest {
         say("    before                       %s", percentiles(before));
         say("    while it copies              %s", percentiles(during));
         say("memory of the leader: %s, of the new node: %s", leaders, comers);
+        if (JUDGE_TIMES) {
+            assertThat(during.getValueAtPercentile(99) / (double) before.getValueAtPercentile(99))
+                    .as("how many times as long the slowest hundredth takes")
+                    .isLessThanOrEqualTo(VOTED);
+        }
     }
 
     /** Until a second is calm; a machine with much other work may have none. */
