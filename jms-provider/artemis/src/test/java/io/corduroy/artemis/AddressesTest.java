@@ -30,11 +30,13 @@ import org.apache.activemq.artemis.core.remoting.impl.netty.NettyConnection;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnection;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.activemq.artemis.jms.client.ActiveMQSession;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What addresses, the attributes of queues and Artemis' own names in filters mean here. */
+@Tag("slow")
 class AddressesTest extends CoreFixture {
     private static void sendWithoutRoutingType(ClientSession session, String address, String text)
             throws ActiveMQException {

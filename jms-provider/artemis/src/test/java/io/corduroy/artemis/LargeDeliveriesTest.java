@@ -13,11 +13,13 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages that fill a consumer's window. */
+@Tag("slow")
 class LargeDeliveriesTest extends CoreFixture {
     private static final int COUNT = 4;
     private static final int BODY_BYTES = 1 << 20;
