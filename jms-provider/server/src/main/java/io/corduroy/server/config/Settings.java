@@ -194,14 +194,14 @@ public final class Settings {
             "listen.heartbeat",
             ValueType.durationMs("100ms", "10m"),
             10_000L,
-            "Interval of heartbeats on idle connections, in both directions; at most a third of listen.idle-timeout is used."
+            "Interval of heartbeats on idle connections to listen.address, in both directions; at most a third of listen.idle-timeout is used."
                     + " A client that misses three reconnects. In a cluster the default is 1s.");
 
     public static final Setting<Long> LISTEN_IDLE_TIMEOUT = Setting.of(
             "listen.idle-timeout",
             ValueType.durationMs("1s", "1h"),
             30_000L,
-            "A client that sends nothing for this long is disconnected, and reconnects. A client before protocol version 3"
+            "A client of listen.address that sends nothing for this long is disconnected, and reconnects. A client before protocol version 3"
                     + " gets at least three times its heartbeatMs.");
 
     public static final Setting<Long> LISTEN_WRITE_BUFFER = Setting.of(
@@ -390,7 +390,7 @@ public final class Settings {
             "metrics.max-destinations",
             ValueType.integer(0, 100_000),
             100,
-            "Maximum number of destinations with their own metrics, deepest first. The rest are summed as \"others\".");
+            "Maximum number of destinations per log partition with their own metrics, deepest first. The rest are summed as \"others\".");
 
     /** Where the settings that a rule may override live. */
     static final String DESTINATION_DEFAULTS = "destinations.defaults";

@@ -61,7 +61,7 @@ final class MetricDefinitions {
                     partition -> partition.traffic().acknowledged()),
             counter(
                     "dead.lettered",
-                    "Messages of all destinations that reached their delivery limit.",
+                    "Messages of all destinations that were rejected or reached their delivery limit.",
                     partition -> partition.traffic().deadLettered()),
             gauge("epoch", "Leader epoch.", PartitionSnapshot::epoch),
             gauge("end.position", "End position of the log, in bytes.", PartitionSnapshot::endPosition),
@@ -70,7 +70,10 @@ final class MetricDefinitions {
             gauge("segments", "Log segment files.", PartitionSnapshot::segments),
             gauge("destinations", "Queues and topics.", PartitionSnapshot::destinationCount),
             gauge("clients", "Attached clients.", PartitionSnapshot::clients),
-            gauge("messages", "Messages not yet acknowledged, without delayed ones.", PartitionSnapshot::messages),
+            gauge(
+                    "messages",
+                    "Messages not yet acknowledged, without delayed ones. A topic's message counts once per subscription.",
+                    PartitionSnapshot::messages),
             gauge(
                     "oldest.message.age.ms",
                     "Age of the oldest queued message among the destinations that have their own metrics.",
@@ -149,7 +152,10 @@ final class MetricDefinitions {
                     partition -> partition.flushes().latencyMicros(1)));
 
     static final List<Metric<DestinationSnapshot>> OF_DESTINATION = List.of(
-            gauge("messages", "Messages not yet acknowledged, without delayed ones.", DestinationSnapshot::messages),
+            gauge(
+                    "messages",
+                    "Messages not yet acknowledged, without delayed ones. A topic's message counts once per subscription.",
+                    DestinationSnapshot::messages),
             gauge(
                     "consumers",
                     "Open consumers; 0 on a follower.",
@@ -186,7 +192,10 @@ final class MetricDefinitions {
             counter("acknowledged", "Messages acknowledged.", DestinationSnapshot::acknowledged),
             counter("redelivered", "Deliveries marked as redelivered.", DestinationSnapshot::redelivered),
             counter("expired", "Messages expired.", DestinationSnapshot::expired),
-            counter("dead.lettered", "Messages that reached their delivery limit.", DestinationSnapshot::deadLettered),
+            counter(
+                    "dead.lettered",
+                    "Messages rejected or at their delivery limit.",
+                    DestinationSnapshot::deadLettered),
             counter("dropped", "Messages discarded by the overflow policy drop-oldest.", DestinationSnapshot::dropped),
             counter("compacted", "Messages removed by compaction.", DestinationSnapshot::compacted),
             gauge(
@@ -264,7 +273,7 @@ final class MetricDefinitions {
                     partition -> partition.flushes().fsyncLatency),
             new Latency(
                     "send",
-                    "Time from a message's arrival at the leader to its confirmation.",
+                    "Time from a message's arrival at the leader to its confirmation. Kafka batches are not timed.",
                     PartitionSnapshot::sendLatency));
 
     /** A histogram that each partition has. */
