@@ -107,7 +107,9 @@ public enum AdminColumn {
     STREAM_PARTITION("stream-partition", "Partition of the stream or queue, from 0."),
     START_OFFSET("start-offset", "Oldest retained offset."),
     END_OFFSET("end-offset", "Offset that the next message will get."),
-    OFFSET("offset", "First offset at or after the given position; the end offset if there is none."),
+    OFFSET(
+            "offset",
+            "First offset at or after the given position; if there is none, the end offset, or the stable offset during a Kafka transaction."),
     LAG("lag", "Messages that have yet to be consumed."),
     TOPIC_ID("topic-id", "Number that changes when the topic is deleted and created again."),
     REASON(
