@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of the work in a branch, in one phase and in two. */
+@Tag("slow")
 class Section11_3_5TwoPhaseCommitTest extends XASectionTest {
 
     private static final int MANY = 12;

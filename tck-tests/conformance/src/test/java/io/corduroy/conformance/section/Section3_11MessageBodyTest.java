@@ -18,11 +18,13 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jakarta Messaging 3.1, 3.11: the forms of a body arrive as they were sent, and getBody and isBodyAssignableTo on them. */
+@Tag("slow")
 class Section3_11MessageBodyTest extends SectionTest {
 
     @Test
