@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import io.corduroy.client.AdminConnection;
+import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.Await;
 import io.corduroy.harness.ProcessWatch;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.transport.LocalPorts;
+import jakarta.jms.Connection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -74,6 +78,15 @@ class ClusterOperationsTest extends OperationsContract {
                     () -> CommandRun.of("cluster", "status", "--check", "--url", url)
                                     .status()
                             == 0);
+        }
+        try (Connection connection =
+                new CorduroyConnectionFactory(List.copyOf(URLS.values()).get(0)).createConnection()) {
+            Await.until("the preferred replicas lead, so that no handover interrupts a command", () -> {
+                List<Map<String, String>> partitions =
+                        ((AdminConnection) connection).administer(AdminVerb.CLUSTER_PARTITIONS, Map.of());
+                return partitions.stream()
+                        .allMatch(row -> String.valueOf(row.get("replicas")).startsWith(row.get("leader") + " "));
+            });
         }
     }
 
