@@ -25,7 +25,9 @@ public enum AdminColumn {
     ACKNOWLEDGED("acknowledged", "Messages acknowledged since the node started."),
     REDELIVERED("redelivered", "Messages delivered again since the node started."),
     EXPIRED("expired", "Messages expired since the node started."),
-    DEAD_LETTERED("dead-lettered", "Messages rejected or at their delivery limit since the node started."),
+    DEAD_LETTERED(
+            "dead-lettered",
+            "Messages that a consumer rejected or that reached their delivery limit since the node started."),
     DROPPED("dropped", "Messages discarded by the overflow policy drop-oldest since the node started."),
     BLOCKED_PRODUCERS("blocked-producers", "Sessions that wait for room because of the overflow policy block."),
     TOPIC("topic", "Name of the topic."),

@@ -61,7 +61,7 @@ final class MetricDefinitions {
                     partition -> partition.traffic().acknowledged()),
             counter(
                     "dead.lettered",
-                    "Messages of all destinations that were rejected or reached their delivery limit.",
+                    "Messages of all destinations that a consumer rejected or that reached their delivery limit.",
                     partition -> partition.traffic().deadLettered()),
             gauge("epoch", "Leader epoch.", PartitionSnapshot::epoch),
             gauge("end.position", "End position of the log, in bytes.", PartitionSnapshot::endPosition),
@@ -194,7 +194,7 @@ final class MetricDefinitions {
             counter("expired", "Messages expired.", DestinationSnapshot::expired),
             counter(
                     "dead.lettered",
-                    "Messages rejected or at their delivery limit.",
+                    "Messages that a consumer rejected or that reached their delivery limit.",
                     DestinationSnapshot::deadLettered),
             counter("dropped", "Messages discarded by the overflow policy drop-oldest.", DestinationSnapshot::dropped),
             counter("compacted", "Messages removed by compaction.", DestinationSnapshot::compacted),
