@@ -8,6 +8,8 @@ import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.client.engine.Route;
 import io.corduroy.client.engine.SendCompletion;
 import io.corduroy.client.engine.SendRequest;
+import io.corduroy.client.message.VendorProperties;
+import io.corduroy.client.send.ScheduleProperties;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.message.BodyType;
@@ -19,6 +21,7 @@ import io.corduroy.server.HttpService;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import io.corduroy.server.admin.BlockingClient;
 import io.corduroy.server.config.Settings;
+import jakarta.jms.JMSException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
@@ -62,6 +65,8 @@ final class MessageSending {
         rates.admit(caller.user(), permissions.maxRate(), System.nanoTime());
         ByteBuffer message = encode(caller, fields);
         String group = fields.text("group").orElse("");
+        long nowMs = System.currentTimeMillis();
+        Schedule schedule = Schedule.of(fields, nowMs);
         try (BlockingClient client = context.clients().get()) {
             Route route = PendingResult.call(client, (engine, done) -> {
                 engine.openSession(SESSION);
@@ -77,9 +82,9 @@ final class MessageSending {
                     false,
                     !fields.chooses("non-persistent", "false", "true"),
                     (int) fields.number("priority", 0, 9, 4),
-                    System.currentTimeMillis(),
-                    fields.number("ttl-ms", 0, MAX_TIME_MS, 0),
-                    fields.number("delay-ms", 0, MAX_TIME_MS, 0),
+                    nowMs,
+                    schedule.timeToLiveMs(),
+                    schedule.delayMs(),
                     group,
                     0,
                     message);
@@ -109,11 +114,36 @@ final class MessageSending {
                 if (name.toString().startsWith("JMS") && !name.equals(DuplicateDetection.PROPERTY)) {
                     throw ApiException.invalid("property \"" + name + "\": names starting with JMS are reserved");
                 }
-                message.property(name.toString(), value);
+                if (!VendorProperties.SCHEDULE.contains(name.toString())) {
+                    message.property(name.toString(), value);
+                }
             });
             return MessageEncoder.encode(message);
         } catch (IllegalArgumentException e) {
             throw ApiException.invalid(e.getMessage());
+        }
+    }
+
+    /**
+     * The times from the request's fields and from the scheduling properties of Classic and Artemis. Classic's delay is
+     * added to the time to live, whose limit is therefore doubled.
+     */
+    private record Schedule(long timeToLiveMs, long delayMs) {
+        static Schedule of(Fields fields, long nowMs) {
+            Map<?, ?> properties = fields.object("properties");
+            long timeToLiveMs = fields.number("ttl-ms", 0, MAX_TIME_MS, 0);
+            long delayMs = fields.number("delay-ms", 0, MAX_TIME_MS, 0);
+            try {
+                if (ScheduleProperties.repeats(properties::get).count() > 0) {
+                    throw ApiException.invalid(VendorProperties.SCHEDULED_REPEAT
+                            + " is not supported over HTTP; send each message with its own \"delay-ms\"");
+                }
+                return new Schedule(
+                        Math.min(2 * MAX_TIME_MS, ScheduleProperties.timeToLiveMs(properties::get, timeToLiveMs)),
+                        Math.min(MAX_TIME_MS, ScheduleProperties.delayMs(properties::get, delayMs, nowMs)));
+            } catch (JMSException e) {
+                throw ApiException.invalid(e.getMessage());
+            }
         }
     }
 

@@ -93,6 +93,37 @@ class DelayedApiTest {
         assertThat(node.ok("message/purge", "name", "q").json()).doesNotContainKey("delayed-left");
     }
 
+    @Test
+    void aSendAppliesTheSchedulingPropertiesOfClassicAndArtemis() {
+        node.ok("queue/create", "name", "later");
+        for (Map<String, ?> properties : List.of(
+                Map.of("AMQ_SCHEDULED_DELAY", 3_600_000),
+                Map.of("AMQ_SCHEDULED_PERIOD", "3600000"),
+                Map.of("_AMQ_SCHED_DELIVERY", System.currentTimeMillis() + 3_600_000))) {
+            node.ok("message/send", "name", "later", "properties", properties);
+        }
+
+        assertThat(dueTimes("later")).hasSize(3);
+        assertThat(node.ok("message/browse", "name", "later", "delayed", true).text())
+                .contains("_AMQ_SCHED_DELIVERY")
+                .doesNotContain("AMQ_SCHEDULED");
+    }
+
+    @Test
+    void aSendRefusesAScheduleThatItCannotApply() {
+        node.ok("queue/create", "name", "later");
+        for (Map<String, ?> properties : List.of(
+                Map.of("AMQ_SCHEDULED_DELAY", "soon"),
+                Map.of("AMQ_SCHEDULED_CRON", "0 * * * *"),
+                Map.of("AMQ_SCHEDULED_PERIOD", 1_000, "AMQ_SCHEDULED_REPEAT", 2))) {
+            TestNode.Response refusal = node.post("message/send", "name", "later", "properties", properties);
+
+            assertThat(refusal.status()).isEqualTo(400);
+            assertThat(refusal.text()).contains("AMQ_SCHEDULED_");
+        }
+        assertThat(node.stat("later", "messages")).isEqualTo("0");
+    }
+
     private Map<Object, Object> dueTimes(String queue) {
         Map<Object, Object> times = new HashMap<>();
         TestNode.Response page = node.ok("message/browse", "name", queue, "delayed", true, "count", 5);
