@@ -192,18 +192,21 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         }
         advance();
         if (!ended) {
-            limitDraining(reason.text());
+            limitDraining();
         }
     }
 
     /** The time in which the rate limit holds up the last requests does not count. */
-    private void limitDraining(String reason) {
+    private void limitDraining() {
         long before = responses;
         link.loop().schedule(DRAIN_TIMEOUT_MS, () -> {
             if (!ended && (responses != before || session.isThrottled())) {
-                limitDraining(reason);
-            } else {
-                end(reason);
+                limitDraining();
+            } else if (!ended) {
+                reject(
+                        Cause.KAFKA_REQUEST,
+                        "the client has disconnected and none of its requests has completed for "
+                                + DRAIN_TIMEOUT_MS / 1_000 + " s, so its last Produce requests are discarded");
             }
         });
     }

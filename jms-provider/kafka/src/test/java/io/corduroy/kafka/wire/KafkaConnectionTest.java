@@ -118,7 +118,7 @@ class KafkaConnectionTest {
                             frame(new FetchRequestData().setMinBytes(i).setTopics(List.of(topic))));
             loop.runTasks();
         }
-        loop.passTenSeconds();
+        loop.passSeconds(10);
         assertThat(sockets).allMatch(Socket::isOpen);
         assertThat(started).containsExactly(0);
 
@@ -162,6 +162,26 @@ class KafkaConnectionTest {
         assertThat(handled.size()).isBetween(BUDGET_BYTES / 200, BUDGET_BYTES / 80);
         assertThat(handled).isEqualTo(IntStream.range(0, handled.size()).boxed().toList());
         assertThat(socket.closeReason).isEqualTo("closed by the client");
+    }
+
+    @Test
+    void theStalledRequestsOfADisconnectedClientAreRejectedWithTheirReason() {
+        apis.add(
+                ApiKeys.PRODUCE,
+                VERSION,
+                VERSION,
+                ProduceRequestData.class,
+                (call, request) -> new CompletableFuture<>());
+        KafkaConnection connection = connect();
+        connection.onFrame(socket, frame(new ProduceRequestData()));
+        loop.runTasks();
+        connection.onClosed(socket, new CloseReason(CloseReason.Kind.PEER, "gone"));
+
+        loop.passSeconds(10);
+        assertThat(socket.closeReason).isEmpty();
+        loop.passSeconds(30);
+
+        assertThat(socket.closeReason).contains("Produce requests are discarded");
     }
 
     /** Without the response, a producer that is not idempotent stores its batch again on the next leader. */
@@ -232,8 +252,8 @@ class KafkaConnectionTest {
         apis.add(ApiKeys.forId(request.apiKey()), VERSION, VERSION, ApiMessage.class, (call, any) -> append(call));
         connect().onFrame(socket, frame(request));
         loop.runTasks();
-        assertThat(loop.timers).as("the watch for a stall").isNotEmpty();
-        loop.passTenSeconds();
+        assertThat(loop.dueWithin(10)).as("the watch for a stall").isNotEmpty();
+        loop.passSeconds(10);
     }
 
     private KafkaConnection connect() {
@@ -337,8 +357,9 @@ class KafkaConnectionTest {
     private static final class ManualLoop implements Loop {
         private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
 
-        /** Those that are due within ten seconds. */
-        private final List<Runnable> timers = new ArrayList<>();
+        private final List<Timer> timers = new ArrayList<>();
+
+        private record Timer(long delayMs, Runnable task) {}
 
         void runTasks() {
             while (!tasks.isEmpty()) {
@@ -346,9 +367,17 @@ class KafkaConnectionTest {
             }
         }
 
-        void passTenSeconds() {
-            tasks.addAll(timers);
-            timers.clear();
+        /** The timers whose delay is at most that long. */
+        List<Timer> dueWithin(int seconds) {
+            return timers.stream()
+                    .filter(timer -> timer.delayMs() <= seconds * 1_000L)
+                    .toList();
+        }
+
+        void passSeconds(int seconds) {
+            List<Timer> due = dueWithin(seconds);
+            timers.removeAll(due);
+            due.forEach(timer -> tasks.add(timer.task()));
             runTasks();
         }
 
@@ -364,12 +393,13 @@ class KafkaConnectionTest {
 
         @Override
         public Cancellable schedule(long delayMs, Runnable task) {
+            Timer timer = new Timer(delayMs, task);
             if (delayMs == 0) {
                 tasks.add(task);
-            } else if (delayMs <= 10_000) {
-                timers.add(task);
+            } else {
+                timers.add(timer);
             }
-            return () -> timers.remove(task);
+            return () -> timers.remove(timer);
         }
 
         @Override
