@@ -14,6 +14,7 @@ import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,7 +65,8 @@ class JoiningTest {
     void applicationsHardlyNoticeThatANodeCopiesABacklog() throws Exception {
         Path directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir", "target")), "joining-");
         List<String> memory = List.of("-Xmx" + HEAP_MIB + "m", "-XX:MaxDirectMemorySize=" + DIRECT_MIB + "m");
-        try (Servers servers = Servers.onLoopback(directory, FOUNDERS, 1, memory, "cluster.copy-rate=" + RATE)) {
+        try (Servers servers =
+                new Servers(places(directory), FOUNDERS, memory, node -> List.of("cluster.copy-rate=" + RATE))) {
             servers.start();
             await(
                     "the fourth node is present",
@@ -85,6 +87,20 @@ class JoiningTest {
         } finally {
             deleteData(directory);
         }
+    }
+
+    /**
+     * A real new node has its own machine. Here it would take the processors from the quorum and the applications while
+     * it writes and verifies its copy, so a timed run gives it the lowest priority.
+     */
+    private static List<Servers.Place> places(Path directory) throws IOException {
+        List<Servers.Place> places = new ArrayList<>(Servers.loopbackPlaces(directory, COMER));
+        if (JUDGE_TIMES) {
+            Servers.Place comer = places.remove(COMER - 1);
+            places.add(new Servers.Place(
+                    List.of("nice", "-n", "19"), comer.host(), comer.clientPort(), comer.peerPort(), comer.data()));
+        }
+        return places;
     }
 
     private static void copy(Servers servers, SteadyLoad load) throws JMSException {

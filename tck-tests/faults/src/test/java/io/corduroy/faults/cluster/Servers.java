@@ -109,7 +109,7 @@ public final class Servers implements AutoCloseable {
         return new Servers(loopbackPlaces(directory, founders + later), founders, jvmOptions, settings);
     }
 
-    private static List<Place> loopbackPlaces(Path directory, int count) throws IOException {
+    static List<Place> loopbackPlaces(Path directory, int count) throws IOException {
         List<Place> places = new ArrayList<>();
         for (int node = 1; node <= count; node++) {
             places.add(new Place(
