@@ -98,7 +98,7 @@ public enum DestinationSetting {
     DURABILITY(
             "durability",
             "node, fsync, replicated or os",
-            "Overrides log.durability for this destination; node uses the node's setting.",
+            "Overrides log.durability for this destination; node uses the node's setting. If this is not set, a stream gets fsync.",
             settings -> settings.durability().name().toLowerCase(Locale.ROOT),
             (text, draft) -> {
                 Optional<DurabilityChoice> choice = Arrays.stream(DurabilityChoice.values())
@@ -136,7 +136,7 @@ public enum DestinationSetting {
     RETENTION_TIME(
             "retention-time",
             "none, or 1s to 3650d (units: s, m, h, d)",
-            "How long consumed persistent messages are retained, counted from their arrival. none: only retention-size applies.",
+            "How long consumed persistent messages are retained, counted from their arrival. none: only retention-size applies. If this is not set, a stream gets 7d.",
             settings -> orNone(settings.retentionMs(), SettingText::formatDurationMs),
             (text, draft) -> {
                 OptionalLong ms = noneOr(text, SettingText.parseStoredDurationMs(text));
