@@ -151,6 +151,8 @@
         <excludedGroups>slow,full</excludedGroups>
         <!-- The phase of test executions that are slow as a whole. -->
         <slow.test.phase>none</slow.test.phase>
+        <!-- What the specification's sections run on. The profiles with slow tests leave it empty, which means all. -->
+        <conformance.providers>CorduroyOverTcp</conformance.providers>
         <!-- True for tests and benchmarks: no source and Javadoc jars, and test libraries are allowed. -->
         <unshipped>false</unshipped>
         <test.libraries.allowed>${unshipped}</test.libraries.allowed>
@@ -775,6 +777,7 @@
             <properties>
                 <excludedGroups>full</excludedGroups>
                 <slow.test.phase>test</slow.test.phase>
+                <conformance.providers/>
                 <seeded.jvm.args>-XX:+UseParallelGC</seeded.jvm.args>
             </properties>
         </profile>
@@ -784,6 +787,7 @@
             <properties>
                 <excludedGroups/>
                 <slow.test.phase>test</slow.test.phase>
+                <conformance.providers/>
                 <test.scale>2</test.scale>
                 <junit.jupiter.execution.timeout.testable.method.default>${test.timeout-s}0</junit.jupiter.execution.timeout.testable.method.default>
                 <test.jvm.args/>
@@ -797,6 +801,7 @@
                 <excludedGroups>full &amp; !ci</excludedGroups>
                 <surefire.excludedEnvironmentVariables>MAVEN_DEBUG_OPTS</surefire.excludedEnvironmentVariables>
                 <slow.test.phase>test</slow.test.phase>
+                <conformance.providers/>
                 <seeded.jvm.args>-XX:+UseParallelGC -XX:FreqInlineSize=100 -XX:InlineSmallCode=500</seeded.jvm.args>
             </properties>
         </profile>

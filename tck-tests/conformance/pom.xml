@@ -75,6 +75,9 @@
                 <configuration>
                     <!-- Child processes are started with this class path. -->
                     <useManifestOnlyJar>false</useManifestOnlyJar>
+                    <systemPropertyVariables>
+                        <conformance.providers>${conformance.providers}</conformance.providers>
+                    </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>

@@ -11,11 +11,13 @@ import io.corduroy.load.GridDriver.Phase;
 import jakarta.jms.Connection;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class GridTest {
     @Test
     void everyTwoValuesMeetInSomeCell() {

@@ -14,9 +14,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Responses wait in pooled buffers for consumers that do not read their sockets. */
+@Tag("slow")
 class StalledConsumerTest {
     private static final int RECORD_BYTES = 10_000;
     private static final int BATCH_RECORDS = 50;

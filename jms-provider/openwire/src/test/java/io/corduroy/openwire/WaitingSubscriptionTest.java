@@ -15,9 +15,11 @@ import org.apache.activemq.command.ActiveMQMessage;
 import org.apache.activemq.command.ActiveMQTopic;
 import org.apache.activemq.command.LocalTransactionId;
 import org.apache.activemq.command.TransactionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A wildcard subscription that waits for a transaction must not keep a connection whose client is gone. */
+@Tag("slow")
 class WaitingSubscriptionTest {
     @Test
     void aReconnectDoesNotWaitForTheSubscriptionOfItsStaleConnection() throws Exception {

@@ -8,11 +8,13 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Names without a prefix, as applications for Artemis write them. */
+@Tag("slow")
 class BareNamesTest extends StompFixture {
     BareNamesTest() {
         super(Map.of("gateway.name-syntax", "artemis"));

@@ -15,11 +15,13 @@ import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The destination setting {@code exclusive} applies to consumers that do not ask for it. */
+@Tag("slow")
 class ExclusiveSettingTest {
     private final Broker broker = Broker.withPartitions(2);
     private final Connection connection;

@@ -16,11 +16,13 @@ import jakarta.jms.Topic;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A producer waits for its own window, and for consumers only while its sends hold them up. */
+@Tag("slow")
 class SendWindowTest {
     private static final int FULL_WINDOW = 8_192;
 

@@ -10,11 +10,13 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.messaginghub.pooled.jms.JmsPoolConnectionFactory;
 
 /** The pooled-jms connection pool over Corduroy's factory. */
+@Tag("slow")
 class PooledJmsTest {
 
     @TempDir

@@ -15,9 +15,11 @@ import jakarta.jms.TemporaryQueue;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Long-lived connections that use one temporary queue per request keep nothing of the old ones. */
+@Tag("slow")
 class TemporaryQueueMemoryTest {
     /** More than the client's caches of other connections' temporary destinations hold. */
     private static final int LATER_REQUESTS = 300;

@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** JAAS logins against an in-process directory. */
+@Tag("slow")
 class LdapTest {
     private static final Authentication ALICE =
             Authentication.accepted(new Identity("alice", Set.of("billing", "operators")));

@@ -32,12 +32,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Key sets and tokens as providers such as Kubernetes and Cognito issue them. */
+@Tag("slow")
 class ProviderHabitsTest {
     private final ECKey key = new ECKeyGenerator(Curve.P_256).keyID("1").generate();
     private final JWKSet keys = new JWKSet(key.toPublicJWK());

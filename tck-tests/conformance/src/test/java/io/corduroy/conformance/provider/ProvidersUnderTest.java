@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ArgumentsProvider;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
- * Runs each section with the providers in {@code -Dconformance.providers=NAME,NAME}; by default, Corduroy embedded,
+ * Runs each section with the providers in {@code -Dconformance.providers=NAME,NAME}; without any, Corduroy embedded,
  * over TCP and through the resource adapter. A name is a class name, and a simple name means this package. Each broker
  * starts with its first test and stops at the end of the run.
  */
@@ -22,7 +22,8 @@ public final class ProvidersUnderTest implements ArgumentsProvider {
 
     @Override
     public Stream<? extends Arguments> provideArguments(ParameterDeclarations parameters, ExtensionContext context) {
-        String names = System.getProperty(CHOICE, DEFAULT);
+        String chosen = System.getProperty(CHOICE, "");
+        String names = chosen.isEmpty() ? DEFAULT : chosen;
         return Arrays.stream(names.split(",", -1)).map(name -> Arguments.of(theOne(name.strip(), context)));
     }
 

@@ -11,7 +11,7 @@ public final class SeveralPartitionsToo implements ArgumentsProvider {
 
     @Override
     public Stream<? extends Arguments> provideArguments(ParameterDeclarations parameters, ExtensionContext context) {
-        return System.getProperty(ProvidersUnderTest.CHOICE) != null
+        return !System.getProperty(ProvidersUnderTest.CHOICE, "").isEmpty()
                 ? Stream.empty()
                 : Stream.of(Arguments.of(ProvidersUnderTest.theOne("CorduroyOverPartitions", context)));
     }
