@@ -31,7 +31,7 @@ public final class ClusterLevel {
     /** Adds changes to selectors, large Kafka batches, the sources of settings, and checkpoint state version 7. */
     public static final int L7 = 7;
 
-    /** Not yet released: new record types and settings go here. Has checkpoint state version 8, with byte totals. */
+    /** The level of 0.8.0. Has checkpoint state version 8, with byte totals. */
     public static final int L8 = 8;
 
     /** The highest level that this build reads and writes. */
