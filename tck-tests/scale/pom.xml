@@ -103,7 +103,7 @@
             <properties>
                 <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
                 <java.options>-XX:TieredStopAtLevel=4</java.options>
-                <excludedGroups>full</excludedGroups>
+                <excludedGroups />
                 <queues>10000</queues>
                 <forgotten>1000</forgotten>
                 <traffic.mib>20480</traffic.mib>
