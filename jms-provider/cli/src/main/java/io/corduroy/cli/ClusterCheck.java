@@ -27,7 +27,7 @@ final class ClusterCheck {
         command.addOption(
                 flag(
                         OPTION,
-                        "Exit with status 1 if a node has a problem, or a partition is offline, under-replicated or would not survive the loss of a zone."));
+                        "Exit with status 1 if a node has a problem other than peer-port-open or state-repaired, or a partition is offline, under-replicated or would not survive the loss of a zone."));
         command.addOption(flag(IGNORE_ZONES, "With --check: accept partitions that depend on one zone."));
         command.addOption(OptionSpec.builder(IGNORE)
                 .type(String.class)

@@ -54,7 +54,7 @@ final class LogCommand extends CommandGroup {
             @Option(
                             names = "--limit",
                             paramLabel = "N",
-                            description = "Maximum number of records.",
+                            description = "Maximum number of records of each log.",
                             defaultValue = "" + Long.MAX_VALUE,
                             showDefaultValue = Visibility.NEVER)
                     long limit,

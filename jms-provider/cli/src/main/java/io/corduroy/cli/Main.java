@@ -31,7 +31,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "0:Success.",
             "1:Failure; see the error message.",
             "2:Invalid usage or configuration; nothing was changed.",
-            "3:The destination, subscription, group, XA branch, user, input file or directory was not found.",
+            "3:The destination, subscription, group, XA branch, user in a users file, input file or directory was not found.",
             "4:Conflict: already exists, in use, or locked by another process.",
             "5:The server is unreachable, authentication failed, or a right is missing.",
             "6:A log is corrupted."

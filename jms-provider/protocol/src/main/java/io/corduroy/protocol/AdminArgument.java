@@ -5,7 +5,10 @@ import java.util.regex.Pattern;
 /** Arguments of administrative commands. A name has the same meaning in all commands of a group. */
 public enum AdminArgument {
     NAME("name", Type.DESTINATION, "Name of the queue or topic."),
-    FORCE("force", Type.FLAG, "Delete it with its messages and subscriptions, and close its consumers."),
+    FORCE(
+            "force",
+            Type.FLAG,
+            "Delete it even if it has consumers, and close them. A queue or topic with messages or subscriptions needs it too."),
     PATTERN("pattern", Type.TEXT, "Only names that match, where * matches any characters."),
     TOPIC("topic", Type.DESTINATION, "Name of the topic."),
     SUBSCRIPTION("subscription", Type.TEXT, "Name of the subscription."),

@@ -9,11 +9,11 @@ public enum ErrorCode {
     INTERNAL(1),
     /** Protocol violation, such as a request for a session that was never opened. */
     PROTOCOL(2),
-    /** Client and server have no protocol version in common. */
+    /** Client and server have no protocol version in common, or the feature needs a higher cluster level. */
     UNSUPPORTED_VERSION(3),
     /** Wrong user name, password or access token, or anonymous access is disabled. */
     AUTHENTICATION_FAILED(4),
-    /** The user is authenticated, but the operation is not permitted. */
+    /** The operation is not permitted for this user or anonymous client. */
     NOT_AUTHORIZED(5),
     /** The client identifier is in use by another connection (Jakarta Messaging 3.1, 6.1.2). */
     CLIENT_ID_IN_USE(6),
@@ -41,7 +41,7 @@ public enum ErrorCode {
     NOT_LEADER(17),
     /** The partition is offline on this node after a storage failure; retry later. */
     PARTITION_FAILED(18),
-    /** The session does not hold this delivery. */
+    /** The session does not hold this delivery, or the message was not found. */
     DELIVERY_UNKNOWN(19),
     /** An argument is invalid; the error message names it. */
     INVALID_ARGUMENT(20),

@@ -412,7 +412,7 @@ public final class Destination implements LaneOwner {
         return IdleSettings.isDeletable(name, settings) ? settings.extras().deleteAfterIdleMs() : 0;
     }
 
-    /** Message counters since the node started. */
+    /** Message counters since the leader took over. */
     public Traffic traffic() {
         return traffic;
     }

@@ -2,7 +2,7 @@ package io.corduroy.broker.state;
 
 import org.jspecify.annotations.Nullable;
 
-/** Message counters of a destination since the node started; for metrics only, and not replicated. */
+/** Message counters of a destination since the leader took over; for metrics only, and not replicated. */
 public final class Traffic {
     private long sent;
     private long acknowledged;

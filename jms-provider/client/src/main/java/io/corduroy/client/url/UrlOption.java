@@ -140,14 +140,15 @@ public record UrlOption(String name, String defaultValue, String description) {
             new UrlOption(
                     "tls.trustStore",
                     "",
-                    "PKCS12 or JKS file of trusted certificates. The default is the JVM's trust store."),
+                    "PKCS12 or JKS file of trusted certificates. The default is the system property "
+                            + "org.apache.activemq.ssl.trustStore, or else the JVM's trust store."),
             new UrlOption("tls.trustStorePassword", "", "Password of the trust store."),
             new UrlOption("tls.trustedCertificates", "", "PEM file of trusted certificates, instead of a trust store."),
             new UrlOption(
                     "tls.keyStore",
                     "",
                     "PKCS12 or JKS file with the client certificate and key. The default is the system "
-                            + "property javax.net.ssl.keyStore."),
+                            + "property org.apache.activemq.ssl.keyStore, or else javax.net.ssl.keyStore."),
             new UrlOption("tls.keyStorePassword", "", "Password of the key store and its key."),
             new UrlOption(
                     "tls.certificates", "", "PEM file with the client certificate chain, instead of a key store."),

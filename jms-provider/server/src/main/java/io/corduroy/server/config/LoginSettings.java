@@ -27,7 +27,7 @@ public final class LoginSettings {
             "login.jaas",
             ValueType.path(),
             Optional.empty(),
-            "JAAS configuration file, for LDAP and other login modules. It checks the users that are not in login.users.");
+            "JAAS configuration file, for LDAP and other login modules. It checks the users that are neither in login.users nor stored in the cluster.");
 
     public static final Setting<String> JAAS_ENTRY =
             Setting.of("login.jaas-entry", ValueType.text("any text"), "corduroy", "Name of the entry in login.jaas.");

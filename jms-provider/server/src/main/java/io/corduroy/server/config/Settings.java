@@ -352,7 +352,7 @@ public final class Settings {
             "message.whole-size",
             ValueType.bytes(4 * KIB, 3 * MIB),
             MIB,
-            "Large-message threshold: larger bodies are sent and stored in chunks.");
+            "Large-message threshold: larger bodies are sent and stored in chunks. A stream refuses them from JMS clients, and it is the default limit for a Kafka record.");
 
     public static final Setting<Long> MESSAGE_PIECE_SIZE = Setting.of(
             "message.piece-size", ValueType.bytes(4 * KIB, 3 * MIB), 256 * KIB, "Chunk size for large messages.");

@@ -13,7 +13,7 @@ import java.util.List;
  * @param retained consumed messages that are kept for replay
  * @param retainedBytes their size
  * @param rates between the last two samples
- * @param sent messages since the node started, like the following counters
+ * @param sent messages since the leader took over, like the following counters
  * @param acknowledged messages
  * @param redelivered messages
  * @param expired messages

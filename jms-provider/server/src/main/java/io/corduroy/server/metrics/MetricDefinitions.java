@@ -226,7 +226,10 @@ final class MetricDefinitions {
                     Availability.Replica::lagBytes));
 
     static final List<Metric<GroupSnapshot>> OF_GROUP = List.of(
-            gauge("lag", "Messages of the stream from the consumer group's committed offsets on.", GroupSnapshot::lag),
+            gauge(
+                    "lag",
+                    "Retained offsets of the stream, including gaps, from the consumer group's committed offsets on.",
+                    GroupSnapshot::lag),
             gauge("members", "Members of the consumer group.", GroupSnapshot::members));
 
     static final List<Metric<Integer>> OF_PROTOCOL = List.of(gauge(
