@@ -115,14 +115,16 @@ final class Advice {
             unsupported("amqpTreatReject.*", "a rejected message is dead-lettered; settle it as modified to retry it"),
             unsupported(
                     "amqpIdleTimeout|wireFormat.idleTimeout|defaultHeartBeat|hbGrace.*|heartBeatTo.*|connectionTtlM..",
-                    "heartbeats are negotiated with each client"),
+                    "see amqp.idle-timeout and stomp.idle-timeout"),
             unsupported("jms|queues", "declare these under addresses, or use \"corduroy queue create\""),
             unsupported("bean|services", "Spring beans are not run; move application code into an application"),
             unsupported("broker|core", "only the first broker is converted; convert a copy without it"),
             unsupported(
                     "temp(Queue|Topic)",
                     "temporary destinations have no rules of their own; see destinations.defaults"),
-            unsupported("connection-ttl-override|connectionTtl|.*maxInactivityDuration.*", "see listen.idle-timeout"),
+            unsupported(
+                    "connection-ttl-override|connectionTtl|.*maxInactivityDuration.*",
+                    "see the idle-timeout of listen, openwire, amqp and stomp; a Core client sets its own connectionTTL"),
             unsupported("transaction-timeout", "set the timeout in the transaction manager"),
             unsupported("schedulerSupport", DELAYS),
             unsupported("prioritizedMessages", PRIORITIES),

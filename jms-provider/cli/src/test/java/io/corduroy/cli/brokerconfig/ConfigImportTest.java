@@ -94,6 +94,15 @@ class ConfigImportTest {
     }
 
     @Test
+    void namesTheIdleTimeoutsOfTheListeners() {
+        ConfigImport result = artemis("""
+                <connection-ttl-override>5000</connection-ttl-override>
+                <acceptors><acceptor name='a'>tcp://127.0.0.1:5672?protocols=AMQP;amqpIdleTimeout=0</acceptor></acceptors>""");
+
+        assertThat(report(result)).contains("amqp.idle-timeout", "idle-timeout of listen, openwire, amqp and stomp");
+    }
+
+    @Test
     void reportsWhatNoRuleKnowsEvenInsideAConvertedElement() {
         ConfigImport result = classic("""
                 <transportConnectors><transportConnector uri='tcp://127.0.0.2:1?odd=1' strange='x'/></transportConnectors>
