@@ -18,6 +18,7 @@ public final class ConnectionState {
     private boolean closed;
     private boolean librdkafka;
     private boolean javaClient;
+    private boolean misrouted;
     private CompletableFuture<?> started = Futures.done();
 
     /**
@@ -47,6 +48,15 @@ public final class ConnectionState {
     public void onClientSoftware(String name) {
         javaClient = name.equals("apache-kafka-java");
         librdkafka = name.contains("rdkafka") || name.startsWith("confluent-kafka");
+    }
+
+    /** The client meant to reach another node. The connection closes instead of sending its next response. */
+    public void onMisrouted() {
+        misrouted = true;
+    }
+
+    public boolean isMisrouted() {
+        return misrouted;
     }
 
     /** Defers a task until the current request's response has been written to the socket, or the connection has closed. */

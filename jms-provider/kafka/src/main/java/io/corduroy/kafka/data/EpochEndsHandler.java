@@ -51,6 +51,7 @@ final class EpochEndsHandler implements ApiHandler<OffsetForLeaderEpochRequestDa
                         call,
                         topic,
                         wanted.partition(),
+                        wanted.currentLeaderEpoch(),
                         share -> call.session()
                                 .request(
                                         share.logPartition(),

@@ -48,6 +48,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData> {
                         call,
                         topic,
                         wanted.partitionIndex(),
+                        wanted.currentLeaderEpoch(),
                         share -> call.session()
                                 .request(
                                         share.logPartition(),

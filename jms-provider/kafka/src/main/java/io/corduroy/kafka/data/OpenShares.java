@@ -2,10 +2,12 @@ package io.corduroy.kafka.data;
 
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.KafkaErrors;
+import io.corduroy.kafka.topic.LeaderEpochs;
 import io.corduroy.kafka.topic.Topic;
 import io.corduroy.kafka.topic.Topics;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.HashMap;
@@ -48,19 +50,33 @@ final class OpenShares {
 
     /** The caller passes a failure, of this or of a request to the share, to {@link #onFailure}. */
     static CompletableFuture<PartitionAddress> open(Call call, String name, int partition) {
+        return open(call, name, partition, LeaderEpochs.NONE);
+    }
+
+    private static CompletableFuture<PartitionAddress> open(Call call, String name, int partition, int clientEpoch) {
         Map<String, OpenTopic> topics = of(call);
         if (topics.size() > MAX_TOPICS) {
             topics.clear();
         }
         OpenTopic open = topics.computeIfAbsent(name, missing -> new OpenTopic());
         return open.shares.computeIfAbsent(
-                partition, missing -> open.lookUp(call, name).thenCompose(topic -> openShare(call, topic, partition)));
+                partition,
+                missing ->
+                        open.lookUp(call, name).thenCompose(topic -> openShare(call, topic, partition, clientEpoch)));
     }
 
-    /** Sends a request to a share, and once more to its successor if the topic has been re-created. */
+    /**
+     * Sends a request to a share, and once more to its successor if the topic has been re-created.
+     *
+     * @param clientEpoch the leader epoch in the client's metadata
+     */
     static <T> CompletableFuture<T> use(
-            Call call, String name, int partition, Function<PartitionAddress, CompletableFuture<T>> request) {
-        CompletableFuture<PartitionAddress> opening = open(call, name, partition);
+            Call call,
+            String name,
+            int partition,
+            int clientEpoch,
+            Function<PartitionAddress, CompletableFuture<T>> request) {
+        CompletableFuture<PartitionAddress> opening = open(call, name, partition, clientEpoch);
         return opening.thenCompose(share -> request.apply(share)
                 .exceptionallyCompose(failure -> isDeleted(failure)
                         ? reopen(call, name, partition, opening).thenCompose(request)
@@ -88,16 +104,37 @@ final class OpenShares {
         return KafkaErrors.of(failure);
     }
 
-    private static CompletableFuture<PartitionAddress> openShare(Call call, Topic topic, int partition) {
+    private static CompletableFuture<PartitionAddress> openShare(
+            Call call, Topic topic, int partition, int clientEpoch) {
         if (partition < 0 || partition >= topic.partitionCount()) {
             throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
                     "topic \"" + topic.name() + "\" has no partition " + partition);
+        }
+        if (meansAnotherNode(call, topic, partition, clientEpoch)) {
+            call.connection().onMisrouted();
         }
         return request(call, topic, partition, Map.of())
                 .exceptionallyCompose(
                         failure -> topic.layout().isExplicit() && KafkaErrors.is(failure, ErrorCode.DESTINATION_UNKNOWN)
                                 ? createMissing(call, topic, partition)
                                 : CompletableFuture.failedFuture(failure));
+    }
+
+    /**
+     * A client with the current epoch knows the leader, so it asks a follower only if the leader's name has led it there, as
+     * an outdated DNS record does. It would repeat the request forever, because only a new connection resolves the name again.
+     * KIP-1242 does not prevent that: a Java consumer that is bootstrapping again connects without saying which node it expects.
+     */
+    private static boolean meansAnotherNode(Call call, Topic topic, int partition, int clientEpoch) {
+        MetadataImage image = call.session().image();
+        int log = topic.layout().partitionOf(partition);
+        if (clientEpoch == LeaderEpochs.NONE
+                || clientEpoch != LeaderEpochs.of(image, topic.firstEpoch())
+                || log > image.partitions().size()) {
+            return false;
+        }
+        int leader = image.partitions().get(log - 1).leaderNode();
+        return leader >= 0 && leader != call.session().node();
     }
 
     /**

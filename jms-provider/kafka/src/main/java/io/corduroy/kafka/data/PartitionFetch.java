@@ -37,6 +37,7 @@ final class PartitionFetch {
     private final String topic;
     private final TopicPartition name;
     private final Uuid topicId;
+    private final int clientEpoch;
     private final int maxBytes;
     private final boolean uncommitted;
     private final PartitionData result;
@@ -62,6 +63,7 @@ final class PartitionFetch {
         this.topic = topic.topic();
         this.name = new TopicPartition(topic.topic(), wanted.partition());
         this.topicId = topic.topicId();
+        this.clientEpoch = wanted.currentLeaderEpoch();
         this.maxBytes = Math.max(0, Math.min(wanted.partitionMaxBytes(), MAX_BYTES));
         this.batch = ahead.emptyBatch(wanted.fetchOffset());
         this.result = result.setPartitionIndex(wanted.partition()).setHighWatermark(-1);
@@ -86,7 +88,7 @@ final class PartitionFetch {
         }
         return topic.isEmpty() && isById()
                 ? CompletableFuture.failedFuture(Errors.UNKNOWN_TOPIC_ID.exception())
-                : OpenShares.use(call, topic, result.partitionIndex(), share -> read(share, bytes));
+                : OpenShares.use(call, topic, result.partitionIndex(), clientEpoch, share -> read(share, bytes));
     }
 
     private CompletableFuture<Fetched> read(PartitionAddress share, int bytes) {

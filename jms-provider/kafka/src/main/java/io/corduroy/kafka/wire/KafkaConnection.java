@@ -426,6 +426,10 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         responses++;
         memory.holdParsed(-request.footprintBytes());
         holdIfProduce(request, -request.footprintBytes());
+        if (state.isMisrouted()) {
+            reject(Cause.KAFKA_REQUEST, "the client meant another node: check DNS and kafka.advertised");
+            return;
+        }
         ApiMessage body;
         try {
             body = exchange.response().join();
