@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.ArtemisClient;
 import io.corduroy.harness.Await;
+import io.corduroy.harness.CorePackets;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.EmbeddedBroker;
 import jakarta.jms.Connection;
@@ -16,6 +18,7 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.jms.StreamMessage;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +91,31 @@ class ThresholdsTest {
             return CoreFixture.available(consumer).stream()
                     .map(text -> Integer.valueOf(text.strip()))
                     .toList();
+        }
+    }
+
+    /** Each lookup is an administrative request, of which a small partition admits a few hundred at a time. */
+    @Test
+    void thousandsOfQueriesAtOnceWaitInsteadOfBeingRefused() throws Exception {
+        int queries = 3_000;
+        administer(AdminVerb.QUEUE_CREATE, Map.of("name", "queue-" + (queries - 1)));
+        stop();
+        broker = EmbeddedBroker.onDirectory(
+                directory,
+                Map.of("artemis.address", "127.0.0.1:0", "node.partitions", "2", "node.partition-memory", "32MiB"));
+        int port = URI.create("tcp://" + broker.artemisAddress().orElseThrow()).getPort();
+        try (ArtemisClient client = new ArtemisClient(port).logIn()) {
+            byte[] all = CorePackets.join(IntStream.range(0, queries)
+                    .mapToObj(i -> CorePackets.packet(45, CorePackets.SESSION, "queue-" + i))
+                    .toArray());
+            new Thread(new FutureTask<>(() -> client.write(all))).start();
+
+            for (int i = 0; i < queries; i++) {
+                ArtemisClient.Packet response = client.next();
+                assertThat(response.error()).isEmpty();
+                boolean exists = response.fields().get(0) != 0;
+                assertThat(exists).as("queue-%d exists", i).isEqualTo(i == queries - 1);
+            }
         }
     }
 

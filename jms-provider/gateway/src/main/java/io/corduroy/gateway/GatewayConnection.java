@@ -143,7 +143,7 @@ public final class GatewayConnection {
     }
 
     public Lookups lookups() {
-        return new Lookups(host);
+        return host.lookups;
     }
 
     /** Creates a queue or topic, also if that is not done automatically. It fails with DESTINATION_CONFLICT if the name exists. */

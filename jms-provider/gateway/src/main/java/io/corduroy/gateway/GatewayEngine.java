@@ -46,6 +46,7 @@ final class GatewayEngine extends EngineHost {
     final UnfinishedCalls backlog;
     final Throttle throttle;
     final Steps steps;
+    final Lookups lookups;
     final Names names;
     final SessionPool sendingSessions;
     final SessionPool receivingSessions;
@@ -86,6 +87,7 @@ final class GatewayEngine extends EngineHost {
         backlog = new UnfinishedCalls(
                 socket, gateway.context.buffers(), gateway.context.tuning(), listener, () -> run(this::freeMemory));
         steps = new Steps(this, backlog);
+        lookups = new Lookups(this);
         IntSupplier sessionIds = () -> ++lastSessionId;
         names = Names.interpreting(engine, gateway.nameSyntax(), sessionIds, this::nextConsumerId);
         sendingSessions = new SessionPool(engine, this::nextPooledSession);

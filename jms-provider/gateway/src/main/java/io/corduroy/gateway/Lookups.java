@@ -6,10 +6,18 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** Finds out what exists, as far as a connection's user may see it, and creates nothing. Later calls do not wait for it. */
+/**
+ * Finds out what exists, as far as a connection's user may see it, and creates nothing. Later calls wait for a lookup only if
+ * many are running.
+ */
 public final class Lookups {
+    /** A lookup is an administrative request, and the broker refuses those that exceed its budget. */
+    private static final int MAX_CONCURRENT = 32;
+
     private final GatewayEngine host;
+    private int concurrent;
 
     Lookups(GatewayEngine host) {
         this.host = host;
@@ -17,7 +25,7 @@ public final class Lookups {
 
     /** Whether a destination is stored under exactly this name. */
     public void exists(DestinationName name, Completion<Boolean> completion) {
-        host.steps.start(completion, done -> {
+        lookUp(completion, done -> {
             if (!name.kind().isTemporary()) {
                 host.names.exists(name, done);
                 return;
@@ -34,11 +42,20 @@ public final class Lookups {
 
     /** Describes a permanent queue; empty if it does not exist. */
     public void queue(DestinationName name, Completion<Optional<Names.Described>> completion) {
-        host.steps.start(completion, done -> host.names.describeQueue(name, done));
+        lookUp(completion, done -> host.names.describeQueue(name, done));
     }
 
     /** Describes the subscription with this client ID, name and durability, on any topic. */
     public void subscription(SubscriptionSpec named, Completion<Optional<Names.Described>> completion) {
-        host.steps.start(completion, done -> host.names.describeSubscription(named, done));
+        lookUp(completion, done -> host.names.describeSubscription(named, done));
+    }
+
+    private <T> void lookUp(Completion<T> completion, Consumer<Completion<T>> step) {
+        if (concurrent >= MAX_CONCURRENT) {
+            host.steps.await(completion, step);
+            return;
+        }
+        concurrent++;
+        host.steps.start(completion.precededBy(() -> concurrent--), step);
     }
 }
