@@ -22,6 +22,7 @@ import io.corduroy.artemis.wire.Request;
 import io.corduroy.artemis.wire.WireMessage;
 import io.corduroy.harness.ArtemisClient;
 import io.corduroy.harness.ArtemisClient.Packet;
+import io.corduroy.harness.Await;
 import io.corduroy.harness.CorePackets;
 import io.corduroy.protocol.AdminVerb;
 import java.io.IOException;
@@ -346,6 +347,13 @@ final class CoreInputs extends StreamSocketInputs {
                 MANY,
                 i -> join(session(channel(i)), packet(-11, channel(i), LONG_NAME, sized(new byte[] {1}), true, true)));
         // The subscriptions are durable and can fill the memory for destinations, where the next client needs a queue.
+        // The requests that the server has already read would fill it again.
+        try (AdminCalls calls = new AdminCalls(target)) {
+            Await.until(
+                    "the flooding connections have ended",
+                    () -> calls.must(AdminVerb.CONNECTION_LIST).stream()
+                            .noneMatch(row -> "artemis".equals(row.get("protocol"))));
+        }
         try (ArtemisClient client = connect(target).logIn()) {
             for (int i = 0; i < 10; i++) {
                 client.must(packet(35, SESSION, "nonDurable." + i));
