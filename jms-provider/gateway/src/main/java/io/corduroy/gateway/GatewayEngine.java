@@ -87,7 +87,7 @@ final class GatewayEngine extends EngineHost {
         backlog = new UnfinishedCalls(
                 socket, gateway.context.buffers(), gateway.context.tuning(), listener, () -> run(this::freeMemory));
         steps = new Steps(this, backlog);
-        lookups = new Lookups(this);
+        lookups = new Lookups(this, gateway.context.tuning().maxLookups());
         IntSupplier sessionIds = () -> ++lastSessionId;
         names = Names.interpreting(engine, gateway.nameSyntax(), sessionIds, this::nextConsumerId);
         sendingSessions = new SessionPool(engine, this::nextPooledSession);

@@ -13,14 +13,16 @@ import java.util.function.Consumer;
  * many are running.
  */
 public final class Lookups {
-    /** A lookup is an administrative request, and the broker refuses those that exceed its budget. */
-    private static final int MAX_CONCURRENT = 32;
-
     private final GatewayEngine host;
+
+    /** A lookup is an administrative request, and the broker refuses those that exceed its budget. */
+    private final int maxConcurrent;
+
     private int concurrent;
 
-    Lookups(GatewayEngine host) {
+    Lookups(GatewayEngine host, int maxConcurrent) {
         this.host = host;
+        this.maxConcurrent = maxConcurrent;
     }
 
     /** Whether a destination is stored under exactly this name. */
@@ -51,7 +53,7 @@ public final class Lookups {
     }
 
     private <T> void lookUp(Completion<T> completion, Consumer<Completion<T>> step) {
-        if (concurrent >= MAX_CONCURRENT) {
+        if (concurrent >= maxConcurrent) {
             host.steps.await(completion, step);
             return;
         }
