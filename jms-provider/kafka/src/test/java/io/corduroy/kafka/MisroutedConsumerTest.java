@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -53,7 +56,22 @@ class MisroutedConsumerTest {
                     "node.data=" + directory.resolve("node-" + id)));
         }
         try (Admin admin = Admin.create(TestNodes.clientConfig(NODES.get(0)))) {
+            while (!creates(admin)) {
+                Thread.sleep(20);
+            }
+        }
+    }
+
+    /** Returns false while the cluster is still forming. An attempt that has timed out may have succeeded. */
+    private static boolean creates(Admin admin) throws Exception {
+        try {
             Clients.create(admin, TOPIC, 1);
+            return true;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RetriableException || e.getCause() instanceof TopicExistsException) {
+                return e.getCause() instanceof TopicExistsException;
+            }
+            throw e;
         }
     }
 
