@@ -164,6 +164,23 @@ class PreparedTransactionTest {
         assertThat(successor.takeTexts()).isEqualTo(reachable ? List.of("in", "later") : List.of("later"));
     }
 
+    /** A gateway's client is lost together with the leader if they are on the same node. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aSoleSuccessorAlsoWaitsIfTheLeaderIsLostWithTheClient(int coordinating) {
+        work();
+        coordinator.done(coordinator.prepare(1, 1, 0, coordinating, 1, 2));
+        other.done(other.prepare(1, 1, 1, coordinating, 1, 2));
+        partitions.all().forEach(TestPartition::crash);
+        TestClient successor = TestClient.attached(partitions.of(2));
+        successor.consume(1, queues[1], 10);
+        successor.send(successor.producer(1), queues[1], "later");
+
+        partitions.advance(12_000);
+
+        assertThat(successor.takeTexts()).containsExactly("in", "later");
+    }
+
     @Test
     void withoutADecisionItIsRolledBack() {
         work();

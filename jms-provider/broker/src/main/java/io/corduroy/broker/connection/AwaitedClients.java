@@ -62,6 +62,9 @@ public final class AwaitedClients {
         /** A client was dropped. Until that is committed, it could claim its messages from the next leader. */
         boolean hasDropped;
 
+        /** A transaction of the previous epoch holds messages, which a sole consumer must not pass. */
+        boolean awaitsOutcome;
+
         Waiting(Subscription subscription) {
             this.subscription = subscription;
         }
@@ -84,6 +87,7 @@ public final class AwaitedClients {
             cohort.missing++;
             byClient.put(number, cohort);
         }
+        state.transactions().forEach(this::awaitOutcome);
         if (state.dispatchHistory().isEpochEnding()) {
             boolean mayCount = Feature.HANDOVER_COUNTS.isAt(journal.level());
             state.subscriptions().forEach(subscription -> noteExactMarks(subscription, !mayCount));
@@ -120,8 +124,27 @@ public final class AwaitedClients {
         }
     }
 
+    /** The messages return if the transaction's client does not. An XA branch may stay undecided for long. */
+    private void awaitOutcome(Transaction open) {
+        if (isPreparedBranch(open)) {
+            return;
+        }
+        open.forEachAcknowledged((subscription, range) -> {
+            Waiting waiting = bySubscription.get(subscription);
+            if (waiting != null && !waiting.awaitsOutcome) {
+                waiting.awaitsOutcome = true;
+                dispatcher.of(waiting.subscription).awaitOutcome();
+            }
+        });
+    }
+
+    private static boolean isPreparedBranch(Transaction open) {
+        return open.prepared() != null
+                && TransactionNumber.isOfBranch(open.name().number());
+    }
+
     private void noteUndecided(Transaction open) {
-        if (open.prepared() != null && TransactionNumber.isOfBranch(open.name().number())) {
+        if (isPreparedBranch(open)) {
             return; // the rollback of a prepared XA branch counts its deliveries
         }
         open.forEachAcknowledged((subscription, range) -> {
@@ -200,6 +223,11 @@ public final class AwaitedClients {
         int id = waiting.subscription.id();
         bySubscription.remove(id);
         SubscriptionDelivery delivery = dispatcher.of(waiting.subscription);
+        if (waiting.awaitsOutcome && waiting.hasDropped) {
+            journal.whenApplied(() -> journal.whenApplied(delivery::onOutcome)); // the releases follow the rollback
+        } else if (waiting.awaitsOutcome) {
+            delivery.onOutcome();
+        }
         if (waiting.exactMarks.isEmpty() && !waiting.hasDropped) {
             delivery.onWithheldFreed();
             return;
