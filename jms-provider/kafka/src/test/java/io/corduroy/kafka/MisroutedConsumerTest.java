@@ -29,6 +29,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,6 +44,7 @@ class MisroutedConsumerTest {
     private record Leader(int node, int epoch) {}
 
     @BeforeAll
+    @Timeout(600) // the default limit applies only to test methods
     static void start(@TempDir Path directory) throws Exception {
         int port = LocalPorts.reserve(6);
         String members =
