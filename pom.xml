@@ -26,7 +26,7 @@
 
     <properties>
         <!-- The version of all modules, and the date of all entries in archives, which makes builds reproducible. -->
-        <revision>0.8.0</revision>
+        <revision>0.9.0-SNAPSHOT</revision>
         <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
 
         <maven.compiler.release>17</maven.compiler.release>
