@@ -15,7 +15,7 @@ public record Release(String product, VersionRange protocol, VersionRange levels
     private static final VersionRange PROTOCOL = new VersionRange(1, 1);
 
     /** {@code cluster/metadata/decisions/0003-rolling-upgrades.md} lists what each level added. */
-    private static final VersionRange LEVELS = new VersionRange(1, 8);
+    private static final VersionRange LEVELS = new VersionRange(1, 9);
 
     /** The running release. */
     public static Release present(String product) {

@@ -30,6 +30,7 @@ class ClusterLevelTest {
     private static final String STATE_VERSION_6 = "01060000000000c0ffee01eeff83861001010101060b";
     private static final String STATE_VERSION_7 = "01070000000000c0ffee01eeff83861001010101070b";
     private static final String STATE_VERSION_8 = "01080000000000c0ffee01eeff83861001010101080b";
+    private static final String STATE_VERSION_9 = "01090000000000c0ffee01eeff83861001010101090b";
 
     private final TestPartition partition = TestPartition.atLevel(ClusterLevel.L1);
 
@@ -87,6 +88,12 @@ class ClusterLevelTest {
 
         assertThat(partition.engine.state().stateHash()).isEqualTo(hashOf(STATE_VERSION_8));
         partition.assertRebuilt();
+
+        partition.level = ClusterLevel.L9;
+        partition.settle();
+
+        assertThat(partition.engine.state().stateHash()).isEqualTo(hashOf(STATE_VERSION_9));
+        partition.assertRebuilt();
     }
 
     @Test
@@ -135,7 +142,8 @@ class ClusterLevelTest {
                 ClusterLevel.L4,
                 ClusterLevel.L5,
                 ClusterLevel.L6,
-                ClusterLevel.L7
+                ClusterLevel.L7,
+                ClusterLevel.L8
             })
     void aRecordLeavesOutNewerSettingsThatHaveTheirDefaults(int level) {
         Map<String, String> known = DestinationSettings.DEFAULTS.toMap();

@@ -181,7 +181,9 @@ class RestoreTest {
     void theRestoredStateKeepsItsFormat() throws IOException {
         String numbers = "818080adf9e78b03".repeat(2);
         String skipped = "818080adf9e78b03" + "818180adf9e78b03";
-        String golden = "01080000000000c0ffee924e" + "818180adf9e78b03".repeat(2) + "01010108" + "5a808080adf9e78b03"
+        String golden = "01090000000000c0ffee924e" + "818180adf9e78b03".repeat(2) + "01010109" + "5a808080adf9e78b03"
+                + "4d" + skipped + "4e" + skipped + "0b";
+        String version8 = "01080000000000c0ffee924e" + "818180adf9e78b03".repeat(2) + "01010108" + "5a808080adf9e78b03"
                 + "4d" + skipped + "4e" + skipped + "0b";
         String version7 = "01070000000000c0ffee924e" + "818180adf9e78b03".repeat(2) + "01010107" + "5a808080adf9e78b03"
                 + "4d" + skipped + "4e" + skipped + "0b";
@@ -203,7 +205,7 @@ class RestoreTest {
         });
 
         assertThat(HexFormat.of().formatHex(written.toByteArray())).isEqualTo(golden);
-        for (String stored : List.of(version3, version4, version5, version6, version7, golden)) {
+        for (String stored : List.of(version3, version4, version5, version6, version7, version8, golden)) {
             PartitionState read = partition.rebuilt(new SimulatedDisk(1));
             new StateReader(read).accept(ByteBuffer.wrap(HexFormat.of().parseHex(stored)));
             assertThat(read.isFromBeforeRestore(1)).isTrue();

@@ -29,15 +29,14 @@ public final class ProtocolVersion {
     /** Version 7. */
     public static final int V7 = 7;
 
-    /** Version 8, not yet released: new frames, fields and settings go here. */
+    /** Version 8. */
     public static final int V8 = 8;
 
-    /** The newest supported version. */
-    public static final int NEWEST = V8;
+    /** Version 9, not yet released: new frames, fields and settings go here. */
+    public static final int V9 = 9;
 
-    private static final int LAST_V1_CLIENT_TYPE = 32;
-    private static final int FIRST_SERVER_TYPE = 64;
-    private static final int LAST_V1_SERVER_TYPE = 82;
+    /** The newest supported version. */
+    public static final int NEWEST = V9;
 
     private static final Set<String> V1_SETTINGS = Set.of(
             "max-deliveries",
@@ -69,10 +68,19 @@ public final class ProtocolVersion {
     private static final Set<String> V6_SETTINGS = Set.of();
     private static final Set<String> V7_SETTINGS = Set.of();
     private static final Set<String> V8_SETTINGS = Set.of();
+    private static final Set<String> V9_SETTINGS = Set.of();
 
     /** The keys of the destination settings that each version added, oldest version first. */
     static final List<Set<String>> ADDED_SETTINGS = List.of(
-            V1_SETTINGS, V2_SETTINGS, V3_SETTINGS, V4_SETTINGS, V5_SETTINGS, V6_SETTINGS, V7_SETTINGS, V8_SETTINGS);
+            V1_SETTINGS,
+            V2_SETTINGS,
+            V3_SETTINGS,
+            V4_SETTINGS,
+            V5_SETTINGS,
+            V6_SETTINGS,
+            V7_SETTINGS,
+            V8_SETTINGS,
+            V9_SETTINGS);
 
     private ProtocolVersion() {}
 
@@ -91,21 +99,6 @@ public final class ProtocolVersion {
     static OptionalInt choose(int ownOldest, int ownNewest, int peerOldest, int peerNewest) {
         int newest = Math.min(ownNewest, peerNewest);
         return newest >= Math.max(ownOldest, peerOldest) ? OptionalInt.of(newest) : OptionalInt.empty();
-    }
-
-    /**
-     * The version that introduced a frame type. Numbers that no earlier version uses belong to the newest. Only released
-     * programs call this; {@code FrameType} is the list that the codec uses.
-     */
-    public static int ofFrameType(int type) {
-        return switch (type) {
-            case 36, 37, 44, 45, 46, 47, 83, 89, 100, 101, 102, 103 -> V2;
-            case 4, 5, 38, 39, 40, 41, 42, 48, 84, 85, 110, 111, 112, 113 -> V3;
-            case 6, 7, 8, 9 -> V4;
-            case 86, 88 -> V5;
-            case 49, 90 -> V7;
-            default -> type <= (type < FIRST_SERVER_TYPE ? LAST_V1_CLIENT_TYPE : LAST_V1_SERVER_TYPE) ? OLDEST : NEWEST;
-        };
     }
 
     /** The version that introduced a {@link DestinationSetting}. Keys that no earlier version knows belong to the newest. */

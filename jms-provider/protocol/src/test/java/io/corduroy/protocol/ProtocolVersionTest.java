@@ -20,27 +20,25 @@ class ProtocolVersionTest {
     }
 
     @Test
-    void frameTypesThatNoReleasedVersionHasBelongToTheNewest() {
-        assertThat(IntStream.range(1, 128).filter(type -> ProtocolVersion.ofFrameType(type) == ProtocolVersion.V2))
-                .containsExactly(36, 37, 44, 45, 46, 47, 83, 89, 100, 101, 102, 103);
-        assertThat(IntStream.range(1, 128).filter(type -> ProtocolVersion.ofFrameType(type) == ProtocolVersion.V5))
-                .containsExactly(86, 88);
-        assertThat(IntStream.range(1, 128).filter(type -> ProtocolVersion.ofFrameType(type) == ProtocolVersion.V7))
-                .containsExactly(49, 90);
-        assertThat(IntStream.of(1, 3, 10, 32, 64, 82).map(ProtocolVersion::ofFrameType))
-                .containsOnly(ProtocolVersion.OLDEST);
-        assertThat(IntStream.of(33, 63, 104).map(ProtocolVersion::ofFrameType)).containsOnly(ProtocolVersion.NEWEST);
+    void noFrameIsAddedToAReleasedVersion() {
+        assertThat(framesOf(ProtocolVersion.OLDEST))
+                .allMatch(type -> type <= 32 || (type >= 64 && type <= 82))
+                .hasSize(45);
+        assertThat(framesOf(ProtocolVersion.V2)).containsExactly(36, 37, 44, 45, 46, 47, 83, 89, 100, 101, 102, 103);
+        assertThat(framesOf(ProtocolVersion.V3))
+                .containsExactly(4, 5, 38, 39, 40, 41, 42, 48, 84, 85, 110, 111, 112, 113);
+        assertThat(framesOf(ProtocolVersion.V4)).isEmpty();
+        assertThat(framesOf(ProtocolVersion.V5)).containsExactly(86, 88);
+        assertThat(framesOf(ProtocolVersion.V6)).isEmpty();
+        assertThat(framesOf(ProtocolVersion.V7)).containsExactly(49, 90);
+        assertThat(framesOf(ProtocolVersion.V8)).isEmpty();
     }
 
-    @Test
-    void noFrameIsAddedToAReleasedVersion() {
-        assertThat(FrameType.values())
-                .as("version 6 added no frame")
-                .noneMatch(type -> type.sinceVersion() == ProtocolVersion.V6);
-        assertThat(FrameType.values())
-                .allMatch(type -> type.sinceVersion() == ProtocolVersion.ofFrameType(type.number()))
-                .as("version 4 reserved the numbers 6 to 9, but has no frame of its own")
-                .noneMatch(type -> type.sinceVersion() == ProtocolVersion.V4);
+    private static IntStream framesOf(int version) {
+        return Stream.of(FrameType.values())
+                .filter(type -> type.sinceVersion() == version)
+                .mapToInt(FrameType::number)
+                .sorted();
     }
 
     @Test
@@ -52,7 +50,7 @@ class ProtocolVersionTest {
         assertThat(ProtocolVersion.ADDED_SETTINGS)
                 .hasSize(ProtocolVersion.NEWEST)
                 .extracting(Set::size)
-                .startsWith(14, 3, 7, 1, 4, 0, 0);
+                .startsWith(14, 3, 7, 1, 4, 0, 0, 0);
     }
 
     @Test

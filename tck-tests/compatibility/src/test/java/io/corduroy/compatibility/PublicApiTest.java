@@ -22,17 +22,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javassist.ClassPool;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /** Compares all shipped classes at once, so that a class may move to another module. */
 @Tag("slow")
 final class PublicApiTest {
 
-    @ParameterizedTest
-    @MethodSource(Release.TESTED)
-    void keepsEveryPromisedPublicClassAndMember(Release release) throws Exception {
-        PromisedTypes promised = new PromisedTypes(release);
+    private final Release release = Release.newest();
+
+    @Test
+    void keepsTheClassesAndMembersThatTheManualShows() throws Exception {
         Options options = Options.newDefault();
         options.setAccessModifier(AccessModifier.PROTECTED);
         options.addIncludeFromArgument(Optional.of("io.corduroy"), false);
@@ -47,11 +46,6 @@ final class PublicApiTest {
         assertThat(classes)
                 .extracting(JApiClass::getFullyQualifiedName)
                 .contains("io.corduroy.client.CorduroyConnectionFactory", "io.corduroy.ra.CorduroyResourceAdapter");
-        assertThat(classes)
-                .filteredOn(each -> each.getOldClass().isPresent())
-                .filteredOn(
-                        each -> each.getFullyQualifiedName().matches("io.corduroy.(openwire|amqp|stomp).\\w+Listener"))
-                .hasSize(release.hasGateway() ? 3 : 0);
         // japicmp can also report package-private constructors and new classes; no released program uses either.
         classes.forEach(each -> each.getConstructors()
                 .removeIf(constructor -> constructor
@@ -59,11 +53,9 @@ final class PublicApiTest {
                         .getOldModifier()
                         .equals(Optional.of(AccessModifier.PACKAGE_PROTECTED))));
         List<JApiClass> reachable = reachableOf(classes);
-        assertThat(reachable)
-                .extracting(JApiClass::getFullyQualifiedName)
-                .contains("io.corduroy.protocol.frame.ClientFrame$Hello", "io.corduroy.selector.Selector");
+        assertThat(reachable).extracting(JApiClass::getFullyQualifiedName).containsAll(PromisedTypes.named());
         List<JApiClass> broken = reachable.stream()
-                .filter(each -> promised.contains(each.getFullyQualifiedName()))
+                .filter(each -> PromisedTypes.contains(each.getFullyQualifiedName()))
                 .filter(each -> !each.isBinaryCompatible() || !each.isSourceCompatible())
                 .toList();
         assertThat(broken)
@@ -91,19 +83,18 @@ final class PublicApiTest {
     }
 
     /** The configurations of users' application servers name these classes. */
-    @ParameterizedTest
-    @MethodSource(Release.TESTED)
-    void keepsThePublicClassesForApplicationServers(Release release) throws Exception {
+    @Test
+    void keepsThePublicClassesForApplicationServers() throws Exception {
         List<String> released = new ArrayList<>();
         for (String server : List.of("wildfly", "glassfish", "tomee")) {
             released.addAll(publicTypesIn(release.build().root().resolve("ra-adapter/" + server + "/src/main/java")));
         }
 
-        assertThat(released).contains("io.corduroy.ra.tomee.Recovery");
-        if (release.level() >= 6) {
-            assertThat(released)
-                    .contains("io.corduroy.ra.wildfly.CorduroyExtension", "io.corduroy.ra.glassfish.DefaultProvider");
-        }
+        assertThat(released)
+                .contains(
+                        "io.corduroy.ra.tomee.Recovery",
+                        "io.corduroy.ra.wildfly.CorduroyExtension",
+                        "io.corduroy.ra.glassfish.DefaultProvider");
         // The servers' own classes are missing here, so these cannot be loaded.
         ClassPool classFiles = new ClassPool(true);
         for (String name : released) {
@@ -126,26 +117,6 @@ final class PublicApiTest {
             }
         }
         return names;
-    }
-
-    static Stream<Release> laterReleases() {
-        return Release.testedFromLevel(2);
-    }
-
-    @ParameterizedTest
-    @MethodSource("laterReleases")
-    void onlyLaterTypesOfInternalPackagesAreFreeToChange(Release release) throws Exception {
-        PromisedTypes promised = new PromisedTypes(release);
-
-        assertThat(List.of(
-                        "io.corduroy.transport.TcpTransport",
-                        "io.corduroy.protocol.frame.ClientFrame$Hello",
-                        "io.corduroy.client.ContainerSession",
-                        "io.corduroy.junit.CorduroyExtension",
-                        "io.corduroy.server.EmbeddedBroker"))
-                .allMatch(promised::contains);
-        assertThat(List.of("io.corduroy.broker.consume.Subscriptions", "io.corduroy.client.session.CorduroyConnection"))
-                .noneMatch(promised::contains);
     }
 
     private static List<JApiCmpArchive> archives(List<Path> jars) {

@@ -12,7 +12,8 @@ enum Release {
     FOURTH("ac352db0", 4, "0.1.0-SNAPSHOT"),
     FIFTH("fcea3de4", 5, "0.5.0"),
     SIXTH("f9ac8af8", 6, "0.6.0"),
-    SEVENTH("294e0545", 7, "0.7.0");
+    SEVENTH("294e0545", 7, "0.7.0"),
+    EIGHTH("d38c68e8", 8, "0.8.0");
 
     /** For {@code @MethodSource}. */
     static final String TESTED = "io.corduroy.compatibility.Release#tested";

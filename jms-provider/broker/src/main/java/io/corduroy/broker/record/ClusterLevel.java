@@ -34,8 +34,11 @@ public final class ClusterLevel {
     /** The level of 0.8.0. Has checkpoint state version 8, with byte totals. */
     public static final int L8 = 8;
 
+    /** Not yet released: new record types and settings go here. Has checkpoint state version 9. */
+    public static final int L9 = 9;
+
     /** The highest level that this build reads and writes. */
-    public static final int NEWEST = L8;
+    public static final int NEWEST = L9;
 
     private ClusterLevel() {}
 

@@ -356,11 +356,11 @@ class ServerLinkTest {
     void unknownVersionsAreRefusedWithThoseWeSpeak() throws Exception {
         RawClient client = overTcp();
 
-        client.say(hello(1, "", 9, 10));
+        client.say(hello(1, "", 10, 11));
 
         Refused refused = client.expect(Refused.class);
         assertThat(refused.code()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
-        assertThat(refused.text()).contains("9 to 10").contains("1 to 8").contains("upgrade the servers");
+        assertThat(refused.text()).contains("10 to 11").contains("1 to 9").contains("upgrade the servers");
     }
 
     @Test

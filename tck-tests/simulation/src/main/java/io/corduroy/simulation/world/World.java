@@ -61,7 +61,7 @@ public final class World {
             firstLevel = ClusterLevel.L6;
         } else {
             upgradeAtUs = upgrade.oneIn(2) ? upgrade.between(1L, 5_000_000L) : 0;
-            firstLevel = ClusterLevel.L7;
+            firstLevel = upgrade.oneIn(2) ? ClusterLevel.L7 : ClusterLevel.L8;
         }
         this.trace = new Trace(keepsTrace);
         ingredients = Ingredient.draw(new Chance(seed, "ingredients"));

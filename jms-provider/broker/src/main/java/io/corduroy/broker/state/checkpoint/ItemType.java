@@ -126,7 +126,7 @@ import io.corduroy.broker.lane.LaneImage;
  * </pre>
  */
 public final class ItemType {
-    public static final int VERSION = 8;
+    public static final int VERSION = 9;
     public static final int HAS_EXPIRATION = 1;
     public static final int WAS_MOVED = 2;
 
