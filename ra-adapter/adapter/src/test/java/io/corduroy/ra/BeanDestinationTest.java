@@ -2,9 +2,12 @@ package io.corduroy.ra;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.CorduroyTopic;
+import io.corduroy.protocol.AdminVerb;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,16 +60,20 @@ class BeanDestinationTest extends DeployedBeans {
         assertThat(next()).isEqualTo("job");
     }
 
-    @Test
-    void aBeanKeepsTheQueueThatHasItsName() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {QUEUE, "maxSessions=1"})
+    void aNameThatMeansTwoQueuesIsRefusedUntilOneIsDeleted(String property) throws Exception {
         TestNaming.BOUND.put("queue/jobs", new CorduroyQueue("jobs"));
         send("jobs", "bound");
         send("queue/jobs", "literal");
 
-        deploy("destination=queue/jobs", QUEUE);
+        deploy("destination=queue/jobs", property);
 
-        assertThat(next()).isEqualTo("literal");
-        assertThat(awaitLog("although JNDI binds")).contains("queue \"jobs\"");
+        assertThat(awaitLog("is ambiguous")).contains("queue \"jobs\"", "destinationLookup", "useJNDI=false");
+        try (AdminConnection admin = (AdminConnection) new CorduroyConnectionFactory(URL).createConnection()) {
+            admin.administer(AdminVerb.QUEUE_DELETE, Map.of("name", "queue/jobs", "force", "true"));
+        }
+        assertThat(next()).isEqualTo("bound");
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.corduroy.ra.outbound.CorduroyManagedConnectionFactory;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.IllegalStateRuntimeException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -260,34 +261,35 @@ class LocalTransactionsTest extends DeployedBeans {
 
     @ParameterizedTest
     @ValueSource(ints = {Session.SESSION_TRANSACTED, Session.CLIENT_ACKNOWLEDGE})
-    void withoutTheOptionTheModeIsIgnoredWithOneWarning(int mode) throws Exception {
-        ConnectionFactory factory = factory(lazy, "");
+    void withoutTheOptionSendsArriveAtOnceAndAReceiveIsRefused(int mode) throws Exception {
+        try (JMSContext context = factory(lazy, "").createContext(mode)) {
+            context.createProducer().send(jobs, "job");
+            JMSConsumer consumer = context.createConsumer(jobs);
 
-        for (String text : List.of("one", "two")) {
-            try (JMSContext context = factory.createContext(mode)) {
-                context.createProducer().send(jobs, text);
-            }
+            assertThatThrownBy(() -> consumer.receive(WAIT_MS))
+                    .isInstanceOf(IllegalStateRuntimeException.class)
+                    .hasMessageContaining("allowLocalTransactions");
         }
 
-        assertThat(drain()).containsExactly("one", "two");
-        assertThat(logged("allowLocalTransactions")).hasSize(1);
+        assertThat(drain()).containsExactly("job");
     }
 
     @Test
-    void thereIsNoWarningInsideJtaOrIfTheOptionIsFalse() throws Exception {
+    void aReceiveWorksInsideJtaOrIfTheOptionIsFalse() throws Exception {
+        send("jobs", "with JTA");
+        send("jobs", "at once");
         ConnectionFactory factory = factory(lazy, "");
         lazy.begin();
         try (JMSContext context = factory.createContext(JMSContext.SESSION_TRANSACTED)) {
-            context.createProducer().send(jobs, "with JTA");
+            assertThat(text(context.createConsumer(jobs).receive(WAIT_MS))).isEqualTo("with JTA");
         }
         lazy.end(true);
         configuration.setAllowLocalTransactions("false");
         try (JMSContext context = factory.createContext(JMSContext.SESSION_TRANSACTED)) {
-            context.createProducer().send(jobs, "at once");
+            assertThat(text(context.createConsumer(jobs).receive(WAIT_MS))).isEqualTo("at once");
         }
 
-        assertThat(drain()).containsExactly("with JTA", "at once");
-        assertThat(logged("allowLocalTransactions")).isEmpty();
+        assertThat(drain()).isEmpty();
     }
 
     @ParameterizedTest

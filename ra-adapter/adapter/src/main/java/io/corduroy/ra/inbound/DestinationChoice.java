@@ -82,16 +82,18 @@ final class DestinationChoice {
 
     private CorduroyDestination between(CorduroyDestination literal, CorduroyDestination bound, BrokerCatalog broker)
             throws JMSException {
-        // Without destinationType, only JNDI knows the type.
-        if (bound.equals(literal) || bean.spec.getDestinationType() == null || !broker.has(literal)) {
-            return bound;
+        boolean differs = bean.spec.getDestinationType() == null // then only JNDI knows the type
+                ? !bound.destinationName()
+                        .name()
+                        .equals(literal.destinationName().name())
+                : !bound.equals(literal);
+        if (differs && broker.has(literal)) {
+            throw new InvalidDestinationException(
+                    "destination is ambiguous: the broker has " + literal.destinationName()
+                            + ", and JNDI binds that name to " + bound.destinationName()
+                            + "; set useJNDI=false for the former, or use destinationLookup for the latter");
         }
-        LOG.warn(
-                "message-driven bean consumes from {}, which exists on the broker, although JNDI binds that name to {};"
-                        + " to follow JNDI, use destinationLookup or delete the former; to keep this, set useJNDI=false",
-                literal.destinationName(),
-                bound.destinationName());
-        return literal;
+        return bound;
     }
 
     private void awaitBinding(String name) throws JMSException {

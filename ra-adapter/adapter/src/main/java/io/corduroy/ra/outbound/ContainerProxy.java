@@ -108,7 +108,7 @@ final class ContainerProxy implements InvocationHandler {
             }
             if (rule.isWork) {
                 use.enlist(); // may switch to another session
-                use.checkTransaction();
+                use.checkTransaction(method.getName().startsWith("receive"));
             } else {
                 use.followTransaction(); // before the call creates something that pins the session
             }

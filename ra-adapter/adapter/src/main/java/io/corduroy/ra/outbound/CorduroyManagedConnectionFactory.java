@@ -34,8 +34,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The configuration of one connection pool. Unset properties default to the resource adapter's. Its connection
@@ -49,8 +47,6 @@ import org.slf4j.LoggerFactory;
 public class CorduroyManagedConnectionFactory extends BrokerProperties
         implements ManagedConnectionFactory, ValidatingManagedConnectionFactory, ResourceAdapterAssociation {
     private static final long serialVersionUID = 1L;
-
-    private static final Logger LOG = LoggerFactory.getLogger(CorduroyManagedConnectionFactory.class);
 
     private static final String LOCAL_TRANSACTIONS_PROPERTY = "corduroy.allow-local-transactions";
 
@@ -68,7 +64,6 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
     private transient @Nullable Map<BrokerAccess, CorduroyXAConnectionFactory> factories; // guarded by this
     private transient volatile @Nullable Container container;
     private transient volatile boolean lazy;
-    private transient volatile boolean warnedOfMode;
 
     /** Called by the application server. */
     public CorduroyManagedConnectionFactory() {}
@@ -130,7 +125,7 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
 
     /**
      * {@code true} lets sessions outside JTA be transacted or acknowledged by the client, and {@code false} ignores those modes. Null
-     * selects the system property {@code corduroy.allow-local-transactions}; without either, they are ignored with a warning.
+     * selects the system property {@code corduroy.allow-local-transactions}; without either, such a session sends at once and cannot receive.
      */
     public @Nullable String getAllowLocalTransactions() {
         return allowLocalTransactions;
@@ -149,16 +144,14 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
         return text.isBlank() ? Optional.empty() : Optional.of(BooleanText.require("allowLocalTransactions", text));
     }
 
-    /** Warns once for this pool, unless the configuration asks for that behavior. */
-    void onModeIgnored(Throwable place) {
-        if (!warnedOfMode && localTransactions().isEmpty()) {
-            warnedOfMode = true;
-            LOG.warn(
-                    "a session outside JTA asks for a local transaction or client acknowledgment, but acknowledges and sends at once,"
-                            + " so a message whose processing fails is lost; set allowLocalTransactions on the connection factory, or the"
-                            + " system property {}, to true, or to false if the application never commits",
-                    LOCAL_TRANSACTIONS_PROPERTY,
-                    place);
+    /** Refuses a receive that would ignore its session's mode, unless the configuration asks for that. */
+    void requireModeIgnorable() throws jakarta.jms.IllegalStateException {
+        if (localTransactions().isEmpty()) {
+            throw new jakarta.jms.IllegalStateException(
+                    "cannot receive: the session is outside JTA and asks for a local transaction or client acknowledgment, but would"
+                            + " acknowledge at once; set allowLocalTransactions=true on the connection factory, or the system property "
+                            + LOCAL_TRANSACTIONS_PROPERTY
+                            + "=true, or set it to false if the application never commits or acknowledges");
         }
     }
 

@@ -272,15 +272,15 @@ final class SessionLease {
     }
 
     /** Where neither the server nor the adapter can move the session into the caller's transaction, that must not go unnoticed. */
-    void checkTransaction() throws JMSException {
+    void checkTransaction(boolean receives) throws JMSException {
         ManagedSession session = managed();
         ServerPool source = pool;
         boolean apart;
         if (local == null) {
             session.resource.requireNoOtherThread();
             apart = !session.resource.servesCaller() || isLeftOut(session);
-            if (source != null && !isAutomatic() && !session.isInTransaction() && !session.isFenced()) {
-                source.configuration().onModeIgnored(place);
+            if (receives && source != null && !isAutomatic() && !session.isInTransaction() && !session.isFenced()) {
+                source.configuration().requireModeIgnorable();
             }
         } else {
             apart = session.resource.callerTransaction() != null;
