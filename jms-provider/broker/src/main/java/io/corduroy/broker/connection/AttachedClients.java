@@ -14,6 +14,7 @@ import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
@@ -417,6 +418,11 @@ public final class AttachedClients {
     /** Call before the response. */
     public void onConsumerEnded(AttachedClient client) {
         awaited.onConsumerEnded(client);
+    }
+
+    /** Messages have been flagged as redelivered without a delivery count. */
+    public void onFlagged(Subscription subscription) {
+        awaited.onFlagged(subscription);
     }
 
     /** Whether a client's close has nothing to wait for, so that its records may linger. */

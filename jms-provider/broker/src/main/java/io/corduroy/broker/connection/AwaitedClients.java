@@ -236,6 +236,7 @@ public final class AwaitedClients {
                 journal.append(ranges, part -> journal.write.deliveryCounted(id, transaction, part)));
         waiting.exactMarks.forEach(
                 mark -> journal.append(journal.write.redeliveryMarkLowered(id, mark.lane, mark.sequence)));
+        onFlagged(waiting.subscription);
         journal.whenApplied(delivery::onWithheldFreed);
     }
 
@@ -288,12 +289,27 @@ public final class AwaitedClients {
 
     /** Records that the epoch is about to end as planned, unless the next leader would take seen messages for unseen. */
     public void onEpochEnding() {
-        if (mayRecord()
-                && !state.dispatchHistory().isEpochEnding()
-                && state.subscriptions()
-                        .select(Subscription::hasFlaggedWithoutCount)
-                        .isEmpty()) {
+        if (!mayRecord()) {
+            return;
+        }
+        List<Subscription> flagged = state.subscriptions().select(Subscription::hasFlaggedWithoutCount);
+        flagged.forEach(this::onFlagged);
+        if (!state.dispatchHistory().isEpochEnding()
+                && (flagged.isEmpty() || Feature.RECORDED_FLAGS.isAt(journal.level()))) {
             journal.append(journal.write.epochEnding());
+        }
+    }
+
+    /** Flags without a count are volatile, so near a planned end the log gets them. After a crash the dispatch mark covers them. */
+    void onFlagged(Subscription subscription) {
+        if (!ending || !mayRecord() || !Feature.RECORDED_FLAGS.isAt(journal.level())) {
+            return;
+        }
+        for (int lane = 0; lane < LaneRange.FIRST_VOLATILE && subscription.isDurable(); lane++) {
+            LaneProgress progress = subscription.lane(lane);
+            if (progress != null && progress.flaggedBelow() > 0) {
+                journal.append(journal.write.redeliveryMarkRaised(subscription.id(), lane, progress.flaggedBelow()));
+            }
         }
     }
 

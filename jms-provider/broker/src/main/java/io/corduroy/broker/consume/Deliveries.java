@@ -317,6 +317,8 @@ public final class Deliveries {
         AttachedClient.LinkSide link = client.link;
         if (consumer != null && command.isReport()) {
             reserveReported(client, consumer, command.ranges());
+        } else if (consumer != null && command.isFlag()) {
+            RangeSlices.ofRequest(client.work, command.ranges(), consumer::nextHeld, slice -> flag(consumer, slice));
         } else if (consumer != null) {
             // Only the first slice responds to a recall: a later recall gets a response of its own.
             boolean[] endsRecall = {!command.unsolicited() && !isRepeatedByVersion1(client) && consumer.isRecalled()};
@@ -364,6 +366,14 @@ public final class Deliveries {
                             delivery.onReleasedBefore(consumer, lane, s);
                         }
                     }));
+        }
+    }
+
+    private void flag(Consumer consumer, List<LaneRange> ranges) {
+        SubscriptionDelivery delivery = consumer.delivery();
+        if (delivery != null && !delivery.subscription().isDeleted()) {
+            heldOf(consumer, ranges).forEach(delivery.subscription()::flagUpTo);
+            clients.onFlagged(delivery.subscription());
         }
     }
 

@@ -264,6 +264,11 @@ public final class LaneProgress {
         redeliveredBelow = Math.min(redeliveredBelow, Math.max(sequence, doubtedBelow));
     }
 
+    /** The entries below a sequence may have been delivered, although they have no delivery count. */
+    public void raiseRedeliveredBelow(long sequence) {
+        redeliveredBelow = Math.max(redeliveredBelow, Math.min(sequence, lane.nextSequence()));
+    }
+
     public void raiseDispatchMark(long sequence) {
         dispatchMark = Math.max(dispatchMark, sequence);
     }

@@ -53,6 +53,7 @@ public final class ClusterLevel {
             case RecordType.DELAYED_CHANGED, RecordType.SPLIT -> L6;
             case RecordType.SELECTOR_CHANGED -> L7;
             case RecordType.HEADER_COPIED -> L8;
+            case RecordType.REDELIVERY_MARK_RAISED -> L9;
             default -> type < RecordType.LEVEL_RAISED ? L1 : NEWEST + 1;
         };
     }

@@ -64,7 +64,8 @@ public enum Feature {
     SETTING_SOURCES(7, "unsetting a setting, or applying changed rules,"),
     BYTE_TOTALS(8, "the size of a backlog in a checkpoint"),
     HEADER_COPIES(8, "copying only a message's header for selectors"),
-    AUDITED_CHECKPOINTS(8, "trusting that release 0.7.0 has not read a checkpoint");
+    AUDITED_CHECKPOINTS(8, "trusting that release 0.7.0 has not read a checkpoint"),
+    RECORDED_FLAGS(9, "recording redelivery flags that have no count");
 
     private final int since;
     private final String description;

@@ -139,5 +139,9 @@ public final class RecordType {
     /** Shows an earlier message to the selectors that a later record of the same batch evaluates. */
     public static final int HEADER_COPIED = 52;
 
+    // Cluster level 9
+    /** Flags messages as redelivered that have no delivery count. */
+    public static final int REDELIVERY_MARK_RAISED = 44;
+
     private RecordType() {}
 }

@@ -261,6 +261,11 @@ public final class RecordWriter {
         return numbers(RecordType.DISPATCH_MARK_LOWERED, subscription, lane, sequence);
     }
 
+    /** Messages below a sequence may have been delivered. */
+    public ByteBuffer redeliveryMarkRaised(int subscription, int lane, long sequence) {
+        return numbers(RecordType.REDELIVERY_MARK_RAISED, subscription, lane, sequence);
+    }
+
     /** Messages from a sequence on no longer count as delivered in an earlier epoch. */
     public ByteBuffer redeliveryMarkLowered(int subscription, int lane, long sequence) {
         return numbers(RecordType.REDELIVERY_MARK_LOWERED, subscription, lane, sequence);

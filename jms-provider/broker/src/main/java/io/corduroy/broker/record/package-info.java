@@ -58,6 +58,7 @@
  * 41 DISPATCH_MARK_LOWERED subscription:v  lane:v  sequence:v (nothing is in flight from there on)
  * 42 REDELIVERY_MARK_LOWERED subscription:v  lane:v  sequence:v (deliveries from there on are accounted for)
  * 43 EPOCH_ENDING          - (the leader shuts down or transfers leadership)
+ * 44 REDELIVERY_MARK_RAISED subscription:v  lane:v  sequence:v (messages below it may have been delivered; level 9)
  * 50 DELAYED_CHANGED       queue:v  action:v  [kind:v name:s]  count:v  { lane:v  dueDelta:z  itemDelta:z } (level 6; see DelayedChange)
  * 51 SELECTOR_CHANGED      subscription:v  selector:s (level 7)
  * 52 HEADER_COPIED         address:v  baseTimestamp:z  a MESSAGE record without the message's body (level 8)

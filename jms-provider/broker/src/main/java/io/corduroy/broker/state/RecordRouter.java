@@ -101,6 +101,8 @@ final class RecordRouter {
                 state.dispatchHistory().applyMark(record, LaneProgress::lowerDispatchMark);
             case RecordType.REDELIVERY_MARK_LOWERED ->
                 state.dispatchHistory().applyMark(record, LaneProgress::lowerRedeliveredBelow);
+            case RecordType.REDELIVERY_MARK_RAISED ->
+                state.dispatchHistory().applyMark(record, LaneProgress::raiseRedeliveredBelow);
             case RecordType.EPOCH_ENDING -> state.dispatchHistory().setEpochEnding(true);
             case RecordType.ACCESS_POLICY -> state.access().applyPolicy(record);
             case RecordType.CLIENT_OWNER -> state.access().applyClientOwner(record);

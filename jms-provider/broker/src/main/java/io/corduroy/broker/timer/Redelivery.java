@@ -120,7 +120,11 @@ public final class Redelivery {
         for (LaneRange range : ranges) {
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
                 boolean counted = isCounted.test(range.lane(), s);
-                int deliveries = subscription.nextDeliveryCount(range.lane(), s) - (counted ? 1 : 0);
+                // Each planned stop flags all that a gateway's client has prefetched, so there only counted deliveries
+                // are attempts.
+                int deliveries = policy.isOfGateway() && !counted
+                        ? 1 + subscription.releasedCount(range.lane(), s)
+                        : subscription.nextDeliveryCount(range.lane(), s) - (counted ? 1 : 0);
                 if (deliveries != lastDeliveries) {
                     lastDeliveries = deliveries;
                     target = mayDie && settings.isExhausted(deliveries)

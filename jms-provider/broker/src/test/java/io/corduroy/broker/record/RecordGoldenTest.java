@@ -127,6 +127,7 @@ class RecordGoldenTest {
         Send inOrder = new Send(1, 7, 300, 5, 0, true, false, 9, 5, 0, 0, "", 0, ofStream, ByteBuffer.allocate(0));
         add("MESSAGE head in stream order", write.messageHead(inOrder, 0, false, false, 0));
         add("HEADER_COPIED", write.headerCopied(300, 5, ByteBuffer.wrap(new byte[] {1, 2, 3})));
+        add("REDELIVERY_MARK_RAISED", write.redeliveryMarkRaised(5, 4, 300));
 
         assertThat(written).containsExactlyEntriesOf(golden());
     }

@@ -416,6 +416,18 @@ public final class ClientEngine extends ConnectionEngine {
         }
     }
 
+    /**
+     * Has held messages flagged as redelivered, without counting a delivery. Release them only when this is done, or a new leader
+     * could take them for unseen.
+     *
+     * @param ranges not empty
+     */
+    public void flag(int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
+        if (!life.failsAtOnce(completion) && !streams.acknowledges(consumerId, completion)) {
+            releases.flag(consumerId, ranges, completion);
+        }
+    }
+
     /** Releases a closed consumer's seen messages. They count as delivered, but are not delayed or dead-lettered. */
     public void releaseClosed(int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.releases(consumerId, true, ranges, completion)) {

@@ -64,6 +64,19 @@ record Releases(
         }
     }
 
+    void flag(int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
+        Map<Integer, List<LaneRange>> shares = ShareSequence.byShare(ranges);
+        Countdown all = Countdown.awaitingAll(shares.size(), completion);
+        shares.forEach((share, each) -> registry.share(consumerId, share)
+                .ifPresentOrElse(
+                        consumer -> opener.submit(
+                                consumer.partition(),
+                                Repetition.REPEATED_UNLESS_EXPIRED,
+                                id -> ClientFrame.Release.flag(consumer.partition(), id, consumer.wireId(), each),
+                                all),
+                        () -> all.onDone(Nothing.NOTHING)));
+    }
+
     /** Releases the buffered messages that a partition has recalled. */
     void onRecall(ConsumerState consumer) {
         List<LaneRange> unseen = ShareSequence.inLanes(outbox.recall(consumer.id(), consumer::isFromHere));

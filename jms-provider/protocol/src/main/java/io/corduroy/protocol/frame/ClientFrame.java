@@ -1006,9 +1006,22 @@ public sealed interface ClientFrame extends Frame {
             return new Release(partition, requestId, REPORT, consumerId, false, ranges, true);
         }
 
+        /**
+         * The application may have seen these messages, which the consumer still holds. They are flagged as redelivered from now on,
+         * without a delivery count. A broker before 0.9.0 takes this for a {@link #report}, and flags nothing.
+         */
+        public static Release flag(int partition, long requestId, int consumerId, List<LaneRange> ranges) {
+            return new Release(partition, requestId, REPORT, consumerId, false, ranges, true, true);
+        }
+
         /** Whether this is a {@link #report}. */
         public boolean isReport() {
-            return sessionId == REPORT && unsolicited && !seen;
+            return sessionId == REPORT && unsolicited && !seen && !dead;
+        }
+
+        /** Whether this is a {@link #flag}. */
+        public boolean isFlag() {
+            return sessionId == REPORT && unsolicited && !seen && dead;
         }
 
         @Override

@@ -119,6 +119,8 @@ final class ConsumerFrameInputs {
                     .is("Done");
             peer.ask(ClientFrame.Release.report(1, ID, 1, scattered(0, 2, MAX_RANGES)))
                     .is("Done");
+            peer.ask(ClientFrame.Release.flag(1, ID, 1, scattered(1, 2, MAX_RANGES)))
+                    .is("Done");
             peer.ask(new ClientFrame.CloseConsumer(1, ID, 1, scattered(1, 4, MAX_RANGES)))
                     .is("Done");
             return peer.ask(new ClientFrame.Release(
